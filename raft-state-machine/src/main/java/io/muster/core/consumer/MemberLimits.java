@@ -9,11 +9,10 @@ import io.muster.core.limit.TopicPattern;
 import io.muster.core.message.ConsumerGroupRecord.MemberSet;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.Response.Refused;
+import io.muster.core.migration.ClassicConversion;
 import io.muster.core.state.GroupDraft;
-import io.muster.core.value.ClassicGroup;
 import io.muster.core.value.ClassicProfile;
 import io.muster.core.value.GroupError;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,33 +20,14 @@ import java.util.Optional;
  * Checks what the members of a consumer group send against {@link ClientLimit}. What the group has already is never refused, because
  * an earlier release may have stored more.
  */
-public final class MemberLimits {
+final class MemberLimits {
     private MemberLimits() {}
-
-    /** Why a classic group is too large to become a consumer group. */
-    public static Optional<String> refusal(ClassicGroup group) {
-        return group.members().stream()
-                .flatMap(member -> refusal(member).stream())
-                .findFirst()
-                .or(() -> past(ClientLimit.GROUP_TOPICS, group.topics().size()))
-                .map(Refused::message);
-    }
-
-    private static Optional<Refused> refusal(ClassicGroup.Member member) {
-        List<String> topics = member.subscription().topics();
-        return longStrings(Arrays.asList(
-                        member.memberId(),
-                        member.instanceId(),
-                        member.subscription().rackId(),
-                        member.client().clientId()))
-                .or(() -> protocolsRefusal(member.subscription().profile()))
-                .or(() -> past(ClientLimit.SUBSCRIBED_TOPICS, topics.size()))
-                .or(() -> longStrings(topics));
-    }
 
     /** @param join the heartbeat that stands for a JoinGroup */
     static Optional<Refused> classicRefusal(GroupDraft draft, ConsumerHeartbeat join, ClassicProfile profile) {
-        return longStrings(join).or(() -> protocolsRefusal(profile)).or(() -> subscriptionRefusal(draft, join));
+        return longStrings(join)
+                .or(() -> ClassicConversion.protocolsRefusal(profile))
+                .or(() -> subscriptionRefusal(draft, join));
     }
 
     /** Kafka validates a pattern after all else. */
@@ -55,11 +35,6 @@ public final class MemberLimits {
         return heartbeat.leaves()
                 ? Optional.empty()
                 : namesRefusal(draft, heartbeat).or(() -> patternRefusal(draft, heartbeat));
-    }
-
-    private static Optional<Refused> protocolsRefusal(ClassicProfile profile) {
-        return past(ClientLimit.CLASSIC_PROTOCOLS, profile.protocols().size())
-                .or(() -> longStrings(profile.protocols()));
     }
 
     private static Optional<Refused> namesRefusal(GroupDraft draft, ConsumerHeartbeat heartbeat) {

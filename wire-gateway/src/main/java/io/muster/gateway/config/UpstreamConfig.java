@@ -1,7 +1,7 @@
 package io.muster.gateway.config;
 
 import io.muster.core.collection.SafeCopies;
-import io.muster.gateway.kafka.MusterMembers;
+import io.muster.core.value.MusterMembers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

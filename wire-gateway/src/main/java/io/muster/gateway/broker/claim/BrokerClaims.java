@@ -6,13 +6,13 @@ import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.ClaimOutcome.Occupants;
 import io.muster.core.message.GroupCommand.MemberKey;
+import io.muster.core.migration.MemberSwap;
 import io.muster.core.value.ClaimLineage;
 import io.muster.core.value.ClaimMarks;
 import io.muster.core.value.OffsetsDigest;
 import io.muster.gateway.broker.BrokerConnection;
 import io.muster.gateway.broker.BrokerNetwork;
 import io.muster.gateway.broker.ConnectionPool;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -46,9 +46,6 @@ final class BrokerClaims {
      */
     record Shared(BrokerNetwork network, String claimName, SessionTimeouts timeouts, int joinConnections) {}
 
-    /** The ways to one broker. */
-    record Connections(ConnectionPool joins, ConnectionPool others, GroupInspector inspector) {}
-
     /** Opens no connection yet. */
     BrokerClaims(Node broker, Shared shared) {
         this.shared = shared;
@@ -63,7 +60,9 @@ final class BrokerClaims {
         return task.operation().accept(new ClaimOperation.Handler<CompletableFuture<ClaimOutcome>>() {
             @Override
             public CompletableFuture<ClaimOutcome> on(ClaimOperation.Join join) {
-                return join.deferrable() ? describeAndJoin(task, join) : joinNow(task, join);
+                return join.deferrable()
+                        ? describeAndJoin(task, join.sessionTimeoutMillis())
+                        : joinNow(task, join.sessionTimeoutMillis());
             }
 
             @Override
@@ -86,7 +85,9 @@ final class BrokerClaims {
 
             @Override
             public CompletableFuture<ClaimOutcome> on(ClaimOperation.Leave leave) {
-                return leave.successors().count() == 0 ? leave(task, leave) : handBack(task, leave);
+                return leave.successors().count() == 0
+                        ? leave(task, leave)
+                        : migrate(task, new MemberSwap(leave, shared.claimName()));
             }
 
             @Override
@@ -101,90 +102,49 @@ final class BrokerClaims {
 
             @Override
             public CompletableFuture<ClaimOutcome> on(ClaimOperation.ReadMembers read) {
-                return inspector.describe(task.groupId()).thenCompose(group -> readMembers(task, read, group));
+                return inspector
+                        .describe(task.groupId())
+                        .thenApply(group -> MigrationSteps.convert(group, read))
+                        .thenCompose(
+                                result -> remove(task, result.pendingMembers()).thenApply(removed -> result.outcome()));
             }
 
             @Override
             public CompletableFuture<ClaimOutcome> on(ClaimOperation.TakeOver takeOver) {
-                return takeOver(task, takeOver);
+                return migrate(task, new MemberSwap(takeOver, shared.claimName()));
             }
         });
     }
 
-    private CompletableFuture<ClaimOutcome> readMembers(
-            ClaimTask task, ClaimOperation.ReadMembers read, DescribedGroup group) {
-        ClassicConversion conversion = new ClassicConversion(group, read);
-        ClaimOutcome outcome = conversion.outcome();
-        return read.asked().intercepts() && outcome instanceof ClaimOutcome.Convertible
-                ? remove(task, conversion.pendingMembers()).thenApply(removed -> outcome)
-                : completedFuture(outcome);
+    GroupInspector inspector() {
+        return inspector;
     }
 
-    private CompletableFuture<ClaimOutcome> takeOver(ClaimTask task, ClaimOperation.TakeOver takeOver) {
-        ClaimOperation.Join join = new ClaimOperation.Join(takeOver.sessionTimeoutMillis());
-        PlaceholderMember placeholder = placeholder(task);
-        return placeholder.enterBeside(takeOver.members(), takeOver.protocols()).thenCompose(entered -> {
-            if (entered) {
-                return remove(task, takeOver.members())
-                        .thenCompose(removed -> placeholder.leftAlone())
-                        .thenCompose(alone -> joinThen(task, join, () -> {
-                            var unused = placeholder.leave();
-                        }))
-                        .thenCompose(outcome -> outcome instanceof ClaimOutcome.OwnedElsewhere
-                                ? placeholder.leave().thenApply(left -> outcome)
-                                : completedFuture(outcome));
-            }
-            List<MemberKey> members = new ArrayList<>(takeOver.members());
-            members.add(placeholder.key());
-            return remove(task, members).thenCompose(removed -> joinNow(task, join));
-        });
+    private CompletableFuture<ClaimOutcome> migrate(ClaimTask task, MemberSwap swap) {
+        return new MigrationSteps(this, task, swap).run();
     }
 
-    private CompletableFuture<ClaimOutcome> leave(ClaimTask task, ClaimOperation.Leave leave) {
+    /** Lends a connection on which a join may block. */
+    <T> CompletableFuture<T> onJoinConnection(ClaimTask task, Function<ClaimCalls, CompletableFuture<T>> user) {
+        return joins.use(connection -> user.apply(calls(connection, task)));
+    }
+
+    CompletableFuture<ClaimOutcome> leave(ClaimTask task, ClaimOperation.Leave leave) {
         return others.use(connection -> calls(connection, task).leave(leave.identity()));
     }
 
-    /**
-     * Ends once the broker has stored the group without the claim, which a change of its coordinator would otherwise bring back. The
-     * placeholder then stays for the successors, so that one rebalance serves them all.
-     */
-    private CompletableFuture<ClaimOutcome> handBack(ClaimTask task, ClaimOperation.Leave leave) {
-        PlaceholderMember placeholder = placeholder(task);
-        List<MemberKey> claim = List.of(new MemberKey(leave.identity().memberId(), ""));
-        return placeholder
-                .enterBeside(claim, leave.successors().protocols())
-                .thenCompose(entered -> leave(task, leave)
-                        .thenCompose(outcome -> entered && outcome instanceof ClaimOutcome.Left
-                                ? keepForSuccessors(placeholder, leave).thenApply(kept -> outcome)
-                                : placeholder.leave().thenApply(left -> outcome)));
-    }
-
-    private static CompletableFuture<Void> keepForSuccessors(
-            PlaceholderMember placeholder, ClaimOperation.Leave leave) {
-        return placeholder.leftAlone().thenCompose(stored -> {
-            if (stored != Errors.NONE) {
-                return placeholder.leave();
-            }
-            var unused = placeholder.leaveFor(leave.successors().count());
-            return completedFuture(null);
-        });
-    }
-
-    private PlaceholderMember placeholder(ClaimTask task) {
-        return new PlaceholderMember(shared, new Connections(joins, others, inspector), task);
-    }
-
-    private CompletableFuture<?> remove(ClaimTask task, List<MemberKey> members) {
+    CompletableFuture<?> remove(ClaimTask task, List<MemberKey> members) {
         return members.isEmpty()
                 ? completedFuture(members)
                 : others.use(connection -> calls(connection, task).remove(members));
     }
 
-    private CompletableFuture<ClaimOutcome> describeAndJoin(ClaimTask task, ClaimOperation.Join join) {
+    private CompletableFuture<ClaimOutcome> describeAndJoin(ClaimTask task, int sessionTimeoutMillis) {
         return inspector
                 .describe(task.groupId())
-                .thenCompose(
-                        group -> GroupInspector.isVacant(group) ? joinLater(task, join, group) : joinNow(task, join))
+                .thenCompose(group -> GroupInspector.isVacant(group)
+                        ? joinLater(task, sessionTimeoutMillis, group)
+                        : joinNow(task, sessionTimeoutMillis))
                 .thenCompose(outcome -> outcome instanceof ClaimOutcome.Joined joined
                         ? withOffsets(task, joined)
                         : completedFuture(outcome));
@@ -198,7 +158,7 @@ final class BrokerClaims {
                 .handle((offsets, failure) -> failure == null ? joined.withOffsets(offsets) : joined);
     }
 
-    private CompletableFuture<ClaimOutcome> joinLater(ClaimTask task, ClaimOperation.Join join, DescribedGroup vacant) {
+    private CompletableFuture<ClaimOutcome> joinLater(ClaimTask task, int sessionTimeoutMillis, DescribedGroup vacant) {
         CompletableFuture<OffsetsDigest> offsets = GroupInspector.isDead(vacant)
                 ? completedFuture(OffsetsDigest.EMPTY)
                 : inspector.offsets(task.groupId());
@@ -207,7 +167,8 @@ final class BrokerClaims {
             return yieldingInABurst(
                     task,
                     () -> joins.useLater(
-                            task.prioritized(), connection -> joinUnlessOvertaken(connection, task, join)));
+                            task.prioritized(),
+                            connection -> joinUnlessOvertaken(connection, task, sessionTimeoutMillis)));
         });
     }
 
@@ -225,21 +186,21 @@ final class BrokerClaims {
 
     /** The first description may be minutes old. A member of our name that came since is a later leader's or another cluster's, and must stay. */
     private CompletableFuture<ClaimOutcome> joinUnlessOvertaken(
-            BrokerConnection connection, ClaimTask task, ClaimOperation.Join join) {
+            BrokerConnection connection, ClaimTask task, int sessionTimeoutMillis) {
         return inspector
                 .describe(task.groupId())
                 .thenCompose(group -> hasOurMember(group)
                         ? completedFuture(
                                 new ClaimOutcome.Unavailable("another join of " + shared.claimName() + " came first"))
-                        : calls(connection, task).join(join.sessionTimeoutMillis(), group));
+                        : calls(connection, task).join(sessionTimeoutMillis, group));
     }
 
     /** Reports when the broker lists our member, though it has not answered the join: from then on nobody else gets in. */
-    private CompletableFuture<ClaimOutcome> joinNow(ClaimTask task, ClaimOperation.Join join) {
-        return joinThen(task, join, () -> task.progress(new ClaimOutcome.Locked()));
+    CompletableFuture<ClaimOutcome> joinNow(ClaimTask task, int sessionTimeoutMillis) {
+        return join(task, sessionTimeoutMillis, () -> task.progress(new ClaimOutcome.Locked()));
     }
 
-    private CompletableFuture<ClaimOutcome> joinThen(ClaimTask task, ClaimOperation.Join join, Runnable whenListed) {
+    CompletableFuture<ClaimOutcome> join(ClaimTask task, int sessionTimeoutMillis, Runnable whenListed) {
         return joins.use(connection -> unlessForeignClaim(task, "", group -> {
             var unused = inspector
                     .await(task.groupId(), this::hasOurMember, task::hasEnded)
@@ -248,7 +209,7 @@ final class BrokerClaims {
                             whenListed.run();
                         }
                     });
-            return calls(connection, task).join(join.sessionTimeoutMillis(), group);
+            return calls(connection, task).join(sessionTimeoutMillis, group);
         }));
     }
 

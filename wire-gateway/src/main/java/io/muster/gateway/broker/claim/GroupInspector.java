@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -61,6 +62,12 @@ final class GroupInspector {
         Watch watch = new Watch(groupId, test, over, new CompletableFuture<>());
         poll(watch, FIRST_POLL_MILLIS);
         return watch.passed();
+    }
+
+    /** The same, but false once this many milliseconds have passed. */
+    CompletableFuture<Boolean> await(String groupId, Predicate<DescribedGroup> test, long timeoutMillis) {
+        long deadlineNanos = network.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+        return await(groupId, test, () -> network.nanoTime() - deadlineNanos > 0);
     }
 
     private record Watch(

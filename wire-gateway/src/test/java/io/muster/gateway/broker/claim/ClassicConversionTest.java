@@ -8,6 +8,7 @@ import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.GroupCommand.MemberKey;
 import io.muster.core.message.ObservedGroup;
 import io.muster.core.message.ObservedGroup.Member;
+import io.muster.core.migration.ClassicConversion;
 import io.muster.core.value.ClassicGroup;
 import io.muster.core.value.ClassicProfile;
 import io.muster.core.value.ClassicSubscription;
@@ -34,6 +35,7 @@ class ClassicConversionTest {
     private final List<Member> observed = new ArrayList<>();
     private boolean conclusive = true;
     private boolean complete = true;
+    private boolean intercepts = true;
 
     @Test
     void stableGroup_hasTheBrokersAssignments_andTheGatewaysGenerationAndTimeouts() {
@@ -235,13 +237,16 @@ class ClassicConversionTest {
     @Test
     void pendingMembers_areThoseWithAnIdThatTheBrokerDoesNotList() {
         // Given
-        rebalancing("parked");
+        rebalancing("parked", "old");
+        observed.add(new Member("old", 2, OWNS_ONE, null, false));
         observed.add(new Member("parked", -1, OWNS_ONE, null, false));
         observed.add(new Member("pending", -1, OWNS_ONE, null, false));
         observed.add(new Member("left", 2, OWNS_ONE, null, false));
 
         // Then
         assertThat(conversion().pendingMembers()).containsExactly(new MemberKey("pending", ""));
+        intercepts = false;
+        assertThat(conversion().pendingMembers()).as("at the first reading").isEmpty();
     }
 
     @Test
@@ -276,9 +281,9 @@ class ClassicConversionTest {
         return new ClassicSubscription(profile, 20_000, List.of("t"), null, Partitions.none());
     }
 
-    private ClassicConversion conversion() {
-        ClaimOperation.AskGateways asked = new ClaimOperation.AskGateways("", true);
-        return new ClassicConversion(
+    private ClassicConversion.Result conversion() {
+        ClaimOperation.AskGateways asked = new ClaimOperation.AskGateways("", intercepts);
+        return MigrationSteps.convert(
                 group, new ClaimOperation.ReadMembers(asked, new ObservedGroup(observed, conclusive, complete), 3));
     }
 

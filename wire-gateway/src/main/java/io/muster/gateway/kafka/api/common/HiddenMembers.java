@@ -1,6 +1,6 @@
 package io.muster.gateway.kafka.api.common;
 
-import io.muster.gateway.kafka.MusterMembers;
+import io.muster.core.value.MusterMembers;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.muster.gateway.kafka;
+package io.muster.core.value;
 
 import org.jspecify.annotations.Nullable;
 

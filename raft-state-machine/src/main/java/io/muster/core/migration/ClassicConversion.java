@@ -1,0 +1,250 @@
+package io.muster.core.migration;
+
+import static io.muster.core.group.HeartbeatValidation.longStrings;
+import static io.muster.core.group.HeartbeatValidation.past;
+
+import io.muster.core.collection.Partitions;
+import io.muster.core.limit.ClientLimit;
+import io.muster.core.limit.MessageSizeLimits;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.GroupCommand.MemberKey;
+import io.muster.core.message.ObservedGroup;
+import io.muster.core.message.Response.Refused;
+import io.muster.core.state.HistoryMessages;
+import io.muster.core.value.ClassicGroup;
+import io.muster.core.value.ClassicProfile;
+import io.muster.core.value.ClassicSubscription;
+import io.muster.core.value.ClientInfo;
+import io.muster.core.value.MusterMembers;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Joins a broker's description of a classic group with what the gateways have seen of it, or says why it cannot be
+ * upgraded (ADR 15).
+ */
+public final class ClassicConversion {
+
+    /** The Java consumer's default, for a member whose JoinGroup no live gateway has seen. Its next one corrects this. */
+    public static final int DEFAULT_REBALANCE_TIMEOUT_MILLIS = 300_000;
+
+    private static final String MALFORMED = "the embedded consumer protocol is malformed.";
+    private static final String CUSTOM_ASSIGNOR =
+            "an unsupported custom assignor is in use. Please refer to the documentation or"
+                    + " switch to a default assignor before re-attempting the upgrade.";
+
+    /** The classic group's state at the broker. */
+    public enum State {
+        STABLE,
+        PREPARING_REBALANCE,
+        COMPLETING_REBALANCE
+    }
+
+    /**
+     * A consumer as the broker describes it. Only a stable group shows subscriptions and assignments, and none shows timeouts.
+     *
+     * @param assigned null if the assignment is malformed
+     * @param hasUserData whether the assignment has data of a custom assignor
+     */
+    public record Listed(
+            String memberId,
+            @Nullable String instanceId,
+            ClientInfo client,
+            ClassicSubscription subscription,
+            @Nullable Partitions<String> assigned,
+            boolean hasUserData) {}
+
+    /**
+     * @param outcome {@link ClaimOutcome.Convertible}, {@link ClaimOutcome.OwnedElsewhere}, or {@link ClaimOutcome.Unavailable} if that may change soon
+     * @param pendingMembers must be removed at the broker before the outcome is reported
+     */
+    public record Result(ClaimOutcome outcome, List<MemberKey> pendingMembers) {}
+
+    private final State state;
+    private final List<Listed> listed;
+    private final ClaimOperation.ReadMembers asked;
+    private final Map<String, ObservedGroup.Member> observed = new HashMap<>();
+
+    private ClassicConversion(State state, List<Listed> listed, ClaimOperation.ReadMembers asked) {
+        this.state = state;
+        this.listed = listed;
+        this.asked = asked;
+        asked.observed().members().forEach(member -> observed.put(member.memberId(), member));
+    }
+
+    /** The first reading of a group changes nothing at the broker. */
+    public static Result decide(State state, List<Listed> consumers, ClaimOperation.ReadMembers asked) {
+        ClassicConversion conversion = new ClassicConversion(state, consumers, asked);
+        ClaimOutcome outcome = conversion.outcome();
+        boolean takesOver = asked.asked().intercepts() && outcome instanceof ClaimOutcome.Convertible;
+        return new Result(outcome, takesOver ? conversion.pendingMembers() : List.of());
+    }
+
+    private ClaimOutcome outcome() {
+        if (listed.isEmpty()) {
+            return new ClaimOutcome.Unavailable("the classic members have just left");
+        }
+        if (listed.stream().anyMatch(member -> MusterMembers.isPlaceholder(member.instanceId()))) {
+            return new ClaimOutcome.Unavailable("the classic members have just returned to the brokers");
+        }
+        if (listed.size() > asked.maxSize()) {
+            return refusal("the group size exceeds the consumer group maximum size.");
+        }
+        List<Listed> unseen = listed.stream()
+                .filter(member -> !observed.containsKey(member.memberId()))
+                .toList();
+        if (!unseen.isEmpty()) {
+            return ofUnseenMembers(unseen);
+        }
+        if (state == State.COMPLETING_REBALANCE && listed.size() > 1) {
+            // A broker never answers the waiting SyncGroup of a member that it removes.
+            return new ClaimOutcome.Unavailable("the classic members wait for their leader's assignment");
+        }
+        return state == State.STABLE ? ofStableGroup() : ofRebalancingGroup();
+    }
+
+    /** The ids that the broker has handed out and does not list yet. It would wait for their joins before it answers the claim's. */
+    private List<MemberKey> pendingMembers() {
+        Set<String> ids = listed.stream().map(Listed::memberId).collect(Collectors.toSet());
+        return asked.observed().members().stream()
+                .filter(member -> member.generation() < 0 && !ids.contains(member.memberId()))
+                .map(member -> new MemberKey(member.memberId(), ""))
+                .toList();
+    }
+
+    private ClaimOutcome ofUnseenMembers(List<Listed> unseen) {
+        String who = HistoryMessages.abbreviated(unseen.stream()
+                .map(member -> member.memberId() + " (client " + member.client().clientId() + " at "
+                        + member.client().clientHost() + ")")
+                .toList());
+        return asked.observed().conclusive()
+                ? refusal("these members do not use a gateway of Muster: " + who + ".")
+                : new ClaimOutcome.Unavailable("no gateway has seen these classic members yet: " + who);
+    }
+
+    private ClaimOutcome ofStableGroup() {
+        List<ClassicGroup.Member> members = new ArrayList<>();
+        for (Listed member : listed) {
+            Partitions<String> assigned = member.assigned();
+            if (member.hasUserData()) {
+                return refusal(CUSTOM_ASSIGNOR);
+            }
+            if (assigned == null || member.subscription().profile().version() < 0) {
+                return refusal(MALFORMED);
+            }
+            members.add(converted(
+                    member, withSeenProfile(member.subscription(), seen(member).subscription()), assigned));
+        }
+        return convertible(members);
+    }
+
+    /** The broker's subscription with the timeouts and protocols of the member's JoinGroup, if a gateway has seen one. */
+    private static ClassicSubscription withSeenProfile(
+            ClassicSubscription described, @Nullable ClassicSubscription seen) {
+        if (seen == null) {
+            return described;
+        }
+        ClassicProfile profile = new ClassicProfile(
+                seen.profile().sessionTimeoutMillis(),
+                seen.profile().protocols(),
+                described.profile().version());
+        return new ClassicSubscription(
+                profile, seen.rebalanceTimeoutMillis(), described.topics(), described.rackId(), described.owned());
+    }
+
+    /**
+     * A member that has not been sent its new assignment has what it kept while it joined. Only the gateways know this, so what they
+     * have seen must be the latest: an older assignment may name partitions that another member reads by now.
+     */
+    private ClaimOutcome ofRebalancingGroup() {
+        int generation = generation();
+        if (generation < 0) {
+            // The broker counts on from the group's earlier lives, so the claim's generation could not be validated.
+            return new ClaimOutcome.Unavailable("the classic group is in its first rebalance");
+        }
+        List<ClassicGroup.Member> members = new ArrayList<>();
+        for (Listed member : listed) {
+            ObservedGroup.Member seen = seen(member);
+            ClassicSubscription subscription = seen.subscription();
+            if (seen.hasUserData()) {
+                return refusal(CUSTOM_ASSIGNOR);
+            }
+            boolean isOutdated =
+                    !asked.observed().complete() || (seen.generation() >= 0 && seen.generation() < generation);
+            if (subscription == null || isOutdated) {
+                return new ClaimOutcome.Unavailable("the classic group is rebalancing");
+            }
+            if (subscription.profile().version() < 0) {
+                return refusal(MALFORMED);
+            }
+            members.add(
+                    converted(member, subscription, Objects.requireNonNullElse(seen.assigned(), subscription.owned())));
+        }
+        return convertible(members);
+    }
+
+    /** The newest generation in which a member was seen; -1 if there is none. */
+    private int generation() {
+        return listed.stream().mapToInt(member -> seen(member).generation()).reduce(-1, Math::max);
+    }
+
+    private ClaimOutcome convertible(List<ClassicGroup.Member> members) {
+        members.sort(Comparator.comparing(ClassicGroup.Member::memberId));
+        ClassicGroup converted = new ClassicGroup(Math.max(1, generation()), state != State.STABLE, members);
+        return converted.storedBytesAtMost() > MessageSizeLimits.DEFAULT.entryBytes()
+                ? refusal("its subscriptions and assignments are too large to be taken over at once.")
+                : limitRefusal(converted)
+                        .map(why -> refusal("it is past a limit. " + why))
+                        .orElseGet(() -> new ClaimOutcome.Convertible(converted));
+    }
+
+    /** Why a classic group is too large to become a consumer group. */
+    private static Optional<String> limitRefusal(ClassicGroup group) {
+        return group.members().stream()
+                .flatMap(member -> limitRefusal(member).stream())
+                .findFirst()
+                .or(() -> past(ClientLimit.GROUP_TOPICS, group.topics().size()))
+                .map(Refused::message);
+    }
+
+    private static Optional<Refused> limitRefusal(ClassicGroup.Member member) {
+        List<String> topics = member.subscription().topics();
+        return longStrings(Arrays.asList(
+                        member.memberId(),
+                        member.instanceId(),
+                        member.subscription().rackId(),
+                        member.client().clientId()))
+                .or(() -> protocolsRefusal(member.subscription().profile()))
+                .or(() -> past(ClientLimit.SUBSCRIBED_TOPICS, topics.size()))
+                .or(() -> longStrings(topics));
+    }
+
+    /** Why a classic member names too many protocols, or too long ones. */
+    public static Optional<Refused> protocolsRefusal(ClassicProfile profile) {
+        return past(ClientLimit.CLASSIC_PROTOCOLS, profile.protocols().size())
+                .or(() -> longStrings(profile.protocols()));
+    }
+
+    private ObservedGroup.Member seen(Listed member) {
+        return Objects.requireNonNull(observed.get(member.memberId()));
+    }
+
+    private static ClassicGroup.Member converted(
+            Listed member, ClassicSubscription subscription, Partitions<String> assigned) {
+        return new ClassicGroup.Member(member.memberId(), member.instanceId(), member.client(), subscription, assigned);
+    }
+
+    private static ClaimOutcome refusal(String reason) {
+        return new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.UNCONVERTIBLE_CONSUMERS, reason);
+    }
+}
