@@ -7,6 +7,7 @@ import io.muster.gateway.broker.BrokerNetwork;
 import io.muster.gateway.broker.CoordinatorLookup;
 import io.muster.gateway.broker.KnownBrokers;
 import io.muster.gateway.coordinator.ClaimExecutor;
+import io.muster.support.ThreadOwner;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +23,7 @@ import org.apache.kafka.common.Node;
 public final class BrokerClaimExecutor implements ClaimExecutor, AutoCloseable {
     private static final ClaimOutcome STOPPING = new ClaimOutcome.Unavailable("the gateway is stopping");
 
+    private final ThreadOwner owner = new ThreadOwner();
     private final BrokerNetwork network;
     private final BrokerClaims.Shared shared;
     private final CoordinatorLookup coordinators;
@@ -71,6 +73,7 @@ public final class BrokerClaimExecutor implements ClaimExecutor, AutoCloseable {
     }
 
     private void execute(ClaimTask task) {
+        assert owner.isCurrent();
         if (task.operation() instanceof ClaimOperation.Join) {
             latestJoins.put(task.groupId(), task);
         }
@@ -96,7 +99,7 @@ public final class BrokerClaimExecutor implements ClaimExecutor, AutoCloseable {
 
     private void end(ClaimTask task, ClaimOutcome outcome) {
         running.remove(task);
-        task.end(outcome);
+        task.report(outcome);
     }
 
     private BrokerClaims broker(Node node) {

@@ -163,7 +163,7 @@ final class BrokerClaims {
                 ? completedFuture(OffsetsDigest.EMPTY)
                 : inspector.offsets(task.groupId());
         return offsets.thenCompose(digest -> {
-            task.progress(new ClaimOutcome.Vacant(digest));
+            task.report(new ClaimOutcome.Vacant(digest));
             return yieldingInABurst(
                     task,
                     () -> joins.useLater(
@@ -197,7 +197,7 @@ final class BrokerClaims {
 
     /** Reports when the broker lists our member, though it has not answered the join: from then on nobody else gets in. */
     CompletableFuture<ClaimOutcome> joinNow(ClaimTask task, int sessionTimeoutMillis) {
-        return join(task, sessionTimeoutMillis, () -> task.progress(new ClaimOutcome.Locked()));
+        return join(task, sessionTimeoutMillis, () -> task.report(new ClaimOutcome.Locked()));
     }
 
     CompletableFuture<ClaimOutcome> join(ClaimTask task, int sessionTimeoutMillis, Runnable whenListed) {

@@ -1,5 +1,6 @@
 package io.muster.gateway.broker.claim;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.value.ClaimMarks;
@@ -23,7 +24,11 @@ final class ClaimTask {
     private final BooleanSupplier givenUp;
     private final Consumer<ClaimOutcome> report;
     private final CompletableFuture<Boolean> prioritized = new CompletableFuture<>();
+
+    @GuardedBy("this")
     private boolean begun;
+
+    @GuardedBy("this")
     private boolean ended;
 
     ClaimTask(ClaimExecutor.Task request, BooleanSupplier givenUp, Consumer<ClaimOutcome> report) {
@@ -59,17 +64,10 @@ final class ClaimTask {
         return ended;
     }
 
-    /** Reports an outcome that is not the end. */
-    synchronized void progress(ClaimOutcome outcome) {
+    /** Does nothing after a final outcome. */
+    synchronized void report(ClaimOutcome outcome) {
         if (!ended) {
-            report.accept(outcome);
-        }
-    }
-
-    /** Does nothing after the first time. */
-    synchronized void end(ClaimOutcome outcome) {
-        if (!ended) {
-            ended = true;
+            ended = outcome.isFinal();
             report.accept(outcome);
         }
     }

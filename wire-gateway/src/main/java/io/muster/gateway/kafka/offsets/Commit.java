@@ -119,8 +119,7 @@ final class Commit {
     /** Sends the commit with the client's own identity. */
     CompletableFuture<OffsetCommitResponseData> sendUnchanged(ClientUpstream upstream) {
         OffsetCommitRequestData same = topics.translated() ? known() : request.duplicate();
-        return upstream.call(messages.api(), messages.upstreamVersion(), messages.toUpstream(same))
-                .thenApply(messages::fromUpstream);
+        return messages.send(same, false, upstream);
     }
 
     private CompletableFuture<OffsetCommitResponseData> send(
@@ -128,8 +127,7 @@ final class Commit {
         some.setMemberId(identity.memberId())
                 .setGenerationIdOrMemberEpoch(identity.generation())
                 .setGroupInstanceId(null);
-        return upstream.call(messages.api(), messages.versionUnderClaim(), messages.toUpstream(some))
-                .thenApply(messages::fromUpstream);
+        return messages.send(some, true, upstream);
     }
 
     /** Whether upstream refused the claim's identity rather than the commit. */

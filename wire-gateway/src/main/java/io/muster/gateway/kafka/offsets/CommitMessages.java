@@ -1,48 +1,71 @@
 package io.muster.gateway.kafka.offsets;
 
 import io.muster.core.message.CommitCommand;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** A client's commit as an OffsetCommit, whichever API it came by, and the translation back to that API. */
-interface CommitMessages {
-    ApiKeys api();
+/** A client's OffsetCommit, and the versions in which it goes to the broker. {@link TransactionalMessages} translates the other API to it. */
+sealed class CommitMessages permits TransactionalMessages {
+    private static final short FIRST_WITH_TOPIC_IDS = 10;
 
-    CommitCommand.Kind kind();
+    private final OffsetCommitRequestData request;
+    private final short version;
+    private final short upstreamVersion;
 
-    /** Empty for a plain commit. */
-    String transactionalId();
+    CommitMessages(OffsetCommitRequestData request, short version, short upstreamMaxVersion) {
+        this.request = request;
+        this.version = version;
+        this.upstreamVersion = (short) Math.min(version, upstreamMaxVersion);
+    }
+
+    OffsetCommitRequestData request() {
+        return request;
+    }
 
     /** The client's. */
-    short version();
+    short version() {
+        return version;
+    }
 
-    /** The version in which the request goes upstream as the client sent it. */
-    short upstreamVersion();
-
-    /** The version in which it goes upstream under the claim; one that can name a member. */
-    short versionUnderClaim();
-
-    /** The first version whose topics come by id. */
-    short firstWithTopicIds();
-
-    OffsetCommitRequestData request();
-
-    /** The client's request with the member and topics of this one. */
-    ApiMessage toUpstream(OffsetCommitRequestData request);
-
-    OffsetCommitResponseData fromUpstream(ApiMessage response);
-
-    ApiMessage toClient(OffsetCommitResponseData answer);
+    /** The version in which the request goes to the broker with the client's own identity. */
+    short upstreamVersion() {
+        return upstreamVersion;
+    }
 
     /** Whether the client names topics by id. */
-    default boolean isByTopicId() {
-        return version() >= firstWithTopicIds();
+    boolean isByTopicId() {
+        return version >= firstWithTopicIds();
     }
 
     /** Whether the broker gets names where the client sent ids. */
-    default boolean isTranslated() {
-        return isByTopicId() && upstreamVersion() < firstWithTopicIds();
+    boolean isTranslated() {
+        return isByTopicId() && upstreamVersion < firstWithTopicIds();
+    }
+
+    short firstWithTopicIds() {
+        return FIRST_WITH_TOPIC_IDS;
+    }
+
+    CommitCommand.Kind kind() {
+        return CommitCommand.Kind.PLAIN;
+    }
+
+    /** Empty for a plain commit. */
+    String transactionalId() {
+        return "";
+    }
+
+    /** Sends the client's request with the member and topics of {@code changed}. */
+    CompletableFuture<OffsetCommitResponseData> send(
+            OffsetCommitRequestData changed, boolean underClaim, ClientUpstream upstream) {
+        return upstream.call(ApiKeys.OFFSET_COMMIT, upstreamVersion, changed)
+                .thenApply(OffsetCommitResponseData.class::cast);
+    }
+
+    ApiMessage toClient(OffsetCommitResponseData answer) {
+        return answer;
     }
 }

@@ -41,7 +41,7 @@ final class GroupCommits {
      *
      * @param named completes when the names of the commit's topics are known
      * @param deadlineNanos until when it is tried again, on the clock of the connection's thread
-     * @param onAdmission whether the group may be Muster's, so that its coordinator is asked
+     * @param needsAdmission whether the group may be Muster's, so that its coordinator is asked
      * @param refusedEarly whether the client has already got an error, after which the commit is not sent
      */
     CompletableFuture<OffsetCommitResponseData> submit(
@@ -119,12 +119,14 @@ final class GroupCommits {
         }
     }
 
+    /** The coordinator's errors carry Kafka's names. */
     private static Errors errorOf(Response response) {
         if (response instanceof Response.CommitRefused refused) {
-            return OffsetErrors.of(refused.error());
+            return Errors.valueOf(refused.error().name());
         }
-        return OffsetErrors.of(
-                response instanceof Response.Refused refused ? refused.error() : GroupError.COORDINATOR_NOT_AVAILABLE);
+        return response instanceof Response.Refused refused
+                ? Errors.valueOf(refused.error().name())
+                : Errors.COORDINATOR_NOT_AVAILABLE;
     }
 
     /** Sends commits in order, until one waits for the coordinator or for commits under another identity. */
@@ -251,6 +253,7 @@ final class GroupCommits {
         pending.answer.completeExceptionally(failure);
     }
 
+    /** A commit passes these in order, and goes back to AWAITING_ADMISSION if the broker refuses the claim's identity. */
     private enum Stage {
         RESOLVING_TOPICS,
         AWAITING_ADMISSION,

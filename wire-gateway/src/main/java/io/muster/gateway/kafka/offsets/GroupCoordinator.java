@@ -12,12 +12,8 @@ public interface GroupCoordinator {
     CompletableFuture<Response> ask(Command command);
 
     /** Whether this command may still be sent. If not, it is refused and must not be tried again. */
-    default boolean isWanted(Command command) {
-        return true;
-    }
+    boolean isWanted(Command command);
 
     /** The latest logical times that the shards have announced. Coordinators use them to order connections. */
-    default List<ShardTime> shardTimes() {
-        return List.of();
-    }
+    List<ShardTime> shardTimes();
 }

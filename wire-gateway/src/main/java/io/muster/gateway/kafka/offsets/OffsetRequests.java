@@ -5,6 +5,7 @@ import io.muster.core.message.CommitCommand;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.message.Response;
 import io.muster.gateway.kafka.order.ConnectionThread;
+import io.muster.support.ThreadOwner;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +23,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** The offset requests of one client connection about groups that Muster owns. Commits belong to the connection's thread. */
 public final class OffsetRequests {
+    private final ThreadOwner owner = new ThreadOwner();
     private final String connectionId;
     private final AtomicLong lastAdmission = new AtomicLong();
     private final RetryingCoordinator coordinator;
@@ -74,6 +76,7 @@ public final class OffsetRequests {
 
     /** Ends the shared admissions of these groups, so that the coordinator checks the next commit. On the connection's thread. */
     public void endAdmissions(Set<String> groupIds) {
+        assert owner.isCurrent();
         groupIds.forEach(admissions::end);
     }
 
@@ -101,7 +104,7 @@ public final class OffsetRequests {
             boolean needsAdmission,
             BooleanSupplier refusedEarly) {
         return commit(
-                new PlainMessages(request, version, upstream.maxVersion(ApiKeys.OFFSET_COMMIT)),
+                new CommitMessages(request, version, upstream.maxVersion(ApiKeys.OFFSET_COMMIT)),
                 deadlineNanos,
                 needsAdmission,
                 refusedEarly);
@@ -125,10 +128,19 @@ public final class OffsetRequests {
 
     private CompletableFuture<ApiMessage> commit(
             CommitMessages messages, long deadlineNanos, boolean needsAdmission, BooleanSupplier refusedEarly) {
+        assert owner.isCurrent();
         CompletableFuture<Commit> named = names.resolve(upstream, Commit.topicIds(messages), messages.isTranslated())
                 .thenApply(resolved -> new Commit(messages, resolved));
-        CompletableFuture<OffsetCommitResponseData> answer =
-                submit(messages.request().groupId(), named, deadlineNanos, needsAdmission, refusedEarly);
+        String groupId = messages.request().groupId();
+        GroupCommits queue =
+                commits.computeIfAbsent(groupId, id -> new GroupCommits(coordinator, upstream, admissions));
+        CompletableFuture<OffsetCommitResponseData> answer = queue.submit(
+                        named, deadlineNanos, needsAdmission, refusedEarly)
+                .whenComplete((response, failure) -> {
+                    if (queue.isEmpty()) {
+                        commits.remove(groupId, queue);
+                    }
+                });
         return named.thenCompose(commit -> answer.thenCompose(response -> commit.withUnknownTopics(response, upstream)))
                 .thenApply(messages::toClient);
     }
@@ -144,23 +156,6 @@ public final class OffsetRequests {
         return version >= FetchByName.FIRST_WITH_TOPIC_IDS && upstreamMax < FetchByName.FIRST_WITH_TOPIC_IDS
                 ? new FetchByName(upstream, names).fetch(request, upstreamMax)
                 : upstream.call(ApiKeys.OFFSET_FETCH, lowered, request).thenApply(OffsetFetchResponseData.class::cast);
-    }
-
-    /** A group's queue is dropped once all of its commits are answered. */
-    private CompletableFuture<OffsetCommitResponseData> submit(
-            String groupId,
-            CompletableFuture<Commit> named,
-            long deadlineNanos,
-            boolean needsAdmission,
-            BooleanSupplier refusedEarly) {
-        GroupCommits ofGroup =
-                commits.computeIfAbsent(groupId, id -> new GroupCommits(coordinator, upstream, admissions));
-        return ofGroup.submit(named, deadlineNanos, needsAdmission, refusedEarly)
-                .whenComplete((answer, failure) -> {
-                    if (ofGroup.isEmpty()) {
-                        commits.remove(groupId, ofGroup);
-                    }
-                });
     }
 
     /** Number of groups whose commits are not all answered. */

@@ -5,10 +5,12 @@ import io.muster.core.message.CommitCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.kafka.order.ConnectionThread;
+import io.muster.support.Backoff;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -21,8 +23,7 @@ final class RetryingCoordinator {
             GroupError.NOT_COORDINATOR, GroupError.COORDINATOR_NOT_AVAILABLE, GroupError.COORDINATOR_LOAD_IN_PROGRESS);
     private static final Response UNAVAILABLE =
             new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, "The coordinator could not be asked.");
-    private static final long FIRST_PAUSE_NANOS = Duration.ofMillis(20).toNanos();
-    private static final int MAX_DOUBLINGS = 6;
+    private static final Backoff BACKOFF = new Backoff(20, 1_280);
 
     private final GroupCoordinator coordinator;
     private final ConnectionThread thread;
@@ -46,16 +47,8 @@ final class RetryingCoordinator {
      * The coordinator's answer, its last refusal if that is all that came until the deadline; never exceptional. It is asked once in
      * any case.
      *
-     * @param deadlineNanos on the thread's clock
-     */
-    CompletableFuture<Response> ask(Command command, long deadlineNanos) {
-        return ask(() -> command, deadlineNanos, 0);
-    }
-
-    /**
-     * The same.
-     *
      * @param command made anew for each try
+     * @param deadlineNanos on the thread's clock
      */
     CompletableFuture<Response> ask(Supplier<? extends Command> command, long deadlineNanos) {
         return ask(command, deadlineNanos, 0);
@@ -66,7 +59,7 @@ final class RetryingCoordinator {
         if (tries == 0) {
             task.run();
         } else {
-            var unused = thread.schedule(Duration.ofNanos(pauseNanos(tries - 1)), task);
+            var unused = thread.schedule(Duration.ofMillis(BACKOFF.delayMillis(tries)), task);
         }
     }
 
@@ -78,7 +71,7 @@ final class RetryingCoordinator {
     }
 
     private CompletableFuture<Response> ask(Supplier<? extends Command> command, long deadlineNanos, int refusals) {
-        long nextNanos = thread.nanoTime() + pauseNanos(refusals);
+        long nextNanos = thread.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BACKOFF.delayMillis(refusals + 1));
         Command asked = command.get();
         return coordinator
                 .ask(asked)
@@ -99,9 +92,5 @@ final class RetryingCoordinator {
         CompletableFuture<Void> paused = new CompletableFuture<>();
         var unused = thread.schedule(pause, () -> paused.complete(null));
         return paused.thenCompose(over -> ask(command, deadlineNanos, refusals));
-    }
-
-    private static long pauseNanos(int refusals) {
-        return FIRST_PAUSE_NANOS << Math.min(refusals, MAX_DOUBLINGS);
     }
 }

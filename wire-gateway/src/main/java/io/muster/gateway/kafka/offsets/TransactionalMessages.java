@@ -1,6 +1,7 @@
 package io.muster.gateway.kafka.offsets;
 
 import io.muster.core.message.CommitCommand;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
@@ -19,54 +20,55 @@ import org.apache.kafka.common.protocol.ApiMessage;
 /**
  * TxnOffsetCommit. Without a member's fields it could not be fenced, so versions 0 to 2 go upstream as 3; it never crosses from 4 to
  * 5 or back, since version 5 adds the partition to the transaction by itself.
- *
- * @param original the client's
- * @param version the client's
- * @param upstreamMaxVersion the newest that upstream has
  */
-record TransactionalMessages(TxnOffsetCommitRequestData original, short version, short upstreamMaxVersion)
-        implements CommitMessages {
+final class TransactionalMessages extends CommitMessages {
     private static final short FIRST_WITH_TOPIC_IDS = 6;
     private static final short FIRST_THAT_ADDS_PARTITIONS = 5;
     private static final short FIRST_WITH_MEMBER = 3;
 
+    private final TxnOffsetCommitRequestData original;
+
+    TransactionalMessages(TxnOffsetCommitRequestData original, short version, short upstreamMaxVersion) {
+        super(plain(original), version, upstreamMaxVersion);
+        this.original = original;
+    }
+
     /** Whether upstream has no version that can express the request. */
     boolean isUnsupportedUpstream() {
-        return version >= FIRST_THAT_ADDS_PARTITIONS && upstreamVersion() < FIRST_THAT_ADDS_PARTITIONS;
+        return version() >= FIRST_THAT_ADDS_PARTITIONS && upstreamVersion() < FIRST_THAT_ADDS_PARTITIONS;
     }
 
     @Override
-    public ApiKeys api() {
-        return ApiKeys.TXN_OFFSET_COMMIT;
-    }
-
-    @Override
-    public String transactionalId() {
+    String transactionalId() {
         return original.transactionalId();
     }
 
     @Override
-    public CommitCommand.Kind kind() {
+    CommitCommand.Kind kind() {
         return CommitCommand.Kind.TRANSACTIONAL;
     }
 
-    @Override
-    public short upstreamVersion() {
-        return (short) Math.min(version, upstreamMaxVersion);
-    }
-
-    @Override
-    public short versionUnderClaim() {
+    /** A version that can name a member. */
+    short versionUnderClaim() {
         return (short) Math.max(upstreamVersion(), FIRST_WITH_MEMBER);
     }
 
     @Override
-    public short firstWithTopicIds() {
-        return FIRST_WITH_TOPIC_IDS;
+    CompletableFuture<OffsetCommitResponseData> send(
+            OffsetCommitRequestData changed, boolean underClaim, ClientUpstream upstream) {
+        return upstream.call(
+                        ApiKeys.TXN_OFFSET_COMMIT,
+                        underClaim ? versionUnderClaim() : upstreamVersion(),
+                        toUpstream(changed))
+                .thenApply(TransactionalMessages::fromUpstream);
     }
 
     @Override
-    public OffsetCommitRequestData request() {
+    short firstWithTopicIds() {
+        return FIRST_WITH_TOPIC_IDS;
+    }
+
+    private static OffsetCommitRequestData plain(TxnOffsetCommitRequestData original) {
         return new OffsetCommitRequestData()
                 .setGroupId(original.groupId())
                 .setMemberId(original.memberId())
@@ -90,8 +92,7 @@ record TransactionalMessages(TxnOffsetCommitRequestData original, short version,
                         .toList());
     }
 
-    @Override
-    public ApiMessage toUpstream(OffsetCommitRequestData changed) {
+    private ApiMessage toUpstream(OffsetCommitRequestData changed) {
         return new TxnOffsetCommitRequestData()
                 .setTransactionalId(original.transactionalId())
                 .setProducerId(original.producerId())
@@ -118,8 +119,7 @@ record TransactionalMessages(TxnOffsetCommitRequestData original, short version,
                         .toList());
     }
 
-    @Override
-    public OffsetCommitResponseData fromUpstream(ApiMessage response) {
+    static OffsetCommitResponseData fromUpstream(ApiMessage response) {
         TxnOffsetCommitResponseData transactional = (TxnOffsetCommitResponseData) response;
         OffsetCommitResponseData plain =
                 new OffsetCommitResponseData().setThrottleTimeMs(transactional.throttleTimeMs());
@@ -137,7 +137,7 @@ record TransactionalMessages(TxnOffsetCommitRequestData original, short version,
     }
 
     @Override
-    public ApiMessage toClient(OffsetCommitResponseData answer) {
+    ApiMessage toClient(OffsetCommitResponseData answer) {
         TxnOffsetCommitResponseData transactional =
                 new TxnOffsetCommitResponseData().setThrottleTimeMs(answer.throttleTimeMs());
         for (OffsetCommitResponseTopic topic : answer.topics()) {

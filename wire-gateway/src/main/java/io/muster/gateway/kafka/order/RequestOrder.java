@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.order;
 
+import io.muster.support.ThreadOwner;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ public final class RequestOrder {
      */
     public record Begun(boolean forwarded, CompletableFuture<?> done) {}
 
+    private final ThreadOwner owner = new ThreadOwner();
     private final ConnectionThread thread;
     private final Duration heartbeatMaxWait;
     private final Runnable whenEmpty;
@@ -59,6 +61,7 @@ public final class RequestOrder {
      * @param deadlineNanos until when it waits for earlier ones that have begun, on the thread's clock
      */
     public void enter(OrderingKey key, long deadlineNanos, Request request) {
+        assert owner.isCurrent();
         Entry entry = new Entry(key, deadlineNanos, request);
         for (Entry earlier : unfinished) {
             if ((entry.groupBits & earlier.groupBits) != 0 && entry.mustWaitFor(earlier)) {

@@ -15,6 +15,7 @@ import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
+import io.muster.gateway.kafka.offsets.DirectCoordinator;
 import io.muster.gateway.kafka.offsets.OffsetRequests;
 import io.muster.gateway.kafka.offsets.TopicNames;
 import io.muster.gateway.kafka.order.ConnectionThread;
@@ -38,7 +39,7 @@ public abstract class OpenSession implements ClientSession, ClientUpstream {
             this, new PermissionRefresh(Duration.ofMinutes(1), thread::nanoTime, () -> 0), PermissionMemory.ofHeap());
 
     protected OpenSession(Coordinator coordinator) {
-        this.offsets = new OffsetRequests(coordinator::submit, this, new TopicNames(), thread);
+        this.offsets = new OffsetRequests(new DirectCoordinator(coordinator::submit), this, new TopicNames(), thread);
     }
 
     /** A request as it arrives. */

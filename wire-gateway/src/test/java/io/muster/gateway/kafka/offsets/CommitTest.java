@@ -92,7 +92,7 @@ class CommitTest {
                 .setMemberId("a")
                 .setGenerationIdOrMemberEpoch(1)
                 .setTopics(List.of(topic(NAMED, 0), topic(UNNAMED, 1)));
-        return new Commit(new PlainMessages(request, (short) 10, (short) upstreamVersion), Map.of(NAMED, "t"));
+        return new Commit(new CommitMessages(request, (short) 10, (short) upstreamVersion), Map.of(NAMED, "t"));
     }
 
     private static OffsetCommitRequestTopic topic(Uuid id, int partition) {

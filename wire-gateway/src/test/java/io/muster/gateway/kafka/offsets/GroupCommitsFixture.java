@@ -51,7 +51,7 @@ abstract class GroupCommitsFixture {
 
     Commit plain(OffsetCommitRequestData request, int version) {
         return new Commit(
-                new PlainMessages(request, (short) version, upstream.maxVersion(ApiKeys.OFFSET_COMMIT)), Map.of());
+                new CommitMessages(request, (short) version, upstream.maxVersion(ApiKeys.OFFSET_COMMIT)), Map.of());
     }
 
     static OffsetCommitRequestData request(long offset) {

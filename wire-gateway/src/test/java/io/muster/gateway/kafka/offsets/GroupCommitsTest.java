@@ -194,7 +194,7 @@ class GroupCommitsTest extends GroupCommitsFixture {
                 request.topics().get(0),
                 new OffsetCommitRequestTopic().setTopicId(gone).setPartitions(List.of(partition(0, 5)))));
         CompletableFuture<OffsetCommitResponseData> answer =
-                submit(new Commit(new PlainMessages(request, (short) 10, (short) 9), Map.of(id, "t")));
+                submit(new Commit(new CommitMessages(request, (short) 10, (short) 9), Map.of(id, "t")));
 
         // When
         coordinator.admitAll(OLD);

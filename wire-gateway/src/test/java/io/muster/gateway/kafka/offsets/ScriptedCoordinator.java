@@ -5,6 +5,7 @@ import io.muster.core.message.CommitCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.ClaimIdentity;
 import io.muster.core.value.GroupError;
+import io.muster.core.value.ShardTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -48,6 +49,16 @@ final class ScriptedCoordinator implements GroupCoordinator {
 
     Set<CommitCommand.TopicPartition> partitionsOfLast() {
         return asked.get(asked.size() - 1).admit().partitions();
+    }
+
+    @Override
+    public boolean isWanted(Command command) {
+        return true;
+    }
+
+    @Override
+    public List<ShardTime> shardTimes() {
+        return List.of();
     }
 
     @Override

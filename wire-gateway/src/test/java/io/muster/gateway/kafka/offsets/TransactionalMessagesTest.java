@@ -38,7 +38,7 @@ class TransactionalMessagesTest {
 
     @ParameterizedTest
     @CsvSource({"5,4", "6,4"})
-    void version_thatUpstreamCannotBeTold_isRefused(int client, int upstream) {
+    void version_thatTheBrokerCannotExpress_isRefused(int client, int upstream) {
         // When
         TransactionalMessages messages = new TransactionalMessages(request(), (short) client, (short) upstream);
 
@@ -77,7 +77,7 @@ class TransactionalMessagesTest {
         TransactionalMessages messages = new TransactionalMessages(request(), (short) 6, (short) 6);
 
         // When
-        OffsetCommitResponseData plain = messages.fromUpstream(response);
+        OffsetCommitResponseData plain = TransactionalMessages.fromUpstream(response);
 
         // Then
         assertThat(messages.toClient(plain)).isEqualTo(response);
