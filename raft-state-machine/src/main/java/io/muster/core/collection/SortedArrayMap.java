@@ -2,6 +2,7 @@ package io.muster.core.collection;
 
 import java.util.AbstractMap;
 import java.util.AbstractSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -56,18 +57,7 @@ final class SortedArrayMap<K extends Comparable<? super K>, V> extends AbstractM
     }
 
     private int placeOf(K key) {
-        int low = 0;
-        int high = keys.size() - 1;
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
-            int order = keys.get(middle).compareTo(key);
-            if (order == 0) {
-                return middle;
-            }
-            low = order < 0 ? middle + 1 : low;
-            high = order < 0 ? high : middle - 1;
-        }
-        return -low - 1;
+        return Collections.binarySearch(keys, key);
     }
 
     @Override

@@ -67,7 +67,7 @@ record ClassicAnswers(ConsumerReconciler steps, GroupDraft draft, int index, Arr
         if (topics.unknownAmong(reported.byKey().keySet()).isEmpty()) {
             return owned;
         }
-        Map<UUID, String> names = ConsumerHandOvers.topicNames(draft);
+        Map<UUID, String> names = NamedPartitions.topicNames(draft);
         return owned.plus(member.held().filter((topic, partition) -> !names.containsKey(topic)));
     }
 
@@ -78,7 +78,7 @@ record ClassicAnswers(ConsumerReconciler steps, GroupDraft draft, int index, Arr
                 && !member.current().isRevoking()) {
             return Optional.of(toRejoin(member));
         }
-        Map<UUID, String> names = ConsumerHandOvers.topicNames(draft);
+        Map<UUID, String> names = NamedPartitions.topicNames(draft);
         Map<String, SortedSet<Integer>> byName = new TreeMap<>();
         member.current()
                 .assigned()

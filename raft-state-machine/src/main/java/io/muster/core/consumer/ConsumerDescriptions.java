@@ -59,8 +59,7 @@ final class ConsumerDescriptions {
             ConsumerMember member, SortedMap<UUID, String> names) {
         MemberSet profile = member.profile();
         return new GroupDescription.DescribedConsumerMember(
-                new GroupDescription.MemberIdentity(
-                        profile.memberId(), profile.instanceId(), profile.rackId(), member.epoch(), profile.client()),
+                member.identity(),
                 profile.subscribedTopicNames(),
                 profile.subscribedTopicRegex(),
                 member.held().filter((topic, partition) -> names.containsKey(topic)),

@@ -53,7 +53,7 @@ record ConsumerGroup(GroupSet status, ConsumerMembers members, Migration migrati
 
     @Override
     public boolean isReconciled() {
-        return groupEpoch() == assignmentEpoch() && members.areReconciledTo(assignmentEpoch());
+        return groupEpoch() == assignmentEpoch() && members.index().isReconciledTo(assignmentEpoch());
     }
 
     /** A member that waits only for its pattern to be resolved counts as reconciled. */

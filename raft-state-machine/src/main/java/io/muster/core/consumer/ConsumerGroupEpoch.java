@@ -3,26 +3,14 @@ package io.muster.core.consumer;
 import io.muster.core.group.EpochRecords;
 import io.muster.core.group.MemberRemoval;
 import io.muster.core.message.ConsumerGroupRecord.GroupSet;
-import io.muster.core.state.Derivation;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.HistoryMessages;
-import io.muster.core.state.KnownTopics;
 import io.muster.core.value.HistoryEntry.Reason;
-import io.muster.core.value.TopicInfo;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.SortedSet;
 
 /** Raises the group epoch, which makes a new target due. */
 final class ConsumerGroupEpoch {
     /** Removal that raises the epoch. */
     static final MemberRemoval REMOVAL = new MemberRemoval(ConsumerGroupEpoch::raise);
-
-    /** The basis of these subscribed topics; empty if the group has it already. */
-    private static final Derivation<SortedSet<String>, Optional<SortedMap<String, TopicInfo>>> NEXT_BASIS =
-            new Derivation<>(
-                    (draft, topics) -> Optional.of(KnownTopics.of(draft).existing(topics))
-                            .filter(basis -> !basis.equals(draft.group().topicBasis())));
 
     private ConsumerGroupEpoch() {}
 
@@ -30,7 +18,7 @@ final class ConsumerGroupEpoch {
     static void raise(GroupDraft draft, Reason reason, String memberId, String detail) {
         PatternSubscriptions.forgetUnused(draft);
         ConsumerGroup group = ConsumerGroup.of(draft);
-        nextBasis(draft).ifPresent(basis -> EpochRecords.setBasis(draft, basis));
+        EpochRecords.updateBasis(draft, group.members().subscribedTopics());
         GroupSet status = group.status();
         int epoch = status.groupEpoch() + 1;
         draft.emit(
@@ -42,7 +30,7 @@ final class ConsumerGroupEpoch {
 
     /** Raises the epoch if the topics have changed since it was last raised. */
     static void raiseIfTopicsChanged(GroupDraft draft) {
-        nextBasis(draft)
+        EpochRecords.nextBasis(draft, ConsumerGroup.of(draft).members().subscribedTopics())
                 .map(basis -> HistoryMessages.difference(draft.group().topicBasis(), basis))
                 .ifPresent(changes -> raise(draft, Reason.TOPICS_CHANGED, "", changes));
     }
@@ -59,15 +47,8 @@ final class ConsumerGroupEpoch {
         int targeted = group.members().all().stream()
                 .mapToInt(member -> member.target().size())
                 .sum();
-        if (targeted
-                < draft.group().topicBasis().values().stream()
-                        .mapToInt(TopicInfo::partitions)
-                        .sum()) {
+        if (targeted < draft.group().partitionCount()) {
             raise(draft, Reason.MEMBER_CHANGED, memberId, "the classic group had not assigned all partitions");
         }
-    }
-
-    private static Optional<SortedMap<String, TopicInfo>> nextBasis(GroupDraft draft) {
-        return NEXT_BASIS.of(draft, ConsumerGroup.of(draft).members().subscribedTopics());
     }
 }

@@ -37,9 +37,9 @@ final class ConsumerHeartbeatValidation {
         if (name == null || PartitionAssignors.find(name).isPresent()) {
             return Optional.empty();
         }
-        return Optional.of(new Refused(
+        return Refused.because(
                 GroupError.UNSUPPORTED_ASSIGNOR,
                 "ServerAssignor " + name + " is not supported. Supported assignors: "
-                        + String.join(", ", PartitionAssignors.names()) + "."));
+                        + String.join(", ", PartitionAssignors.names()) + ".");
     }
 }

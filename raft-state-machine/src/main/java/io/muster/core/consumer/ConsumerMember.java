@@ -15,7 +15,9 @@ import io.muster.core.state.HistoryMessages;
 import io.muster.core.value.ClassicProfile;
 import io.muster.core.value.MemberAssignments;
 import io.muster.core.value.TopicInfo;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,12 +32,6 @@ import java.util.function.Predicate;
  * @param target its target assignment
  */
 record ConsumerMember(MemberSet profile, CurrentSet current, Partitions<UUID> target) implements GroupMember {
-    @Override
-    public boolean isReconciledTo(int assignmentEpoch) {
-        return current.memberEpoch() == assignmentEpoch
-                && current.pendingRevocation().isEmpty()
-                && current.assigned().equals(target);
-    }
 
     /** Only of a member that {@link #isClassic is classic}. */
     ClassicProfile classic() {
@@ -88,7 +84,13 @@ record ConsumerMember(MemberSet profile, CurrentSet current, Partitions<UUID> ta
 
     @Override
     public String describePendingRevocation(Group group) {
-        return HistoryMessages.abbreviated(HistoryMessages.partitions(current.pendingRevocation(), group.topicBasis()));
+        List<String> labels = new ArrayList<>();
+        assignments(group)
+                .pendingRevocation()
+                .active()
+                .forEach((topic, partition) -> labels.add(topic + "-" + partition));
+        Collections.sort(labels);
+        return HistoryMessages.abbreviated(labels);
     }
 
     @Override

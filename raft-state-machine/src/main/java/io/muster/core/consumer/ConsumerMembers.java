@@ -8,6 +8,7 @@ import io.muster.core.group.MemberIndex;
 import io.muster.core.group.MemberIndex.Parts;
 import io.muster.core.message.ConsumerGroupRecord.CurrentSet;
 import io.muster.core.message.ConsumerGroupRecord.MemberSet;
+import io.muster.core.message.MemberProfile;
 import io.muster.core.state.GroupMembers;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The members of a consumer group, with indexes derived from their records.
@@ -25,7 +27,6 @@ import java.util.UUID;
  * @param votes how many members ask for each assignor
  * @param patterns the topics of each pattern that is resolved
  * @param holders who has each partition, or has not given it up yet
- * @param reconciled how many members have exactly their target, by member epoch
  */
 record ConsumerMembers(
         MemberIndex<MemberSet, CurrentSet, Partitions<UUID>> index,
@@ -34,7 +35,7 @@ record ConsumerMembers(
         Counts<String> votes,
         PersistentMap<String, SortedSet<String>> patterns,
         PersistentMap<HeldPartition, String> holders,
-        Counts<Integer> reconciled,
+
         ClassicCounts classic)
         implements GroupMembers<ConsumerMember> {
     /** A partition as a key. */
@@ -47,13 +48,12 @@ record ConsumerMembers(
     }
 
     static final ConsumerMembers NONE = new ConsumerMembers(
-            MemberIndex.empty(),
+            MemberIndex.empty(CurrentSet::atJoin, Partitions.<UUID>none()),
             SubscribedTopics.NONE,
             Counts.none(),
             Counts.none(),
             PersistentMap.empty(),
             PersistentMap.empty(),
-            Counts.none(),
             ClassicCounts.NONE);
 
     @Override
@@ -67,18 +67,13 @@ record ConsumerMembers(
     }
 
     @Override
-    public Optional<ConsumerMember> findStatic(String instanceId) {
+    public Optional<ConsumerMember> findStatic(@Nullable String instanceId) {
         return index.findStatic(instanceId).map(ConsumerMembers::member);
     }
 
     @Override
     public List<ConsumerMember> all() {
         return index.all().stream().map(ConsumerMembers::member).toList();
-    }
-
-    /** Whether every member has exactly what the target of this epoch gives it. */
-    boolean areReconciledTo(int assignmentEpoch) {
-        return reconciled.byKey().find(assignmentEpoch).orElse(0) == size();
     }
 
     /** The topics that any member subscribes to, by name or by pattern. */
@@ -123,36 +118,23 @@ record ConsumerMembers(
     }
 
     ConsumerMembers with(MemberSet set) {
-        ConsumerMembers others = uncounted(set.memberId());
-        var next = index.withProfile(set);
-        return new ConsumerMembers(
-                next,
-                topics.withNames(namesOf(set.memberId()), set.subscribedTopicNames()),
-                others.patternUsers.plus(patternOf(set)),
-                others.votes.plus(assignorOf(set)),
-                patterns,
-                holders,
-                recounted(set.memberId(), next),
-                others.classic.plus(set.classic()));
+        return withProfile(index.withProfile(set), set, holders);
     }
 
     ConsumerMembers with(CurrentSet set) {
-        boolean samePartitions = index.current(set.memberId())
-                .filter(old -> old.assigned().equals(set.assigned())
-                        && old.pendingRevocation().equals(set.pendingRevocation()))
-                .isPresent();
-        if (samePartitions) {
-            return with(set.memberId(), index.withCurrent(set), holders);
+        CurrentSet old = index.current(set.memberId());
+        if (old.assigned().equals(set.assigned()) && old.pendingRevocation().equals(set.pendingRevocation())) {
+            return with(index.withCurrent(set), holders);
         }
         PersistentMap<HeldPartition, String> held = holdersWithout(set.memberId());
         for (HeldPartition partition : heldBy(set)) {
             held = held.with(partition, set.memberId());
         }
-        return with(set.memberId(), index.withCurrent(set), held);
+        return with(index.withCurrent(set), held);
     }
 
     ConsumerMembers withTarget(String memberId, Partitions<UUID> partitions) {
-        return with(memberId, index.withTarget(memberId, partitions), holders);
+        return with(index.withTarget(memberId, partitions), holders);
     }
 
     ConsumerMembers withPattern(String pattern, SortedSet<String> matches) {
@@ -164,69 +146,46 @@ record ConsumerMembers(
     }
 
     ConsumerMembers without(String memberId) {
-        return uncounted(memberId)
-                .with(topics.withNames(namesOf(memberId), List.of()), patterns)
-                .with(memberId, index.without(memberId), holdersWithout(memberId));
+        return withProfile(index.without(memberId), withoutSubscription(memberId), holdersWithout(memberId));
     }
 
-    private List<String> namesOf(String memberId) {
-        return index.profile(memberId).map(MemberSet::subscribedTopicNames).orElse(List.of());
+    /** Counts this profile instead of the member's last one. */
+    private ConsumerMembers withProfile(
+            MemberIndex<MemberSet, CurrentSet, Partitions<UUID>> next,
+            MemberSet after,
+            PersistentMap<HeldPartition, String> held) {
+        MemberSet before = index.profile(after.memberId()).orElseGet(() -> withoutSubscription(after.memberId()));
+        return new ConsumerMembers(
+                next,
+                topics.withNames(before.subscribedTopicNames(), after.subscribedTopicNames()),
+                patternUsers.minus(patternOf(before)).plus(patternOf(after)),
+                votes.minus(assignorOf(before)).plus(assignorOf(after)),
+                patterns,
+                held,
+                classic.minus(before.classic()).plus(after.classic()));
+    }
+
+    /** A profile that adds to no count. */
+    private static MemberSet withoutSubscription(String memberId) {
+        return new MemberSet(MemberProfile.Details.of(memberId), List.of(), "", null);
     }
 
     private ConsumerMembers with(SubscribedTopics nextTopics, PersistentMap<String, SortedSet<String>> nextPatterns) {
-        return new ConsumerMembers(index, nextTopics, patternUsers, votes, nextPatterns, holders, reconciled, classic);
+        return new ConsumerMembers(index, nextTopics, patternUsers, votes, nextPatterns, holders, classic);
     }
 
     private ConsumerMembers with(
-            String changedId,
-            MemberIndex<MemberSet, CurrentSet, Partitions<UUID>> next,
-            PersistentMap<HeldPartition, String> held) {
-        return new ConsumerMembers(
-                next, topics, patternUsers, votes, patterns, held, recounted(changedId, next), classic);
-    }
-
-    private Counts<Integer> recounted(String id, MemberIndex<MemberSet, CurrentSet, Partitions<UUID>> next) {
-        return reconciled.minus(reconciledEpoch(id, index)).plus(reconciledEpoch(id, next));
-    }
-
-    private static List<Integer> reconciledEpoch(String id, MemberIndex<MemberSet, CurrentSet, Partitions<UUID>> in) {
-        return in.find(id)
-                .map(ConsumerMembers::member)
-                .filter(member -> member.isReconciledTo(member.epoch()))
-                .map(member -> List.of(member.epoch()))
-                .orElse(List.of());
+            MemberIndex<MemberSet, CurrentSet, Partitions<UUID>> next, PersistentMap<HeldPartition, String> held) {
+        return new ConsumerMembers(next, topics, patternUsers, votes, patterns, held, classic);
     }
 
     private static ConsumerMember member(Parts<MemberSet, CurrentSet, Partitions<UUID>> parts) {
-        MemberSet profile = Objects.requireNonNull(parts.profile());
-        CurrentSet current = parts.current();
-        Partitions<UUID> target = parts.target();
-        return new ConsumerMember(
-                profile,
-                current == null ? CurrentSet.atJoin(profile.memberId()) : current,
-                target == null ? Partitions.none() : target);
-    }
-
-    /** The same members, with this member's pattern, vote and protocols removed from the counts. */
-    private ConsumerMembers uncounted(String memberId) {
-        return index.profile(memberId)
-                .map(profile -> new ConsumerMembers(
-                        index,
-                        topics,
-                        patternUsers.minus(patternOf(profile)),
-                        votes.minus(assignorOf(profile)),
-                        patterns,
-                        holders,
-                        reconciled,
-                        classic.minus(profile.classic())))
-                .orElse(this);
+        return new ConsumerMember(Objects.requireNonNull(parts.profile()), parts.current(), parts.target());
     }
 
     private PersistentMap<HeldPartition, String> holdersWithout(String memberId) {
         PersistentMap<HeldPartition, String> held = holders;
-        List<HeldPartition> own =
-                index.current(memberId).map(ConsumerMembers::heldBy).orElse(List.of());
-        for (HeldPartition partition : own) {
+        for (HeldPartition partition : heldBy(index.current(memberId))) {
             if (held.find(partition).filter(memberId::equals).isPresent()) {
                 held = held.without(partition);
             }

@@ -27,14 +27,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** Applies the joins, updates and leaves in heartbeats. Assignments are answered in a later step. */
-final class ConsumerMembership {
-    private final ClaimRules claims;
-    private final ConsumerHandOvers handOvers;
-
-    ConsumerMembership(ClaimRules claims) {
-        this.claims = claims;
-        this.handOvers = new ConsumerHandOvers(claims);
-    }
+record ConsumerMembership(ClaimRules claims) {
 
     void accept(GroupDraft draft, int index, Arrival arrival, ConsumerHeartbeat heartbeat) {
         if (GroupValidation.unchangedSender(ConsumerGroup.of(draft).members(), heartbeat)
@@ -80,9 +73,8 @@ final class ConsumerMembership {
     }
 
     private void join(GroupDraft draft, int index, Arrival arrival, Report report) {
-        ConsumerMembers members = ConsumerGroup.of(draft).members();
         Optional<ConsumerMember> predecessor =
-                Optional.ofNullable(report.heartbeat().instanceId()).flatMap(members::findStatic);
+                ConsumerGroup.of(draft).members().findStatic(report.heartbeat().instanceId());
         if (predecessor.isPresent() && !predecessor.get().id().equals(report.memberId())) {
             replace(draft, index, arrival, report, predecessor.get());
         } else {
@@ -127,14 +119,13 @@ final class ConsumerMembership {
     /** Replaces a static member that rejoins under a new member id. It inherits what is safe to hand over. */
     private void replace(GroupDraft draft, int index, Arrival arrival, Report report, ConsumerMember predecessor) {
         Partitions<UUID> assigned = predecessor.current().assigned();
-        Partitions<UUID> safe = assigned.filter(handOvers.to(draft, report.memberId()));
+        Partitions<UUID> safe = assigned.filter(new ConsumerReconciler(claims).mayTake(draft, report.memberId()));
         if (!safe.equals(assigned) && arrival.mayWait()) {
             draft.await(index);
             return;
         }
-        MemberSet renamed = predecessor
-                .profile()
-                .withDetails(predecessor.profile().details().withMemberId(report.memberId()));
+        MemberSet before = predecessor.profile();
+        MemberSet renamed = before.withDetails(before.details().withMemberId(report.memberId()));
         MemberRemoval.forget(draft, predecessor);
         draft.emit(renamed);
         draft.emit(new TargetSet(report.memberId(), predecessor.target()));
@@ -151,11 +142,8 @@ final class ConsumerMembership {
     }
 
     private static void applyChanges(GroupDraft draft, Report report) {
-        MemberSet before = ConsumerGroup.of(draft)
-                .members()
-                .find(report.memberId())
-                .orElseThrow()
-                .profile();
+        MemberSet before =
+                ConsumerGroup.of(draft).members().get(report.memberId()).profile();
         change(draft, before, ConsumerMemberProfiles.updated(before, report));
     }
 

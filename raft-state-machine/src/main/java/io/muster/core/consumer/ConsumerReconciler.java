@@ -1,11 +1,13 @@
 package io.muster.core.consumer;
 
 import io.muster.core.collection.Partitions;
+import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.migration.Downgrade;
 import io.muster.core.state.ClaimRules;
 import io.muster.core.state.GroupDraft;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +26,18 @@ record ConsumerReconciler(ClaimRules claims) {
                         group.assignmentEpoch(),
                         owned,
                         (topic, partition) -> group.members().isHeldByOthers(topic, partition, member.id()),
-                        new ConsumerHandOvers(claims).to(draft, member.id()),
+                        mayTake(draft, member.id()),
                         subscribed(draft, member))
                 .next();
+    }
+
+    /** Tests, by topic id and partition number, whether this member may take a partition: nobody else can commit it any more. */
+    BiPredicate<UUID, Integer> mayTake(GroupDraft draft, String memberId) {
+        Map<UUID, String> names = NamedPartitions.topicNames(draft);
+        return (topicId, partition) -> {
+            String name = names.get(topicId);
+            return name == null || claims.mayHandOver(draft, new TopicPartition(name, partition), memberId);
+        };
     }
 
     /** The member with its effective target. */
@@ -58,7 +69,7 @@ record ConsumerReconciler(ClaimRules claims) {
 
     /** Tests, by topic id, whether a topic exists and the member subscribes to it. */
     private static Predicate<UUID> subscribed(GroupDraft draft, ConsumerMember member) {
-        Map<UUID, String> names = ConsumerHandOvers.topicNames(draft);
+        Map<UUID, String> names = NamedPartitions.topicNames(draft);
         ConsumerMembers members = ConsumerGroup.of(draft).members();
         return topicId -> {
             String name = names.get(topicId);

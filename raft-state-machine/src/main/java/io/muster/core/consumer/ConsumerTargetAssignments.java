@@ -2,14 +2,12 @@ package io.muster.core.consumer;
 
 import io.muster.core.assignor.partition.PartitionAssignor;
 import io.muster.core.assignor.partition.PartitionAssignors;
-import io.muster.core.collection.Partitions;
 import io.muster.core.collection.PersistentMap;
-import io.muster.core.group.Freezes;
 import io.muster.core.group.LargeTargets;
+import io.muster.core.group.TargetAssignment;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.ConsumerGroupRecord.GroupSet;
 import io.muster.core.message.ConsumerGroupRecord.MemberSet;
-import io.muster.core.message.ConsumerGroupRecord.TargetSet;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.message.MemberProfile;
 import io.muster.core.state.Group;
@@ -40,7 +38,7 @@ final class ConsumerTargetAssignments {
     static void computeIfDue(GroupDraft draft) {
         ConsumerGroup group = ConsumerGroup.of(draft);
         if (group.assignmentEpoch() < group.groupEpoch() && intervalIsOver(draft, group)) {
-            ConsumerTarget.Computation computation = new ConsumerTarget.Computation(draft.group());
+            ConsumerTargetComputation computation = new ConsumerTargetComputation(draft.group());
             if (!LargeTargets.offloadIfLarge(draft, computation.shares(), () -> computation)) {
                 adopt(draft, computation.compute());
             }
@@ -55,25 +53,16 @@ final class ConsumerTargetAssignments {
 
     /** Adopts a target from the background. If it no longer fits the group, the next heartbeat requests another. */
     static void take(GroupDraft draft, InternalCommand.TargetComputed command) {
-        if (LargeTargets.take(draft, command).orElse(null) instanceof ConsumerTarget target) {
-            adopt(draft, target);
-        }
+        LargeTargets.take(draft, command).ifPresent(target -> adopt(draft, target));
     }
 
-    /** Members that joined since the target was computed keep what they have. */
-    private static void adopt(GroupDraft draft, ConsumerTarget target) {
-        ConsumerGroup group = ConsumerGroup.of(draft);
-        target.fittedTo(group).ifPresent(fitted -> {
-            for (ConsumerMember member : group.members().all()) {
-                Partitions<UUID> partitions = fitted.getOrDefault(member.id(), member.target());
-                if (!partitions.equals(member.target())) {
-                    draft.emit(new TargetSet(member.id(), partitions));
-                }
-            }
-            Freezes.onTargetAdopted(draft, target.filled());
+    private static void adopt(GroupDraft draft, TargetAssignment<?> target) {
+        if (target.adopt(draft)) {
             draft.emit(new GroupSet(
-                    group.groupEpoch(), target.groupEpoch(), draft.clock().wallMillis()));
-        });
+                    ConsumerGroup.of(draft).groupEpoch(),
+                    target.groupEpoch(),
+                    draft.clock().wallMillis()));
+        }
     }
 
     /** Added members subscribe as the group's first member does, and have no rack. */
@@ -87,7 +76,7 @@ final class ConsumerTargetAssignments {
         ConsumerGroupEpoch.raise(draft, HistoryEntry.Reason.MEMBER_CHANGED, "", "");
         NamedPartitions names = NamedPartitions.of(draft.group());
         SortedMap<String, TaskAssignment> target = new TreeMap<>();
-        new ConsumerTarget.Computation(draft.group())
+        new ConsumerTargetComputation(draft.group())
                 .by(PartitionAssignors.find(hypothesis.assignor()).orElseThrow())
                 .byMember()
                 .forEach((id, partitions) -> target.put(id, names.named(partitions)));

@@ -71,9 +71,9 @@ final class MemberLimits {
 
     /** The profile that the heartbeat replaces: its sender's, or that of the static member whose place it takes. */
     private static Optional<MemberSet> replaced(GroupDraft draft, ConsumerHeartbeat heartbeat) {
-        ConsumerMembers members = ConsumerGroup.of(draft).members();
-        return members.find(heartbeat.memberId())
-                .or(() -> Optional.ofNullable(heartbeat.instanceId()).flatMap(members::findStatic))
+        return ConsumerGroup.of(draft)
+                .members()
+                .findOrStatic(heartbeat.memberId(), heartbeat.instanceId())
                 .map(ConsumerMember::profile);
     }
 }

@@ -1,7 +1,9 @@
 package io.muster.core.consumer;
 
 import io.muster.core.collection.Partitions;
+import io.muster.core.state.Derivation;
 import io.muster.core.state.Group;
+import io.muster.core.state.GroupDraft;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.TopicInfo;
 import java.util.HashMap;
@@ -13,10 +15,18 @@ import java.util.UUID;
 
 /** Translates partitions between topic ids and the form of {@link io.muster.core.value.MemberAssignments}. */
 record NamedPartitions(Map<String, TopicInfo> basis, Map<UUID, String> names) {
+    private static final Derivation<Map<String, TopicInfo>, Map<UUID, String>> NAMES =
+            new Derivation<>((draft, basis) -> of(draft.group()).names);
+
     static NamedPartitions of(Group group) {
         Map<UUID, String> names = new HashMap<>();
         group.topicBasis().values().forEach(topic -> names.put(topic.id(), topic.name()));
         return new NamedPartitions(group.topicBasis(), names);
+    }
+
+    /** The names of the topics in the group's basis, by id. */
+    static Map<UUID, String> topicNames(GroupDraft draft) {
+        return NAMES.of(draft, draft.group().topicBasis());
     }
 
     TaskAssignment named(Partitions<UUID> partitions) {

@@ -132,7 +132,7 @@ final class PatternSubscriptions {
     /** Whether a member that switched to this pattern still has unsubscribed topics in its target. */
     private static boolean anyTargetHasUnsubscribedTopics(GroupDraft draft, String pattern) {
         ConsumerMembers members = ConsumerGroup.of(draft).members();
-        Map<UUID, String> names = ConsumerHandOvers.topicNames(draft);
+        Map<UUID, String> names = NamedPartitions.topicNames(draft);
         return members.all().stream()
                 .filter(member -> member.profile().subscribedTopicRegex().equals(pattern))
                 .anyMatch(member -> member.target().byKey().keySet().stream()

@@ -36,15 +36,15 @@ final class SubscribedTopics {
         if (before.equals(after)) {
             return this;
         }
-        Counts<String> both = changed(named, after, 1);
-        Counts<String> next = changed(both, before, -1);
-        boolean sameTopics = size(both) == size(named) && size(next) == size(named);
+        Counts<String> both = named.plus(after);
+        Counts<String> next = both.minus(before);
+        boolean sameTopics = both.size() == named.size() && next.size() == named.size();
         return new SubscribedTopics(next, matched, sameTopics ? all : null);
     }
 
     /** After one pattern has changed its matches. */
     SubscribedTopics withMatches(Collection<String> before, Collection<String> after) {
-        return new SubscribedTopics(named, changed(changed(matched, after, 1), before, -1), null);
+        return new SubscribedTopics(named, matched.plus(after).minus(before), null);
     }
 
     boolean contains(String topic) {
@@ -58,7 +58,7 @@ final class SubscribedTopics {
 
     /** How many topics the members name. */
     int named() {
-        return size(named);
+        return named.size();
     }
 
     /** How many topics the members would name if one of them changed its names. */
@@ -66,8 +66,7 @@ final class SubscribedTopics {
         Set<String> kept = new HashSet<>(after);
         long added = kept.stream().filter(topic -> !named.contains(topic)).count();
         long dropped = before.stream()
-                .filter(topic ->
-                        !kept.contains(topic) && named.byKey().find(topic).orElse(0) == 1)
+                .filter(topic -> !kept.contains(topic) && named.of(topic) == 1)
                 .count();
         return named() + added - dropped;
     }
@@ -81,18 +80,6 @@ final class SubscribedTopics {
             all = known;
         }
         return known;
-    }
-
-    private static Counts<String> changed(Counts<String> counts, Collection<String> topics, int change) {
-        return new Counts<>(counts.byKey()
-                .changed(topics.stream().sorted().distinct().toList(), (topic, before) -> {
-                    int count = (before == null ? 0 : before) + change;
-                    return count == 0 ? null : count;
-                }));
-    }
-
-    private static int size(Counts<String> counts) {
-        return counts.byKey().size();
     }
 
     @Override

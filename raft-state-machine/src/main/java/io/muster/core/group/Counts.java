@@ -14,22 +14,37 @@ public record Counts<K extends Comparable<? super K>>(PersistentMap<K, Integer> 
         return byKey.containsKey(key);
     }
 
-    /** Increments the count of each key. The keys must be distinct. */
+    public int of(K key) {
+        return byKey.find(key).orElse(0);
+    }
+
+    /** The number of keys. */
+    public int size() {
+        return byKey.size();
+    }
+
+    /** Changes the count of one key. */
+    public Counts<K> add(K key, int change) {
+        int count = of(key) + change;
+        return new Counts<>(count == 0 ? byKey.without(key) : byKey.with(key, count));
+    }
+
+    /** Increments the count of each distinct key. */
     public Counts<K> plus(Collection<K> keys) {
         return changed(keys, 1);
     }
 
-    /** Decrements the count of each key. */
+    /** Decrements the count of each distinct key. */
     public Counts<K> minus(Collection<K> keys) {
         return changed(keys, -1);
     }
 
     private Counts<K> changed(Collection<K> keys, int change) {
-        PersistentMap<K, Integer> next = byKey;
-        for (K key : keys) {
-            int count = next.find(key).orElse(0) + change;
-            next = count == 0 ? next.without(key) : next.with(key, count);
-        }
-        return new Counts<>(next);
+        return keys.isEmpty()
+                ? this
+                : new Counts<>(byKey.changed(keys.stream().sorted().distinct().toList(), (key, before) -> {
+                    int count = (before == null ? 0 : before) + change;
+                    return count == 0 ? null : count;
+                }));
     }
 }

@@ -2,23 +2,34 @@ package io.muster.core.group;
 
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.FeatureLevel;
+import io.muster.core.state.Derivation;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
 import io.muster.core.state.HistoryMessages;
+import io.muster.core.state.KnownTopics;
 import io.muster.core.value.HistoryEntry.Reason;
 import io.muster.core.value.TopicInfo;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 
 /** Emits the records that accompany a new group epoch in any group type. */
 public final class EpochRecords {
+    private static final Derivation<SortedSet<String>, Optional<SortedMap<String, TopicInfo>>> NEXT_BASIS =
+            new Derivation<>(
+                    (draft, topics) -> Optional.of(KnownTopics.of(draft).existing(topics))
+                            .filter(basis -> !basis.equals(draft.group().topicBasis())));
+
     private EpochRecords() {}
 
+    /** Those of the topics that exist; empty if they are the group's basis already. */
+    public static Optional<SortedMap<String, TopicInfo>> nextBasis(GroupDraft draft, SortedSet<String> topics) {
+        return NEXT_BASIS.of(draft, topics);
+    }
+
     /** Records the topics for the next target, if they changed. */
-    public static void setBasis(GroupDraft draft, SortedMap<String, TopicInfo> basis) {
-        if (!basis.equals(draft.group().topicBasis())) {
-            draft.emit(new CommonRecord.TopicBasisSet(basis));
-        }
+    public static void updateBasis(GroupDraft draft, SortedSet<String> topics) {
+        nextBasis(draft, topics).ifPresent(basis -> draft.emit(new CommonRecord.TopicBasisSet(basis)));
     }
 
     /**
@@ -27,10 +38,8 @@ public final class EpochRecords {
      * @param memberId may be a member that this decision removed; empty if the entry concerns no member
      */
     public static void note(GroupDraft draft, Reason reason, String memberId, String detail) {
-        Optional<GroupMember> member = draft.group()
-                .typed()
-                .find(memberId)
-                .or(() -> draft.before().typed().find(memberId));
+        Optional<GroupMember> member =
+                draft.findMember(memberId).or(() -> draft.before().typed().find(memberId));
         draft.history(
                 reason,
                 memberId,

@@ -8,6 +8,7 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.InternalCommand.TimerFired;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
+import io.muster.core.message.Response.Refused;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
 import io.muster.core.value.Durations;
@@ -34,7 +35,7 @@ public final class Freezes {
 
     /** Freezes the group or renews its freeze, and answers. */
     public static void freeze(GroupDraft draft, int index, GroupCommand.Freeze command) {
-        Optional<Response.Refused> refusal = refusal(draft, command);
+        Optional<Refused> refusal = refusal(draft, command);
         if (refusal.isPresent()) {
             draft.reply(index, refusal.get());
             return;
@@ -50,26 +51,27 @@ public final class Freezes {
         draft.reply(index, new Response.Done());
     }
 
-    private static Optional<Response.Refused> refusal(GroupDraft draft, GroupCommand.Freeze command) {
+    private static Optional<Refused> refusal(GroupDraft draft, GroupCommand.Freeze command) {
         if (draft.context().featureLevel() < FeatureLevel.FREEZES) {
-            return Optional.of(new Response.Refused(
+            return Refused.because(
                     GroupError.UNSUPPORTED_VERSION,
                     "Freezing needs feature level " + FeatureLevel.FREEZES
-                            + "; finish the upgrade and raise the level."));
+                            + "; finish the upgrade and raise the level.");
         }
         if (command.durationMillis() < 1 || command.durationMillis() > FreezeState.MAX_MILLIS) {
-            return invalid("A freeze must have a duration of at most " + Durations.text(FreezeState.MAX_MILLIS) + ".");
+            return Refused.because(
+                    GroupError.INVALID_REQUEST,
+                    "A freeze must have a duration of at most " + Durations.text(FreezeState.MAX_MILLIS) + ".");
         }
         if (command.note().length() > MAX_NOTE_LENGTH) {
-            return invalid("The note may have at most " + MAX_NOTE_LENGTH + " characters.");
+            return Refused.because(
+                    GroupError.INVALID_REQUEST, "The note may have at most " + MAX_NOTE_LENGTH + " characters.");
         }
         return draft.group().typed().isEmpty() && !draft.group().freeze().isFrozen()
-                ? invalid("Group " + draft.group().id() + " has no members, so there is no assignment to keep.")
+                ? Refused.because(
+                        GroupError.INVALID_REQUEST,
+                        "Group " + draft.group().id() + " has no members, so there is no assignment to keep.")
                 : Optional.empty();
-    }
-
-    private static Optional<Response.Refused> invalid(String message) {
-        return Optional.of(new Response.Refused(GroupError.INVALID_REQUEST, message));
     }
 
     static void thaw(GroupDraft draft, EpochRaise epoch, String detail) {
@@ -112,7 +114,7 @@ public final class Freezes {
     public static void onJoin(GroupDraft draft, String memberId) {
         if (draft.group().freeze().isFrozen()) {
             draft.emit(new CommonRecord.NewcomerSet(
-                    draft.group().typed().find(memberId).orElseThrow().origin().stableId(), true));
+                    draft.findMember(memberId).orElseThrow().origin().stableId(), true));
         }
     }
 
@@ -144,7 +146,7 @@ public final class Freezes {
     }
 
     /** Closes the vacancies that an adopted target has assigned. The freeze may have changed since the target was computed. */
-    public static void onTargetAdopted(GroupDraft draft, FrozenTarget.Filled filled) {
+    static void onTargetAdopted(GroupDraft draft, FrozenTarget.Filled filled) {
         FreezeState freeze = draft.group().freeze();
         filled.vacancies().stream()
                 .filter(freeze.vacancies()::containsKey)

@@ -57,12 +57,7 @@ public record FrozenTarget(SortedMap<String, TaskAssignment> byMember, Filled fi
     }
 
     static boolean mayRunAll(Holder member, TaskAssignment share) {
-        return tasksOf(share).byKey().keySet().stream().allMatch(member.mayRun());
-    }
-
-    /** Whatever their role. */
-    static Partitions<String> tasksOf(TaskAssignment share) {
-        return share.active().plus(share.standby()).plus(share.warmup());
+        return share.all().byKey().keySet().stream().allMatch(member.mayRun());
     }
 
     /** A topic drops out of the group while no member subscribes to it. */
@@ -78,7 +73,7 @@ public record FrozenTarget(SortedMap<String, TaskAssignment> byMember, Filled fi
         Map<String, BitSet> covered = new HashMap<>();
         long actives = 0;
         for (TaskAssignment share : shares) {
-            if (!tasksOf(share)
+            if (!share.all()
                     .filter((key, number) -> number >= counts.getOrDefault(key, 0))
                     .isEmpty()) {
                 return false;

@@ -75,8 +75,9 @@ public final class GroupValidation {
 
     private static Optional<Refused> joinRefusal(GroupDraft draft, MemberHeartbeat heartbeat) {
         TypedGroup group = draft.group().typed();
-        boolean isKnown = group.find(heartbeat.memberId()).isPresent()
-                || staticMember(group, heartbeat).isPresent();
+        boolean isKnown = group.members()
+                .findOrStatic(heartbeat.memberId(), heartbeat.instanceId())
+                .isPresent();
         return sizeRefusal(draft, heartbeat.groupType(), isKnown).or(() -> unreleasedRefusal(group, heartbeat));
     }
 
@@ -87,13 +88,13 @@ public final class GroupValidation {
         if (isKnown || group.members().size() < limit) {
             return Optional.empty();
         }
-        return refused(
+        return Refused.because(
                 GroupError.GROUP_MAX_SIZE_REACHED,
                 "The " + type.kafkaName() + " group has reached its maximum capacity of " + limit + " members.");
     }
 
     private static Optional<Refused> unreleasedRefusal(TypedGroup group, MemberHeartbeat heartbeat) {
-        return staticMember(group, heartbeat)
+        return group.findStatic(heartbeat.instanceId())
                 .filter(owner -> owner.epoch() != MemberHeartbeat.TEMPORARY_LEAVE_EPOCH && !owner.isClassic())
                 .map(owner -> new Refused(
                         GroupError.UNRELEASED_INSTANCE_ID,
@@ -110,12 +111,12 @@ public final class GroupValidation {
         }
         Optional<GroupMember> owner = group.findStatic(instanceId);
         if (owner.isEmpty()) {
-            return refused(GroupError.UNKNOWN_MEMBER_ID, "Instance id " + instanceId + " is unknown.");
+            return Refused.because(GroupError.UNKNOWN_MEMBER_ID, "Instance id " + instanceId + " is unknown.");
         }
         if (owner.get().id().equals(memberId)) {
             return Optional.empty();
         }
-        return refused(
+        return Refused.because(
                 GroupError.FENCED_INSTANCE_ID,
                 "Static member " + memberId + " with instance id " + instanceId + " was fenced by member "
                         + owner.get().id() + ".");
@@ -136,18 +137,10 @@ public final class GroupValidation {
     }
 
     private static Optional<Refused> fenced(String how, MemberHeartbeat heartbeat, CurrentAssignment current) {
-        return refused(
+        return Refused.because(
                 GroupError.FENCED_MEMBER_EPOCH,
                 "The " + heartbeat.groupType().kafkaName() + " group member has a " + how + " member epoch ("
                         + heartbeat.memberEpoch() + ") than the one known by the group coordinator ("
                         + current.memberEpoch() + "). The member must abandon all its partitions and rejoin.");
-    }
-
-    private static Optional<GroupMember> staticMember(TypedGroup group, MemberHeartbeat heartbeat) {
-        return Optional.ofNullable(heartbeat.instanceId()).flatMap(group::findStatic);
-    }
-
-    private static Optional<Refused> refused(GroupError error, String message) {
-        return Optional.of(new Refused(error, message));
     }
 }

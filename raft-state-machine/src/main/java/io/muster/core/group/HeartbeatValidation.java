@@ -73,7 +73,7 @@ public final class HeartbeatValidation {
 
     /** Refuses with INVALID_REQUEST unless the condition holds. */
     public static Optional<Refused> unless(boolean fine, String message) {
-        return fine ? Optional.empty() : Optional.of(new Refused(GroupError.INVALID_REQUEST, message));
+        return fine ? Optional.empty() : Refused.because(GroupError.INVALID_REQUEST, message);
     }
 
     /** Trims as Kafka does: non-ASCII spaces are not blank. */

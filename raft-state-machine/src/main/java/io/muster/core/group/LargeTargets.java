@@ -3,17 +3,12 @@ package io.muster.core.group;
 import io.muster.core.message.Effect;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.message.TargetComputation;
-import io.muster.core.message.TargetComputation.ComputedTarget;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
-import io.muster.core.state.GroupMember;
 import io.muster.core.state.LeaderMemory.LargeTarget;
 import io.muster.core.state.TypedGroup;
 import io.muster.core.value.CoordinatorConfig;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Computes large targets in the background, one at a time per group, and checks the results. */
@@ -57,7 +52,7 @@ public final class LargeTargets {
     }
 
     /** The computed target, unless it is stale: a newer one is in force, or the group has been deleted since. */
-    public static Optional<ComputedTarget> take(GroupDraft draft, InternalCommand.TargetComputed command) {
+    public static Optional<TargetAssignment<?>> take(GroupDraft draft, InternalCommand.TargetComputed command) {
         int underWay = draft.memory().largeTarget().computingEpoch();
         TypedGroup group = draft.group().typed();
         int givenUp = command.target().isPresent() ? 0 : underWay;
@@ -65,35 +60,7 @@ public final class LargeTargets {
         return command.target()
                 .filter(target -> target.groupEpoch() == underWay
                         && group.assignmentEpoch() < underWay
-                        && underWay <= group.groupEpoch());
-    }
-
-    /**
-     * Maps a target onto the group's current members. A static member that rejoined under a new id inherits its share. Empty if a
-     * member has left, because its share would have no owner.
-     */
-    public static <T> Optional<SortedMap<String, T>> fitted(
-            SortedMap<String, T> byMember, TypedGroup computedFor, TypedGroup now) {
-        if (computedFor.members() == now.members()) {
-            return Optional.of(byMember);
-        }
-        TreeMap<String, T> fitted = new TreeMap<>();
-        for (Map.Entry<String, T> entry : byMember.entrySet()) {
-            Optional<String> successor = successorOf(entry.getKey(), computedFor, now);
-            if (successor.isEmpty()) {
-                return Optional.empty();
-            }
-            fitted.put(successor.get(), entry.getValue());
-        }
-        return Optional.of(fitted);
-    }
-
-    /** The member itself, or its replacement if it was static and rejoined. */
-    private static Optional<String> successorOf(String memberId, TypedGroup before, TypedGroup now) {
-        return now.find(memberId)
-                .or(() -> before.find(memberId)
-                        .map(member -> member.profile().instanceId())
-                        .flatMap(now::findStatic))
-                .map(GroupMember::id);
+                        && underWay <= group.groupEpoch())
+                .map(target -> (TargetAssignment<?>) target);
     }
 }

@@ -15,7 +15,6 @@ import io.muster.core.value.GroupError;
 import io.muster.core.value.HistoryEntry.Reason;
 import io.muster.core.value.TimerKey;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,15 +51,8 @@ public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember
         if (heartbeat.memberEpoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH) {
             MemberSteps.leaveTemporarily(draft, memberId);
         } else {
-            remove(draft, draft.group().typed().find(memberId).orElseThrow(), Reason.LEFT);
-            epoch.raise(draft, Reason.LEFT, memberId, "");
+            remove(draft, List.of(draft.group().typed().members().get(memberId)), Reason.LEFT, "");
         }
-    }
-
-    private void remove(GroupDraft draft, GroupMember member, Reason reason) {
-        beforeRemoval.accept(draft, member);
-        Freezes.onRemoval(draft, member, reason);
-        forget(draft, member);
     }
 
     /** Removes the member and its timers, and leaves the group epoch as it is. */
@@ -74,17 +66,19 @@ public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember
      * in flight, and its epoch must not stay valid.
      */
     public void removeAll(GroupDraft draft, String detail) {
-        removeTogether(draft, List.copyOf(draft.group().typed().members().all()), Reason.FENCED, detail);
+        remove(draft, draft.group().typed().members().all(), Reason.FENCED, detail);
     }
 
     /** Removes members, and raises the group epoch once if there are any. */
-    private void removeTogether(
-            GroupDraft draft, Collection<? extends GroupMember> members, Reason reason, String detail) {
-        members.forEach(member -> remove(draft, member, reason));
-        members.stream()
-                .findFirst()
-                .ifPresent(first ->
-                        epoch.raise(draft, reason, first.id(), HistoryMessages.withOthers(detail, members.size())));
+    private void remove(GroupDraft draft, List<? extends GroupMember> members, Reason reason, String detail) {
+        for (GroupMember member : members) {
+            beforeRemoval.accept(draft, member);
+            Freezes.onRemoval(draft, member, reason);
+            forget(draft, member);
+        }
+        if (!members.isEmpty()) {
+            epoch.raise(draft, reason, members.get(0).id(), HistoryMessages.withOthers(detail, members.size()));
+        }
     }
 
     /** LeaveGroup, and the operator's removal: each entry is checked against the group as it was before, and the epoch is raised once. */
@@ -100,7 +94,7 @@ public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember
             }
             results.add(new MemberResult(key, error));
         }
-        removeTogether(draft, leaving.values(), reason, "");
+        remove(draft, List.copyOf(leaving.values()), reason, "");
         draft.reply(index, new MembersRemoved(results));
     }
 
@@ -147,42 +141,30 @@ public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember
                 .flatMap(timer -> memberOf(draft, timer).stream())
                 .toList();
         if (silent.size() > MAX_SINGLE_EXPIRIES) {
-            removeTogether(draft, silent, Reason.SESSION_EXPIRED, HistoryMessages.ofSession(false));
+            remove(draft, silent, Reason.SESSION_EXPIRED, HistoryMessages.ofSession(false));
         }
     }
 
     /** Empty if the member is gone or has moved to another epoch since the timer was armed, or a classic member has just satisfied it. */
     private static Optional<GroupMember> memberOf(GroupDraft draft, TimerFired timer) {
-        return draft.group()
-                .typed()
-                .find(timer.timer().subject())
+        return draft.findMember(timer.timer().subject())
                 .filter(member -> member.epoch() == timer.epoch())
                 .filter(member -> !member.isClassic() || !draft.supersedes(timer.timer()));
     }
 
     private void expire(GroupDraft draft, TimerKey.Kind kind, GroupMember member, List<MemberHeartbeat> heartbeats) {
+        String within = " within " + member.profile().rebalanceTimeoutMillis() + " ms";
         if (kind == TimerKey.Kind.SESSION && heartbeats.isEmpty()) {
             boolean wasAway = member.epoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH;
-            remove(draft, member, Reason.SESSION_EXPIRED);
-            epoch.raise(draft, Reason.SESSION_EXPIRED, member.id(), HistoryMessages.ofSession(wasAway));
+            remove(draft, List.of(member), Reason.SESSION_EXPIRED, HistoryMessages.ofSession(wasAway));
         } else if (kind == TimerKey.Kind.REBALANCE
                 && member.current().isRevoking()
                 && heartbeats.stream().noneMatch(member::acknowledgesRevocation)) {
             String kept = member.describePendingRevocation(draft.group());
-            remove(draft, member, Reason.REVOCATION_TIMED_OUT);
-            epoch.raise(
-                    draft,
-                    Reason.REVOCATION_TIMED_OUT,
-                    member.id(),
-                    HistoryMessages.ofRevocation(kept, member.profile().rebalanceTimeoutMillis()));
+            remove(draft, List.of(member), Reason.REVOCATION_TIMED_OUT, kept + " not given up" + within);
         } else if ((kind == TimerKey.Kind.JOIN || kind == TimerKey.Kind.SYNC) && member.isClassic()) {
             String missed = kind == TimerKey.Kind.JOIN ? "JoinGroup" : "SyncGroup";
-            remove(draft, member, Reason.REVOCATION_TIMED_OUT);
-            epoch.raise(
-                    draft,
-                    Reason.REVOCATION_TIMED_OUT,
-                    member.id(),
-                    "no " + missed + " within " + member.profile().rebalanceTimeoutMillis() + " ms");
+            remove(draft, List.of(member), Reason.REVOCATION_TIMED_OUT, "no " + missed + within);
         }
     }
 }

@@ -31,8 +31,7 @@ public final class MemberSteps {
 
     /** Records that a static member left: it keeps what it has, and has one session timeout to come back. */
     public static void leaveTemporarily(GroupDraft draft, String memberId) {
-        CurrentAssignment current =
-                draft.group().typed().find(memberId).orElseThrow().current();
+        CurrentAssignment current = draft.findMember(memberId).orElseThrow().current();
         GroupRecord away = current.afterTemporaryLeave();
         if (!away.equals(current)) {
             draft.emit(away);

@@ -28,7 +28,7 @@ public final class MemberTimers {
 
     /** Shortens a session to two heartbeat intervals. A live member's next heartbeat restores the full timeout. */
     public static void shortenSession(GroupDraft draft, int index, ShortenSession command) {
-        Optional<GroupMember> member = draft.group().typed().find(command.memberId());
+        Optional<GroupMember> member = draft.findMember(command.memberId());
         if (member.isEmpty()) {
             draft.reply(index, GroupValidation.unknownMember(draft, command.memberId()));
             return;
@@ -44,9 +44,7 @@ public final class MemberTimers {
      */
     public static void recordRemainder(GroupDraft draft, MemberSilent silent) {
         if (draft.context().featureLevel() < FeatureLevel.SESSION_REMAINDERS
-                || draft.group()
-                        .typed()
-                        .find(silent.memberId())
+                || draft.findMember(silent.memberId())
                         .filter(member -> !member.isClassic())
                         .isEmpty()
                 || draft.arms(new TimerKey(TimerKey.Kind.SESSION, silent.memberId()))) {

@@ -97,7 +97,7 @@ final class VacancyMatching {
     /** No task may be in one process twice. Consumers have no process id, and share nothing. */
     private boolean fitsProcess(Holder member, TaskAssignment share) {
         Set<TaskId> has = byProcess.get(member.origin().processId());
-        return has == null || TaskId.of(FrozenTarget.tasksOf(share)).stream().noneMatch(has::contains);
+        return has == null || TaskId.of(share.all()).stream().noneMatch(has::contains);
     }
 
     private void give(Holder member, TaskAssignment share) {
@@ -105,7 +105,7 @@ final class VacancyMatching {
         if (!member.origin().processId().isEmpty()) {
             byProcess
                     .computeIfAbsent(member.origin().processId(), process -> new HashSet<>())
-                    .addAll(TaskId.of(FrozenTarget.tasksOf(share)));
+                    .addAll(TaskId.of(share.all()));
         }
     }
 }

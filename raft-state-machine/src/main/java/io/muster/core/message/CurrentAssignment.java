@@ -10,6 +10,14 @@ public interface CurrentAssignment extends GroupRecord.OfMember {
     /** Whether the member has something to give up. */
     boolean isRevoking();
 
+    /** The partitions or tasks that the member may use. */
+    Object assigned();
+
+    /** Whether the member has exactly this target, and nothing to give up. */
+    default boolean hasReached(Object target) {
+        return !isRevoking() && assigned().equals(target);
+    }
+
     /** The record for a temporary leave: the member keeps its assignment and has no pending revocation. */
     GroupRecord afterTemporaryLeave();
 }

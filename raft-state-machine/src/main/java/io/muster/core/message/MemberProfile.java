@@ -23,6 +23,11 @@ public interface MemberProfile extends GroupRecord.OfMember {
             return new Details(heartbeat.memberId(), null, null, heartbeat.client(), -1).updatedBy(heartbeat);
         }
 
+        /** The details of a member that has reported nothing. */
+        public static Details of(String memberId) {
+            return new Details(memberId, null, null, new ClientInfo("", ""), -1);
+        }
+
         /** The details after this heartbeat, under the heartbeat's member id. */
         public Details updatedBy(MemberHeartbeat heartbeat) {
             return new Details(

@@ -9,6 +9,7 @@ import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.Topology;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.UUID;
@@ -32,7 +33,12 @@ public sealed interface Response
                 GroupDescription,
                 GroupInspection {
     /** The command was refused. */
-    record Refused(GroupError error, String message) implements Response {}
+    record Refused(GroupError error, String message) implements Response {
+        /** The result of a check that has failed. */
+        public static Optional<Refused> because(GroupError error, String message) {
+            return Optional.of(new Refused(error, message));
+        }
+    }
 
     /** The command succeeded and has no result. */
     record Done() implements Response {}

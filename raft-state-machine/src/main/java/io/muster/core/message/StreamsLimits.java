@@ -82,10 +82,7 @@ public final class StreamsLimits {
         return heartbeat
                 .tasks()
                 .known()
-                .flatMap(owned ->
-                        ClientLimit.OWNED_TASKS.refusal((long) owned.active().size()
-                                + owned.standby().size()
-                                + owned.warmup().size()))
+                .flatMap(owned -> ClientLimit.OWNED_TASKS.refusal(owned.size()))
                 .or(() -> ofOffsets(report.offsets()))
                 .or(() -> ofOffsets(report.endOffsets()));
     }

@@ -32,7 +32,7 @@ final class ConvertedMembers {
         TreeSet<String> subscribed = new TreeSet<>();
         group.members()
                 .forEach(member -> subscribed.addAll(member.subscription().topics()));
-        EpochRecords.setBasis(draft, topics.existing(subscribed));
+        EpochRecords.updateBasis(draft, subscribed);
         draft.emit(new GroupSet(group.generation(), group.generation(), 0));
 
         Set<TopicPartition> taken = new HashSet<>();

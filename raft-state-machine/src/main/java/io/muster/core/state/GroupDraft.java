@@ -65,6 +65,10 @@ public final class GroupDraft {
         return group;
     }
 
+    public Optional<GroupMember> findMember(String memberId) {
+        return group.typed().find(memberId);
+    }
+
     /** The group as it was before this decision. */
     public Group before() {
         return before;

@@ -2,6 +2,7 @@ package io.muster.core.state;
 
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.CurrentAssignment;
+import io.muster.core.message.GroupDescription;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberProfile;
@@ -17,6 +18,9 @@ public interface GroupMember {
     MemberProfile profile();
 
     CurrentAssignment current();
+
+    /** Its partitions or tasks in the target assignment. */
+    Object target();
 
     default String id() {
         return profile().memberId();
@@ -38,7 +42,9 @@ public interface GroupMember {
     }
 
     /** Whether it has exactly what the target of this epoch gives it. */
-    boolean isReconciledTo(int assignmentEpoch);
+    default boolean isReconciledTo(int assignmentEpoch) {
+        return epoch() == assignmentEpoch && current().hasReached(target());
+    }
 
     /** Whether the heartbeat reports owning only a subset of the member's assignment. */
     boolean ownsOnlyAssigned(MemberHeartbeat heartbeat);
@@ -63,6 +69,15 @@ public interface GroupMember {
                 id(),
                 Objects.requireNonNullElse(profile().instanceId(), ""),
                 profile().processId(),
+                profile().client());
+    }
+
+    default GroupDescription.MemberIdentity identity() {
+        return new GroupDescription.MemberIdentity(
+                id(),
+                profile().instanceId(),
+                profile().rackId(),
+                epoch(),
                 profile().client());
     }
 

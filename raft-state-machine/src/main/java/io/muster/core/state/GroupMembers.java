@@ -2,6 +2,7 @@ package io.muster.core.state;
 
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The members of a group. */
 public interface GroupMembers<M extends GroupMember> {
@@ -9,8 +10,18 @@ public interface GroupMembers<M extends GroupMember> {
 
     Optional<M> find(String memberId);
 
-    /** The member that has this instance id now. */
-    Optional<M> findStatic(String instanceId);
+    /** A member that is known to exist. */
+    default M get(String memberId) {
+        return find(memberId).orElseThrow();
+    }
+
+    /** The member that has this instance id now; empty for null. */
+    Optional<M> findStatic(@Nullable String instanceId);
+
+    /** The member itself, or else the static member whose place it takes. */
+    default Optional<M> findOrStatic(String memberId, @Nullable String instanceId) {
+        return find(memberId).or(() -> findStatic(instanceId));
+    }
 
     /** All members, ordered by id. */
     List<M> all();

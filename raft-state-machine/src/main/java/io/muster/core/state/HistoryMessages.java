@@ -1,20 +1,16 @@
 package io.muster.core.state;
 
-import io.muster.core.collection.Partitions;
 import io.muster.core.limit.ClientText;
 import io.muster.core.message.MemberProfile;
 import io.muster.core.value.HistoryEntry.Reason;
 import io.muster.core.value.TopicInfo;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -118,21 +114,6 @@ public final class HistoryMessages {
     /** Why a member's session is over. */
     public static String ofSession(boolean wasAway) {
         return wasAway ? "did not come back within the session timeout" : "no heartbeat within the session timeout";
-    }
-
-    /** The detail for a revocation that timed out. */
-    public static String ofRevocation(String kept, int timeoutMillis) {
-        return kept + " not given up within " + timeoutMillis + " ms";
-    }
-
-    /** Formats partitions as in {@code orders-3}, using the topic id where the name is unknown. */
-    public static List<String> partitions(Partitions<UUID> partitions, SortedMap<String, TopicInfo> topics) {
-        Map<UUID, String> names =
-                topics.values().stream().collect(Collectors.toMap(TopicInfo::id, TopicInfo::name, (one, other) -> one));
-        List<String> labels = new ArrayList<>();
-        partitions.forEach((id, partition) -> labels.add(names.getOrDefault(id, id.toString()) + "-" + partition));
-        Collections.sort(labels);
-        return labels;
     }
 
     /** Some of the names, and how many more there are. */

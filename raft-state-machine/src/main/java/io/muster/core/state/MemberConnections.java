@@ -79,7 +79,7 @@ public final class MemberConnections {
 
     private static void record(GroupDraft draft, ConnectionUse use, Newest newest) {
         RecordedConnections before = recordedOf(draft, use.memberId());
-        if (draft.group().typed().find(use.memberId()).isEmpty()
+        if (draft.findMember(use.memberId()).isEmpty()
                 || before.find(use.purpose())
                         .filter(recorded -> recorded.id().equals(newest.id()))
                         .isPresent()) {

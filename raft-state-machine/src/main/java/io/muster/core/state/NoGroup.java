@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
 
 /** A group that does not exist, or no longer does. */
 public record NoGroup() implements TypedGroup {
@@ -21,7 +22,7 @@ public record NoGroup() implements TypedGroup {
         }
 
         @Override
-        public Optional<GroupMember> findStatic(String instanceId) {
+        public Optional<GroupMember> findStatic(@Nullable String instanceId) {
             return Optional.empty();
         }
 

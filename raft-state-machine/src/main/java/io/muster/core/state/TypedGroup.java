@@ -7,6 +7,7 @@ import io.muster.core.value.Migration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
 
 /** The type-specific part of a group: one immutable class per group type, and {@link NoGroup}. */
 public interface TypedGroup {
@@ -57,7 +58,7 @@ public interface TypedGroup {
         return members().find(memberId).map(member -> member);
     }
 
-    default Optional<GroupMember> findStatic(String instanceId) {
+    default Optional<GroupMember> findStatic(@Nullable String instanceId) {
         return members().findStatic(instanceId).map(member -> member);
     }
 

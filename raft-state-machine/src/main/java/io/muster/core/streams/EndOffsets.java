@@ -13,6 +13,7 @@ import io.muster.core.state.LeaderMemory.EndOffsetReading;
 import io.muster.core.value.TaskOffset;
 import io.muster.core.value.Topology;
 import io.muster.core.value.Topology.TaskId;
+import io.muster.support.Backoff;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,8 +32,7 @@ final class EndOffsets {
     /** How long a gateway may take to answer, in milliseconds. */
     static final long READ_TIMEOUT_MILLIS = 15_000;
 
-    private static final long FIRST_BACKOFF_MILLIS = 1_000;
-    private static final long MAX_BACKOFF_MILLIS = 60_000;
+    private static final Backoff BACKOFF = new Backoff(1_000, 60_000);
 
     private static final Derivation<StreamsGroup, Partitions<String>> CHANGELOGS =
             new Derivation<>((draft, group) -> changelogs(draft));
@@ -165,9 +165,7 @@ final class EndOffsets {
     }
 
     private static EndOffsetReading failed(EndOffsetReading reading, long now) {
-        int doublings = Math.min(reading.failures(), 16);
-        long wait = Math.min(FIRST_BACKOFF_MILLIS << doublings, MAX_BACKOFF_MILLIS);
-        return reading.failed(now + wait);
+        return reading.failed(now + BACKOFF.delayMillis(reading.failures() + 1));
     }
 
     /** How often members report their offsets. */

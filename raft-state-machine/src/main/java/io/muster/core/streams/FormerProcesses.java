@@ -67,18 +67,13 @@ record FormerProcesses(
     }
 
     private static long sizeOf(FormerProcessSet set) {
-        return set.members().stream()
-                .map(FormerTasks::tasks)
-                .mapToLong(tasks -> (long) tasks.active().size()
-                        + tasks.standby().size()
-                        + tasks.warmup().size())
-                .sum();
+        return set.members().stream().mapToLong(member -> member.tasks().size()).sum();
     }
 
     /** The members of a process leave one by one, so their tasks add up until one joins again. */
     static void onRemoval(GroupDraft draft, GroupMember removed) {
         StreamsGroup group = StreamsGroup.of(draft);
-        StreamsMember member = group.members().find(removed.id()).orElseThrow();
+        StreamsMember member = group.members().get(removed.id());
         TaskAssignment held = member.held();
         if (draft.context().featureLevel() < FeatureLevel.FORMER_PROCESSES
                 || held.isEmpty()

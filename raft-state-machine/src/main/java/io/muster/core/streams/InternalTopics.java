@@ -8,6 +8,7 @@ import io.muster.core.state.LeaderMemory.TopicCreation;
 import io.muster.core.topology.ConfiguredTopology;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.Topology.InternalTopic;
+import io.muster.support.Backoff;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -19,8 +20,7 @@ final class InternalTopics {
     /** How long a gateway may take to report, in milliseconds. */
     private static final long REPORT_TIMEOUT_MILLIS = 30_000;
 
-    private static final long FIRST_BACKOFF_MILLIS = 1_000;
-    private static final long MAX_BACKOFF_MILLIS = 30_000;
+    private static final Backoff BACKOFF = new Backoff(1_000, 30_000);
     /** Every heartbeat's status repeats the failures, so only so much is kept of a report. */
     private static final int MAX_FAILURES = 200;
 
@@ -88,8 +88,7 @@ final class InternalTopics {
 
     private static void backOff(GroupDraft draft, SortedMap<String, String> failures) {
         int tries = creation(draft).tries();
-        int doublings = Math.min(Math.max(tries - 1, 0), 16);
-        long wait = Math.min(FIRST_BACKOFF_MILLIS << doublings, MAX_BACKOFF_MILLIS);
+        long wait = BACKOFF.delayMillis(tries);
         remember(draft, new TopicCreation(false, failures, tries, draft.clock().nowMillis() + wait));
     }
 

@@ -172,6 +172,6 @@ final class LocalStates {
     }
 
     private StreamsMember member(String id) {
-        return group.members().find(id).orElseThrow();
+        return group.members().get(id);
     }
 }

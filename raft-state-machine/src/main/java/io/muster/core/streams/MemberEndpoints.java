@@ -67,7 +67,7 @@ final class MemberEndpoints {
         group.members()
                 .endpoints()
                 .forEach((id, endpoint) ->
-                        endpoints.add(served(draft, group.members().find(id).orElseThrow(), endpoint)));
+                        endpoints.add(served(draft, group.members().get(id), endpoint)));
         return new Served(List.copyOf(group.members().endpoints().keys()), List.copyOf(endpoints));
     }
 

@@ -1,20 +1,20 @@
 package io.muster.core.streams;
 
 import io.muster.core.state.GroupDraft;
+import io.muster.core.state.HistoryMessages;
 import io.muster.core.topology.ConfiguredTopology;
 import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.HistoryEntry.Reason;
+import io.muster.core.value.Topology;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Tasks that no member may take, since no member of the topology in force is left (KIP-1071). They wait for one. */
 final class OrphanedTasks {
-    private static final int SHOWN = 10;
 
     private static final String NONE = "no longer: all tasks have an owner again";
 
@@ -39,7 +39,7 @@ final class OrphanedTasks {
             for (int partition = some.nextClearBit(0);
                     partition < count;
                     partition = some.nextClearBit(partition + 1)) {
-                tasks.add(name(subtopology, partition));
+                tasks.add(new Topology.TaskId(subtopology, partition).toString());
             }
         });
         return tasks;
@@ -57,13 +57,7 @@ final class OrphanedTasks {
     }
 
     static String sentence(Collection<String> tasks, ConfiguredTopology configured) {
-        String first = tasks.stream().limit(SHOWN).collect(Collectors.joining(", "));
-        int more = tasks.size() - SHOWN;
-        return "tasks " + first + (more > 0 ? " and " + more + " more" : "") + " wait for a member of topology epoch "
+        return "tasks " + HistoryMessages.abbreviated(tasks) + " wait for a member of topology epoch "
                 + configured.topology().epoch();
-    }
-
-    private static String name(String subtopology, int partition) {
-        return subtopology + "_" + partition;
     }
 }

@@ -51,8 +51,7 @@ final class StreamsDescriptions {
     private static GroupDescription.DescribedStreamsMember describe(StreamsMember member) {
         MemberSet profile = member.profile();
         return new GroupDescription.DescribedStreamsMember(
-                new GroupDescription.MemberIdentity(
-                        profile.memberId(), profile.instanceId(), profile.rackId(), member.epoch(), profile.client()),
+                member.identity(),
                 profile.topologyEpoch(),
                 profile.processId(),
                 profile.userEndpoint(),

@@ -66,7 +66,7 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
         if (groupEpoch() > assignmentEpoch()) {
             return GroupState.ASSIGNING;
         }
-        return members.areReconciledTo(assignmentEpoch()) ? GroupState.STABLE : GroupState.RECONCILING;
+        return members.index().isReconciledTo(assignmentEpoch()) ? GroupState.STABLE : GroupState.RECONCILING;
     }
 
     @Override

@@ -10,12 +10,10 @@ import io.muster.core.state.GroupDraft;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.state.KnownTopics;
 import io.muster.core.topology.ConfiguredTopology;
-import io.muster.core.topology.Topologies;
 import io.muster.core.value.HistoryEntry.Reason;
 import io.muster.core.value.TopicInfo;
 import io.muster.core.value.Topology;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -28,9 +26,6 @@ final class StreamsGroupEpoch {
 
     private static final Derivation<Topology, Boolean> TOPICS_CHANGED =
             new Derivation<>(StreamsGroupEpoch::topicsChanged);
-    private static final Derivation<Topologies, Optional<SortedMap<String, TopicInfo>>> NEW_BASIS = new Derivation<>(
-            (draft, topologies) -> Optional.of(KnownTopics.of(draft).existing(topologies.requiredTopics()))
-                    .filter(basis -> !basis.equals(draft.group().topicBasis())));
     private static final Derivation<GroupSet, String> CONFIG_CHANGES =
             new Derivation<>(StreamsGroupEpoch::configChanges);
 
@@ -59,7 +54,7 @@ final class StreamsGroupEpoch {
         StreamsGroup group = StreamsGroup.of(draft);
 
         ConfiguredTopology inForce = TopologyReadiness.of(draft).inForce();
-        NEW_BASIS.of(draft, group.topologies()).ifPresent(basis -> EpochRecords.setBasis(draft, basis));
+        EpochRecords.updateBasis(draft, group.topologies().requiredTopics());
         GroupSet status = group.status();
         boolean empty = group.isEmpty();
         int epoch = status.groupEpoch() + 1;

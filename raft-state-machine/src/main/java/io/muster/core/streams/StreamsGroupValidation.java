@@ -49,7 +49,7 @@ final class StreamsGroupValidation {
         if (sent.epoch() > epoch) {
             return sent.epoch() - epoch == 1
                     ? updateRefusal(group, join, sent)
-                    : refused(
+                    : Refused.because(
                             GroupError.STREAMS_INVALID_TOPOLOGY_EPOCH,
                             "The topology epoch " + sent.epoch() + " is too high: the group's is " + epoch
                                     + ", and an update raises it by one.");
@@ -59,7 +59,7 @@ final class StreamsGroupValidation {
                 .filter(member -> member.profile().topologyEpoch() == sent.epoch())
                 .isPresent();
         if (sent.epoch() < epoch && !comesBack) {
-            return refused(
+            return Refused.because(
                     GroupError.STREAMS_TOPOLOGY_FENCED,
                     "The topology epoch " + sent.epoch() + " is behind the group's topology epoch " + epoch + ".");
         }
@@ -68,7 +68,7 @@ final class StreamsGroupValidation {
                 .filter(known -> !sent.equals(known))
                 .isPresent();
         return differs
-                ? refused(
+                ? Refused.because(
                         GroupError.STREAMS_INVALID_TOPOLOGY_EPOCH,
                         "The topology differs from the group's topology of the same epoch " + sent.epoch()
                                 + "; a changed topology needs the next epoch.")
@@ -77,12 +77,11 @@ final class StreamsGroupValidation {
 
     /** Every topology that stays in use costs work whenever a topic changes. */
     private static Optional<Refused> updateRefusal(StreamsGroup group, StreamsHeartbeat join, Topology sent) {
+        Counts<Integer> all = group.members().topologyEpochs();
         Counts<Integer> users = group.members()
-                .topologyEpochs()
-                .minus(group.members()
-                        .find(join.memberId())
-                        .map(member -> List.of(member.profile().topologyEpoch()))
-                        .orElse(List.of()));
+                .find(join.memberId())
+                .map(member -> all.add(member.profile().topologyEpoch(), -1))
+                .orElse(all);
         List<Topology> staying = users.byKey().keys().stream()
                 .flatMap(epoch -> group.topologies().find(epoch).stream())
                 .toList();
@@ -90,14 +89,14 @@ final class StreamsGroupValidation {
                 .refusal(staying.size() + 1L)
                 .or(() -> ClientLimit.TOPOLOGY_TOPICS_IN_USE.refusal(sent.topicCount()
                         + staying.stream().mapToLong(Topology::topicCount).sum()))
-                .flatMap(message -> refused(GroupError.STREAMS_INVALID_TOPOLOGY_EPOCH, message));
+                .flatMap(message -> Refused.because(GroupError.STREAMS_INVALID_TOPOLOGY_EPOCH, message));
     }
 
     private static Optional<Refused> tasksRefusal(GroupDraft draft, StreamsGroup group, StreamsHeartbeat heartbeat) {
         if (heartbeat.leaves()) {
             return Optional.empty();
         }
-        StreamsMember member = group.members().find(heartbeat.memberId()).orElseThrow();
+        StreamsMember member = group.members().get(heartbeat.memberId());
         if (heartbeat.tasks().known().isEmpty() && mayBeReady(group, member)) {
             return Optional.empty();
         }
@@ -126,13 +125,13 @@ final class StreamsGroupValidation {
         for (var entry : tasks.byKey().entrySet()) {
             Integer count = configured.taskCounts().get(entry.getKey());
             if (count == null) {
-                return refused(
+                return Refused.because(
                         GroupError.INVALID_REQUEST,
                         "Subtopology " + entry.getKey() + " does not exist in the topology.");
             }
             for (int task : entry.getValue()) {
                 if (task < 0 || task >= count) {
-                    return refused(
+                    return Refused.because(
                             GroupError.INVALID_REQUEST,
                             "Task " + task + " for subtopology " + entry.getKey()
                                     + " is invalid. Number of tasks for this subtopology: " + count);
@@ -156,13 +155,9 @@ final class StreamsGroupValidation {
                 .flatMap(List::stream)
                 .filter(offset -> !tasks.add(new Topology.TaskId(offset.subtopologyId(), offset.partition())))
                 .findFirst()
-                .flatMap(offset -> refused(
+                .flatMap(offset -> Refused.because(
                         GroupError.INVALID_REQUEST,
                         "Task offsets contain a duplicate entry for subtopology " + offset.subtopologyId()
                                 + " and partition " + offset.partition() + "."));
-    }
-
-    private static Optional<Refused> refused(GroupError error, String message) {
-        return Optional.of(new Refused(error, message));
     }
 }

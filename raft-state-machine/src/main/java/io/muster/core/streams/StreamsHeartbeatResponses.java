@@ -97,8 +97,7 @@ final class StreamsHeartbeatResponses {
             TopologyReadiness topologies,
             boolean createsGroup) {
         boolean changed = draft.group().typed() != draft.before().typed();
-        StreamsMember member =
-                changed ? StreamsGroup.of(draft).members().find(before.id()).orElseThrow() : before;
+        StreamsMember member = changed ? StreamsGroup.of(draft).members().get(before.id()) : before;
         CurrentSet current = member.current();
         boolean tasksChanged = !current.assigned().equals(before.current().assigned());
         boolean moved = heartbeat.joins() || tasksChanged;
@@ -152,8 +151,7 @@ final class StreamsHeartbeatResponses {
     /** Whether the member's endpoint differs from its previous one, or from its static predecessor's. */
     private static boolean endpointChanged(GroupDraft draft, StreamsMember member) {
         StreamsMembers members = StreamsGroup.of(draft.before()).members();
-        Endpoint before = members.find(member.id())
-                .or(() -> Optional.ofNullable(member.profile().instanceId()).flatMap(members::findStatic))
+        Endpoint before = members.findOrStatic(member.id(), member.profile().instanceId())
                 .map(old -> old.profile().userEndpoint())
                 .orElse(null);
         return !Objects.equals(before, member.profile().userEndpoint());

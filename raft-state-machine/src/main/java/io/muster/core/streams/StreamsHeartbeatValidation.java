@@ -12,7 +12,6 @@ import io.muster.core.topology.Topologies;
 import io.muster.core.topology.TopologyValidation;
 import io.muster.core.value.Topology;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Validates a heartbeat's own fields, in the same order as Kafka. */
@@ -63,13 +62,8 @@ final class StreamsHeartbeatValidation {
     }
 
     private static Optional<Refused> tasks(OwnedTasks tasks) {
-        long given = Stream.of(
-                        Optional.ofNullable(tasks.active()),
-                        Optional.ofNullable(tasks.standby()),
-                        Optional.ofNullable(tasks.warmup()))
-                .filter(Optional::isPresent)
-                .count();
-        return unless(given == 0 || given == 3, "If one task-type is non-null, all must be non-null.");
+        boolean allOrNone = tasks.known().isPresent() || tasks.equals(OwnedTasks.UNCHANGED);
+        return unless(allOrNone, "If one task-type is non-null, all must be non-null.");
     }
 
     private static boolean isNone(@Nullable Partitions<String> tasks) {

@@ -28,12 +28,6 @@ import java.util.function.Predicate;
  */
 record StreamsMember(MemberSet profile, CurrentSet current, TaskAssignment target, TaskOffsetsSet offsets)
         implements GroupMember {
-    @Override
-    public boolean isReconciledTo(int assignmentEpoch) {
-        return current.memberEpoch() == assignmentEpoch
-                && current.pendingRevocation().isEmpty()
-                && current.assigned().equals(target);
-    }
 
     /** Its assigned tasks and those pending revocation. */
     TaskAssignment held() {
@@ -72,7 +66,7 @@ record StreamsMember(MemberSet profile, CurrentSet current, TaskAssignment targe
 
     @Override
     public String describePendingRevocation(Group group) {
-        return TaskOffsets.describe(current.pendingRevocation());
+        return TaskOffsets.describe(current.pendingRevocation().all());
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.muster.core.value.TaskAssignment;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The members of a Streams group, with indexes derived from their records.
@@ -22,7 +23,6 @@ import java.util.Optional;
  * @param topologyEpochs how many members have the topology of each epoch
  * @param holders who holds each task
  * @param endpoints the user endpoint of each member that has one
- * @param reconciled how many members have exactly their target, by member epoch
  */
 record StreamsMembers(
         MemberIndex<MemberSet, CurrentSet, TaskAssignment> index,
@@ -30,17 +30,15 @@ record StreamsMembers(
         ReportedTasks reported,
         Counts<Integer> topologyEpochs,
         TaskHolders holders,
-        PersistentMap<String, Endpoint> endpoints,
-        Counts<Integer> reconciled)
+        PersistentMap<String, Endpoint> endpoints)
         implements GroupMembers<StreamsMember> {
     static final StreamsMembers NONE = new StreamsMembers(
-            MemberIndex.empty(),
+            MemberIndex.empty(CurrentSet::atJoin, TaskAssignment.EMPTY),
             PersistentMap.empty(),
             ReportedTasks.NONE,
             Counts.none(),
             TaskHolders.NONE,
-            PersistentMap.empty(),
-            Counts.none());
+            PersistentMap.empty());
 
     @Override
     public int size() {
@@ -53,7 +51,7 @@ record StreamsMembers(
     }
 
     @Override
-    public Optional<StreamsMember> findStatic(String instanceId) {
+    public Optional<StreamsMember> findStatic(@Nullable String instanceId) {
         return index.findStatic(instanceId).map(this::member);
     }
 
@@ -62,35 +60,29 @@ record StreamsMembers(
         return index.all().stream().map(this::member).toList();
     }
 
-    /** Whether every member has exactly what the target of this epoch gives it. */
-    boolean areReconciledTo(int assignmentEpoch) {
-        return reconciled.byKey().find(assignmentEpoch).orElse(0) == size();
-    }
-
     StreamsMembers with(MemberSet set) {
         String id = set.memberId();
-        var next = index.withProfile(set);
+
         Endpoint endpoint = set.userEndpoint();
         return new StreamsMembers(
-                next,
+                index.withProfile(set),
                 offsets,
                 reported,
-                epochsWithout(id).plus(List.of(set.topologyEpoch())),
+                epochsWithout(id).add(set.topologyEpoch(), 1),
                 holders,
-                endpoint == null ? endpoints.without(id) : endpoints.with(id, endpoint),
-                recounted(id, next));
+                endpoint == null ? endpoints.without(id) : endpoints.with(id, endpoint));
     }
 
     StreamsMembers with(CurrentSet set) {
         String id = set.memberId();
-        var next = index.withCurrent(set);
+
         TaskHolders held = holders.replace(id, heldBy(id), set.assigned().plus(set.pendingRevocation()));
-        return new StreamsMembers(next, offsets, reported, topologyEpochs, held, endpoints, recounted(id, next));
+        return new StreamsMembers(index.withCurrent(set), offsets, reported, topologyEpochs, held, endpoints);
     }
 
     StreamsMembers withTarget(String id, TaskAssignment tasks) {
-        var next = index.withTarget(id, tasks);
-        return new StreamsMembers(next, offsets, reported, topologyEpochs, holders, endpoints, recounted(id, next));
+
+        return new StreamsMembers(index.withTarget(id, tasks), offsets, reported, topologyEpochs, holders, endpoints);
     }
 
     StreamsMembers with(TaskOffsetsSet set) {
@@ -100,44 +92,23 @@ record StreamsMembers(
                 reported.replace(offsetsOf(set.memberId()), set),
                 topologyEpochs,
                 holders,
-                endpoints,
-                reconciled);
+                endpoints);
     }
 
     StreamsMembers without(String id) {
-        var next = index.without(id);
+
         return new StreamsMembers(
-                next,
+                index.without(id),
                 offsets.without(id),
                 reported.replace(offsetsOf(id), TaskOffsetsSet.none(id)),
                 epochsWithout(id),
                 holders.replace(id, heldBy(id), TaskAssignment.EMPTY),
-                endpoints.without(id),
-                recounted(id, next));
-    }
-
-    private Counts<Integer> recounted(String id, MemberIndex<MemberSet, CurrentSet, TaskAssignment> next) {
-        return reconciled.minus(reconciledEpoch(id, index)).plus(reconciledEpoch(id, next));
-    }
-
-    private List<Integer> reconciledEpoch(String id, MemberIndex<MemberSet, CurrentSet, TaskAssignment> in) {
-        return in.find(id)
-                .map(this::member)
-                .filter(member -> member.isReconciledTo(member.epoch()))
-                .map(member -> List.of(member.epoch()))
-                .orElse(List.of());
+                endpoints.without(id));
     }
 
     private StreamsMember member(Parts<MemberSet, CurrentSet, TaskAssignment> parts) {
         MemberSet profile = Objects.requireNonNull(parts.profile());
-        CurrentSet current = parts.current();
-        TaskAssignment target = parts.target();
-        String id = profile.memberId();
-        return new StreamsMember(
-                profile,
-                current == null ? CurrentSet.atJoin(id) : current,
-                target == null ? TaskAssignment.EMPTY : target,
-                offsetsOf(id));
+        return new StreamsMember(profile, parts.current(), parts.target(), offsetsOf(profile.memberId()));
     }
 
     TaskOffsetsSet offsetsOf(String id) {
@@ -146,13 +117,12 @@ record StreamsMembers(
 
     private Counts<Integer> epochsWithout(String memberId) {
         return index.profile(memberId)
-                .map(profile -> topologyEpochs.minus(List.of(profile.topologyEpoch())))
+                .map(profile -> topologyEpochs.add(profile.topologyEpoch(), -1))
                 .orElse(topologyEpochs);
     }
 
     private TaskAssignment heldBy(String memberId) {
-        return index.current(memberId)
-                .map(current -> current.assigned().plus(current.pendingRevocation()))
-                .orElse(TaskAssignment.EMPTY);
+        CurrentSet current = index.current(memberId);
+        return current.assigned().plus(current.pendingRevocation());
     }
 }

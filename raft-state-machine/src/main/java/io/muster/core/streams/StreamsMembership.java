@@ -32,17 +32,9 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /** Applies the joins, updates and leaves in heartbeats. Assignments are answered in a later step. */
-final class StreamsMembership {
+record StreamsMembership(ClaimRules claims) {
     private static final Derivation<SortedSet<String>, Boolean> ALL_KNOWN =
             new Derivation<>((draft, names) -> names.stream().noneMatch(KnownTopics.of(draft)::isUnknown));
-
-    private final ClaimRules claims;
-    private final StreamsHandOvers handOvers;
-
-    StreamsMembership(ClaimRules claims) {
-        this.claims = claims;
-        this.handOvers = new StreamsHandOvers(claims);
-    }
 
     void accept(GroupDraft draft, int index, Arrival arrival, StreamsHeartbeat heartbeat) {
         if (StreamsGroupValidation.isValidKeepAlive(StreamsGroup.of(draft), heartbeat)) {
@@ -125,13 +117,11 @@ final class StreamsMembership {
         return group.topology().isPresent()
                 && group.members().find(heartbeat.memberId()).isEmpty()
                 && !claims.handOversKnown(draft)
-                && !handOvers.mayStart(draft, heartbeat.memberId());
+                && !new StreamsHandOvers(claims).mayStart(draft, heartbeat.memberId());
     }
 
     private void join(GroupDraft draft, int index, Arrival arrival, StreamsHeartbeat heartbeat) {
-        StreamsMembers members = StreamsGroup.of(draft).members();
-        Optional<StreamsMember> predecessor =
-                Optional.ofNullable(heartbeat.instanceId()).flatMap(members::findStatic);
+        Optional<StreamsMember> predecessor = StreamsGroup.of(draft).members().findStatic(heartbeat.instanceId());
         if (predecessor.isPresent() && !predecessor.get().id().equals(heartbeat.memberId())) {
             replace(draft, index, arrival, predecessor.get());
         } else {
@@ -211,15 +201,15 @@ final class StreamsMembership {
         TaskAssignment inherited = inherited(draft, heartbeat, predecessor);
         Partitions<String> safe = inherited
                 .active()
-                .filter(handOvers.to(draft, heartbeat.memberId(), Objects.requireNonNull(heartbeat.topology())));
+                .filter(new StreamsHandOvers(claims)
+                        .to(draft, heartbeat.memberId(), Objects.requireNonNull(heartbeat.topology())));
         if (!safe.equals(inherited.active()) && arrival.mayWait()) {
             draft.await(index);
             return;
         }
         boolean updates = TopologyUpdates.take(draft, heartbeat);
-        MemberSet renamed = predecessor
-                .profile()
-                .withDetails(predecessor.profile().details().withMemberId(heartbeat.memberId()));
+        MemberSet before = predecessor.profile();
+        MemberSet renamed = before.withDetails(before.details().withMemberId(heartbeat.memberId()));
         MemberRemoval.forget(draft, predecessor);
         draft.emit(renamed);
         draft.emit(new TargetSet(
@@ -255,11 +245,8 @@ final class StreamsMembership {
     }
 
     private static void applyChanges(GroupDraft draft, StreamsHeartbeat heartbeat) {
-        MemberSet before = StreamsGroup.of(draft)
-                .members()
-                .find(heartbeat.memberId())
-                .orElseThrow()
-                .profile();
+        MemberSet before =
+                StreamsGroup.of(draft).members().get(heartbeat.memberId()).profile();
         change(draft, heartbeat, before, StreamsMemberProfiles.updated(before, heartbeat));
         requestShutdown(draft, heartbeat);
         TaskOffsets.applyReport(draft, heartbeat);

@@ -2,17 +2,15 @@ package io.muster.core.streams;
 
 import io.muster.core.assignor.task.TaskAssignor;
 import io.muster.core.assignor.task.TaskAssignors;
-import io.muster.core.group.Freezes;
 import io.muster.core.group.LargeTargets;
+import io.muster.core.group.TargetAssignment;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.message.MemberProfile;
 import io.muster.core.message.StreamsGroupRecord;
-import io.muster.core.message.StreamsGroupRecord.TargetSet;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.topology.ConfiguredTopology;
-import io.muster.core.value.ClientInfo;
 import io.muster.core.value.HistoryEntry.Reason;
 import io.muster.core.value.HypotheticalChange;
 import io.muster.core.value.TaskAssignment;
@@ -61,7 +59,7 @@ final class StreamsTargetAssignments {
 
     /** Computes and records the target, in the background if it is large. A group that is not ready gets an empty target. */
     static void compute(GroupDraft draft, ConfiguredTopology configured) {
-        Supplier<StreamsTarget.Computation> computation = () -> computation(draft, configured, assignor(draft.group()));
+        Supplier<StreamsTargetComputation> computation = () -> computation(draft, configured, assignor(draft.group()));
         if (!LargeTargets.offloadIfLarge(draft, shares(draft, configured), computation)) {
             adopt(draft, computation.get().compute(), configured);
         }
@@ -80,9 +78,9 @@ final class StreamsTargetAssignments {
                         + (configured.isReady() ? group.members().reported().size() : 0));
     }
 
-    private static StreamsTarget.Computation computation(
+    private static StreamsTargetComputation computation(
             GroupDraft draft, ConfiguredTopology configured, TaskAssignor assignor) {
-        return new StreamsTarget.Computation(
+        return new StreamsTargetComputation(
                 StreamsGroup.of(draft),
                 assignor,
                 configured.isReady() ? Optional.of(AssignorInput.of(draft, configured)) : Optional.empty(),
@@ -94,9 +92,12 @@ final class StreamsTargetAssignments {
         ConfiguredTopology configured = TopologyReadiness.of(draft).inForce();
         for (List<String> process : hypothesis.added()) {
             for (String id : process) {
-                MemberProfile.Details details = new MemberProfile.Details(id, null, null, new ClientInfo("", ""), -1);
                 draft.emit(new StreamsGroupRecord.MemberSet(
-                        details, configured.topology().epoch(), process.get(0), null, new TreeMap<>()));
+                        MemberProfile.Details.of(id),
+                        configured.topology().epoch(),
+                        process.get(0),
+                        null,
+                        new TreeMap<>()));
                 draft.emit(StreamsGroupRecord.TaskOffsetsSet.none(id));
             }
         }
@@ -111,27 +112,22 @@ final class StreamsTargetAssignments {
 
     /** Adopts a target from the background. If it no longer fits the group, the next heartbeat requests another. */
     static void take(GroupDraft draft, InternalCommand.TargetComputed command) {
-        if (LargeTargets.take(draft, command).orElse(null) instanceof StreamsTarget target) {
-            adopt(draft, target, TopologyReadiness.of(draft).inForce());
-        }
+        LargeTargets.take(draft, command)
+                .ifPresent(target ->
+                        adopt(draft, target, TopologyReadiness.of(draft).inForce()));
     }
 
-    /** Members that joined since the target was computed keep what they have. */
-    private static void adopt(GroupDraft draft, StreamsTarget target, ConfiguredTopology configured) {
-        StreamsGroup group = StreamsGroup.of(draft);
-        target.fittedTo(group).ifPresent(fitted -> {
-            for (StreamsMember member : group.members().all()) {
-                TaskAssignment tasks = fitted.getOrDefault(member.id(), member.target());
-                if (!tasks.equals(member.target())) {
-                    draft.emit(new TargetSet(member.id(), tasks));
-                }
-            }
-            Freezes.onTargetAdopted(draft, target.filled());
-            draft.emit(
-                    group.status().assignedAt(target.groupEpoch(), draft.clock().wallMillis()));
+    /** A target for another topology is dropped. */
+    private static void adopt(GroupDraft draft, TargetAssignment<?> target, ConfiguredTopology configured) {
+        StreamsGroupRecord.GroupSet now = StreamsGroup.of(draft).status();
+        boolean sameTasks = target.computedFor() instanceof StreamsGroup then
+                && then.status().topologyInForce() == now.topologyInForce()
+                && then.status().validatedTopologyEpoch() == now.validatedTopologyEpoch();
+        if (sameTasks && target.adopt(draft)) {
+            draft.emit(now.assignedAt(target.groupEpoch(), draft.clock().wallMillis()));
             OrphanedTasks.note(draft, configured);
             PendingMoves.watch(draft);
-        });
+        }
     }
 
     /** Whether the group's assignor takes lag into account. */

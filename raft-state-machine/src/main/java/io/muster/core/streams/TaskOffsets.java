@@ -30,8 +30,7 @@ final class TaskOffsets {
 
     static void applyReport(GroupDraft draft, StreamsHeartbeat heartbeat) {
         StreamsGroup group = StreamsGroup.of(draft);
-        TaskOffsetsSet before =
-                group.members().find(heartbeat.memberId()).orElseThrow().offsets();
+        TaskOffsetsSet before = group.members().get(heartbeat.memberId()).offsets();
         TaskOffsetsSet after = updated(before, heartbeat.offsets());
         boolean reportsNow = heartbeat.offsets().offsets() != null
                 && !group.members().offsets().containsKey(heartbeat.memberId());
@@ -93,12 +92,8 @@ final class TaskOffsets {
                 .isPresent();
     }
 
-    /** Lists the tasks of all roles, for the history. */
-    static String describe(TaskAssignment tasks) {
-        return describe(tasks.active().plus(tasks.standby()).plus(tasks.warmup()));
-    }
-
-    private static String describe(Partitions<String> tasks) {
+    /** Lists tasks for the history. */
+    static String describe(Partitions<String> tasks) {
         return "tasks " + HistoryMessages.abbreviated(TaskId.of(tasks));
     }
 }

@@ -56,8 +56,8 @@ public final class TopologyValidation {
     /** Refuses a negative epoch, duplicate names and indices that are out of range. */
     public static Optional<Refused> ambiguityRefusal(Topology topology) {
         if (topology.epoch() < 0) {
-            return Optional.of(new Refused(
-                    GroupError.INVALID_REQUEST, "Topology epoch must be 0 or more, but is " + topology.epoch() + "."));
+            return Refused.because(
+                    GroupError.INVALID_REQUEST, "Topology epoch must be 0 or more, but is " + topology.epoch() + ".");
         }
         TreeSet<String> ids = new TreeSet<>();
         for (Subtopology subtopology : topology.subtopologies()) {
@@ -139,6 +139,6 @@ public final class TopologyValidation {
     }
 
     private static Optional<Refused> invalid(String message) {
-        return Optional.of(new Refused(GroupError.STREAMS_INVALID_TOPOLOGY, message));
+        return Refused.because(GroupError.STREAMS_INVALID_TOPOLOGY, message);
     }
 }

@@ -12,6 +12,16 @@ public record TaskAssignment(Partitions<String> active, Partitions<String> stand
         return active.isEmpty() && standby.isEmpty() && warmup.isEmpty();
     }
 
+    /** The tasks, whatever their role. */
+    public Partitions<String> all() {
+        return active.plus(standby).plus(warmup);
+    }
+
+    /** The number of tasks, counted once for each role. */
+    public long size() {
+        return (long) active.size() + standby.size() + warmup.size();
+    }
+
     public TaskAssignment plus(TaskAssignment other) {
         return combine(other, Partitions::plus);
     }

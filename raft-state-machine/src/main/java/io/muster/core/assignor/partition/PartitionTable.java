@@ -84,10 +84,6 @@ final class PartitionTable {
         return topicIds.size();
     }
 
-    UUID topicId(int topic) {
-        return topicIds.get(topic);
-    }
-
     int topicOf(int partition) {
         return topicOf[partition];
     }
@@ -196,12 +192,12 @@ final class PartitionTable {
     SortedMap<String, Partitions<UUID>> targets() {
         for (int partition = 0; partition < owner.length; partition++) {
             if (owner[partition] != NOBODY && consumers.get(owner[partition]).changed) {
-                consumers.get(owner[partition]).add(partition);
+                consumers.get(owner[partition]).target.add(topicIds.get(topicOf[partition]), numberOf(partition));
             }
         }
         TreeMap<String, Partitions<UUID>> targets = new TreeMap<>();
         for (ConsumerSlot consumer : consumers) {
-            targets.put(consumer.memberId, consumer.changed ? consumer.target(this) : consumer.member.before());
+            targets.put(consumer.memberId, consumer.changed ? consumer.target.build() : consumer.member.before());
         }
         return targets;
     }

@@ -1,6 +1,7 @@
 package io.muster.core.assignor.task;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,10 +14,7 @@ final class PreviousTarget {
     PreviousTarget(TaskTable table, List<MemberSlot> slots) {
         active = new MemberSlot[table.size()];
         warmup = new MemberSlot[table.size()];
-        standbys = new ArrayList<>(table.size());
-        for (int task = 0; task < table.size(); task++) {
-            standbys.add(null);
-        }
+        standbys = new ArrayList<>(Collections.nCopies(table.size(), null));
         for (MemberSlot slot : slots) {
             table.forEach(slot.member.previous().active(), task -> active[task] = slot);
             table.forEach(slot.member.previous().warmup(), task -> warmup[task] = slot);

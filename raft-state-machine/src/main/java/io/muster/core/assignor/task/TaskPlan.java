@@ -3,9 +3,10 @@ package io.muster.core.assignor.task;
 import io.muster.core.assignor.task.MemberSlot.ProcessSlot;
 import io.muster.core.assignor.task.TaskAssignor.Member;
 import io.muster.core.assignor.task.TaskAssignor.Tasks;
-import io.muster.core.collection.Partitions;
+import io.muster.core.collection.PartitionsBuilder;
 import io.muster.core.value.TaskAssignment;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -91,11 +92,9 @@ final class TaskPlan {
     }
 
     void giveStandby(MemberSlot slot, int task) {
-        MemberSlot[] before = standbys[task];
-        MemberSlot[] after = new MemberSlot[before.length + 1];
-        System.arraycopy(before, 0, after, 0, before.length);
-        after[before.length] = slot;
-        standbys[task] = after;
+        int place = standbys[task].length;
+        standbys[task] = Arrays.copyOf(standbys[task], place + 1);
+        standbys[task][place] = slot;
         shift(slot, 1);
     }
 
@@ -198,9 +197,9 @@ final class TaskPlan {
     }
 
     SortedMap<String, TaskAssignment> assignment() {
-        List<TaskList> active = lists();
-        List<TaskList> standby = lists();
-        List<TaskList> warm = lists();
+        List<PartitionsBuilder<String>> active = lists();
+        List<PartitionsBuilder<String>> standby = lists();
+        List<PartitionsBuilder<String>> warm = lists();
         for (int task = 0; task < table.size(); task++) {
             add(active, runner[task], task);
             add(warm, warmup[task], task);
@@ -213,24 +212,20 @@ final class TaskPlan {
             result.put(
                     slot.memberId,
                     new TaskAssignment(
-                            partitions(active.get(slot.index)),
-                            partitions(standby.get(slot.index)),
-                            partitions(warm.get(slot.index))));
+                            active.get(slot.index).build(),
+                            standby.get(slot.index).build(),
+                            warm.get(slot.index).build()));
         }
         return result;
     }
 
-    private static void add(List<TaskList> lists, @Nullable MemberSlot slot, int task) {
+    private void add(List<PartitionsBuilder<String>> lists, @Nullable MemberSlot slot, int task) {
         if (slot != null) {
-            lists.get(slot.index).add(task);
+            lists.get(slot.index).add(table.subtopologyOf(task), table.partitionOf(task));
         }
     }
 
-    private List<TaskList> lists() {
-        return members.stream().map(slot -> new TaskList()).toList();
-    }
-
-    private Partitions<String> partitions(TaskList tasks) {
-        return tasks.partitions(table);
+    private List<PartitionsBuilder<String>> lists() {
+        return members.stream().map(slot -> new PartitionsBuilder<String>()).toList();
     }
 }

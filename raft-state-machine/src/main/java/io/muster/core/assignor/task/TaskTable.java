@@ -15,11 +15,13 @@ final class TaskTable {
     static final int NONE = -1;
 
     private final List<Subtopology> subtopologies;
-    private final Map<String, Integer> firstBySubtopology = new HashMap<>();
-    private final Map<String, Integer> countBySubtopology = new HashMap<>();
+    private final Map<String, Span> spans = new HashMap<>();
     private final String[] subtopologyOf;
     private final int[] partitionOf;
     private final boolean[] stateful;
+
+    /** The numbers of one subtopology's tasks. */
+    private record Span(int first, int count) {}
 
     TaskTable(List<Subtopology> all) {
         subtopologies =
@@ -30,8 +32,7 @@ final class TaskTable {
         stateful = new boolean[size];
         int next = 0;
         for (Subtopology subtopology : subtopologies) {
-            firstBySubtopology.put(subtopology.id(), next);
-            countBySubtopology.put(subtopology.id(), subtopology.taskCount());
+            spans.put(subtopology.id(), new Span(next, subtopology.taskCount()));
             for (int partition = 0; partition < subtopology.taskCount(); partition++) {
                 subtopologyOf[next] = subtopology.id();
                 partitionOf[next] = partition;
@@ -46,22 +47,20 @@ final class TaskTable {
     }
 
     int find(String subtopologyId, int partition) {
-        Integer count = countBySubtopology.get(subtopologyId);
-        Integer first = firstBySubtopology.get(subtopologyId);
-        return count == null || first == null || partition < 0 || partition >= count ? NONE : first + partition;
+        Span span = spans.get(subtopologyId);
+        return span == null || partition < 0 || partition >= span.count() ? NONE : span.first() + partition;
     }
 
     /** Visits the given tasks that still exist. */
     void forEach(Partitions<String> tasks, IntConsumer visitor) {
         tasks.byKey().forEach((subtopologyId, partitions) -> {
-            Integer count = countBySubtopology.get(subtopologyId);
-            Integer first = firstBySubtopology.get(subtopologyId);
-            if (count == null || first == null) {
+            Span span = spans.get(subtopologyId);
+            if (span == null) {
                 return;
             }
             PartitionNumbers numbers = PartitionNumbers.copyOf(partitions.tailSet(0));
-            for (int place = 0; place < numbers.size() && numbers.at(place) < count; place++) {
-                visitor.accept(first + numbers.at(place));
+            for (int place = 0; place < numbers.size() && numbers.at(place) < span.count(); place++) {
+                visitor.accept(span.first() + numbers.at(place));
             }
         });
     }

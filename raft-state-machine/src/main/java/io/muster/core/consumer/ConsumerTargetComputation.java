@@ -1,0 +1,101 @@
+package io.muster.core.consumer;
+
+import io.muster.core.assignor.partition.PartitionAssignor;
+import io.muster.core.collection.Partitions;
+import io.muster.core.group.FrozenTarget;
+import io.muster.core.group.TargetAssignment;
+import io.muster.core.message.ConsumerGroupRecord.MemberSet;
+import io.muster.core.message.ConsumerGroupRecord.TargetSet;
+import io.muster.core.message.TargetComputation;
+import io.muster.core.state.Group;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/** Computes the target of a consumer group. */
+record ConsumerTargetComputation(Group group) implements TargetComputation {
+    /** What a member subscribes to. Comparable, so that a hash map stays fast when a client chooses names that collide. */
+    private record Request(List<String> names, String pattern) implements Comparable<Request> {
+        @Override
+        public int compareTo(Request other) {
+            int order = pattern.compareTo(other.pattern);
+            for (int place = 0; order == 0 && place < Math.min(names.size(), other.names.size()); place++) {
+                order = names.get(place).compareTo(other.names.get(place));
+            }
+            return order == 0 ? Integer.compare(names.size(), other.names.size()) : order;
+        }
+    }
+
+    @Override
+    public TargetAssignment<Partitions<UUID>> compute() {
+        return frozen().orElseGet(() -> by(ConsumerTargetAssignments.assignorOf(ConsumerGroup.of(group))));
+    }
+
+    private Optional<TargetAssignment<Partitions<UUID>>> frozen() {
+        if (!group.freeze().isFrozen()) {
+            return Optional.empty();
+        }
+        ConsumerMembers members = ConsumerGroup.of(group).members();
+        NamedPartitions names = NamedPartitions.of(group);
+        List<FrozenTarget.Holder> holders = members.all().stream()
+                .map(member -> new FrozenTarget.Holder(
+                        member.origin(),
+                        names.named(member.target()),
+                        topic -> members.subscribesTo(member.profile(), topic)))
+                .toList();
+        Map<String, Integer> counts = new HashMap<>();
+        group.topicBasis().forEach((name, topic) -> counts.put(name, topic.partitions()));
+        return FrozenTarget.of(group.freeze(), holders, counts).map(kept -> {
+            TreeMap<String, Partitions<UUID>> target = new TreeMap<>();
+            kept.byMember().forEach((id, share) -> target.put(id, names.byId(share)));
+            return new TargetAssignment<>(group.typed(), target, kept.filled(), TargetSet::new);
+        });
+    }
+
+    /** The assignor's target, whether or not the group is frozen. */
+    TargetAssignment<Partitions<UUID>> by(PartitionAssignor assignor) {
+        ConsumerGroup consumers = ConsumerGroup.of(group);
+        TreeMap<UUID, PartitionAssignor.Topic> topics = new TreeMap<>();
+        group.topicBasis()
+                .values()
+                .forEach(topic ->
+                        topics.put(topic.id(), new PartitionAssignor.Topic(topic.partitions(), topic.racks())));
+        SortedMap<String, PartitionAssignor.Member> members = assignable(group, consumers);
+        TreeMap<String, Partitions<UUID>> target = new TreeMap<>(assignor.assign(members, topics));
+        if (target.size() < members.size()) {
+            members.keySet().forEach(id -> target.putIfAbsent(id, Partitions.none()));
+        }
+        return new TargetAssignment<>(group.typed(), target, FrozenTarget.Filled.all(group.freeze()), TargetSet::new);
+    }
+
+    private static SortedMap<String, PartitionAssignor.Member> assignable(Group group, ConsumerGroup consumers) {
+        Map<PartitionAssignor.Subscription, PartitionAssignor.Subscription> shared = new HashMap<>();
+        Map<Request, PartitionAssignor.Subscription> byRequest = new HashMap<>();
+        TreeMap<String, PartitionAssignor.Member> members = new TreeMap<>();
+        for (ConsumerMember member : consumers.members().all()) {
+            MemberSet profile = member.profile();
+            PartitionAssignor.Subscription subscription = byRequest.computeIfAbsent(
+                    new Request(profile.subscribedTopicNames(), profile.subscribedTopicRegex()),
+                    request -> shared.computeIfAbsent(
+                            new PartitionAssignor.Subscription(
+                                    ConsumerTargetAssignments.subscribedTopics(group, profile)),
+                            first -> first));
+            members.put(
+                    member.id(),
+                    new PartitionAssignor.Member(
+                            subscription, member.target(), profile.instanceId(), profile.rackId()));
+        }
+        return members;
+    }
+
+    /** The work for each member at most: the number of partitions to assign, or of topics to look up. */
+    long shares() {
+        return Math.max(
+                group.partitionCount(),
+                ConsumerGroup.of(group).members().topics().named());
+    }
+}

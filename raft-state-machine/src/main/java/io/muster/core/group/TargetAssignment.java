@@ -1,0 +1,65 @@
+package io.muster.core.group;
+
+import io.muster.core.message.GroupRecord;
+import io.muster.core.message.TargetComputation.ComputedTarget;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.GroupMember;
+import io.muster.core.state.TypedGroup;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+
+/**
+ * The partitions or tasks that each member should have.
+ *
+ * @param computedFor the group as it was when the computation began
+ * @param toRecord makes the record of one member's target
+ */
+public record TargetAssignment<T>(
+        TypedGroup computedFor,
+        SortedMap<String, T> byMember,
+        FrozenTarget.Filled filled,
+        BiFunction<String, T, GroupRecord> toRecord)
+        implements ComputedTarget {
+    @Override
+    public int groupEpoch() {
+        return computedFor.groupEpoch();
+    }
+
+    /**
+     * Records the targets that change. Members that have joined since keep what they have, and a static member that has rejoined under
+     * a new id inherits its share.
+     *
+     * @return false, with nothing recorded, if a member has left, because its share would have no owner
+     */
+    public boolean adopt(GroupDraft draft) {
+        TypedGroup now = draft.group().typed();
+        Optional<SortedMap<String, T>> fitted =
+                computedFor.members() == now.members() ? Optional.of(byMember) : fittedTo(now);
+        if (fitted.isEmpty() || !computedFor.type().equals(now.type())) {
+            return false;
+        }
+        for (GroupMember member : now.members().all()) {
+            T target = fitted.get().get(member.id());
+            if (target != null && !target.equals(member.target())) {
+                draft.emit(toRecord.apply(member.id(), target));
+            }
+        }
+        Freezes.onTargetAdopted(draft, filled);
+        return true;
+    }
+
+    private Optional<SortedMap<String, T>> fittedTo(TypedGroup now) {
+        TreeMap<String, T> fitted = new TreeMap<>();
+        for (GroupMember member : computedFor.members().all()) {
+            Optional<? extends GroupMember> successor =
+                    now.members().findOrStatic(member.id(), member.profile().instanceId());
+            if (successor.isEmpty()) {
+                return Optional.empty();
+            }
+            fitted.put(successor.get().id(), byMember.get(member.id()));
+        }
+        return Optional.of(fitted);
+    }
+}

@@ -1,0 +1,55 @@
+package io.muster.core.streams;
+
+import io.muster.core.assignor.task.TaskAssignor;
+import io.muster.core.group.FrozenTarget;
+import io.muster.core.group.TargetAssignment;
+import io.muster.core.message.StreamsGroupRecord.TargetSet;
+import io.muster.core.message.TargetComputation;
+import io.muster.core.value.FreezeState;
+import io.muster.core.value.TaskAssignment;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Computes the target of a Streams group.
+ *
+ * @param input empty if the group is not ready
+ */
+record StreamsTargetComputation(
+        StreamsGroup group, TaskAssignor assignor, Optional<AssignorInput> input, FreezeState freeze)
+        implements TargetComputation {
+    @Override
+    public TargetAssignment<TaskAssignment> compute() {
+        return input.filter(unused -> freeze.isFrozen())
+                .map(AssignorInput::tasks)
+                .flatMap(this::frozen)
+                .orElseGet(this::byAssignor);
+    }
+
+    /** A topology update is left to the assignor, which knows what members of other epochs may run. */
+    private Optional<TargetAssignment<TaskAssignment>> frozen(TaskAssignor.Tasks tasks) {
+        if (!tasks.members().values().stream().allMatch(TaskAssignor.Member::takesNew)) {
+            return Optional.empty();
+        }
+        List<FrozenTarget.Holder> holders = group.members().all().stream()
+                .map(member -> new FrozenTarget.Holder(member.origin(), member.target(), subtopology -> true))
+                .toList();
+        Map<String, Integer> counts = tasks.subtopologies().stream()
+                .collect(Collectors.toMap(TaskAssignor.Subtopology::id, TaskAssignor.Subtopology::taskCount));
+        return FrozenTarget.of(freeze, holders, counts)
+                .map(kept -> new TargetAssignment<>(group, kept.byMember(), kept.filled(), TargetSet::new));
+    }
+
+    /** The assignor's target, whether or not the group is frozen. */
+    TargetAssignment<TaskAssignment> byAssignor() {
+        TreeMap<String, TaskAssignment> target = new TreeMap<>();
+        input.ifPresent(some -> target.putAll(assignor.assign(some.tasks())));
+        if (target.size() < group.members().size()) {
+            group.members().all().forEach(member -> target.putIfAbsent(member.id(), TaskAssignment.EMPTY));
+        }
+        return new TargetAssignment<>(group, target, FrozenTarget.Filled.all(freeze), TargetSet::new);
+    }
+}
