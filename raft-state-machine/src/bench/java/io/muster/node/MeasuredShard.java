@@ -1,5 +1,6 @@
 package io.muster.node;
 
+import io.muster.core.GroupEngine;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.codec.LogEntryCodec;
 import io.muster.core.message.ClaimOperation;
@@ -69,7 +70,7 @@ final class MeasuredShard implements ReplicatedLog, ShardAnnouncements, AutoClos
                 new RandomIds(),
                 new ClusterIdentity("sizing", "sizing", 1, List.of("1")));
         this.applier = new EntryApplier(store);
-        this.leader = new ShardLeader(0, NodeShards.newEngine(), config, ports);
+        this.leader = new ShardLeader(0, GroupEngine.create(), config, ports);
     }
 
     /** Begins a leadership that has nothing in memory. */

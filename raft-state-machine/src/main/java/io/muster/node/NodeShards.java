@@ -11,11 +11,8 @@ import io.muster.cluster.ClusterIdentity;
 import io.muster.cluster.NodeDirectory;
 import io.muster.cluster.ShardRouter;
 import io.muster.core.GroupEngine;
-import io.muster.core.claim.ClaimLogic;
-import io.muster.core.consumer.ConsumerGroupLogic;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
-import io.muster.core.streams.StreamsGroupLogic;
 import io.muster.core.value.ClaimMarks;
 import io.muster.raft.RatisNode;
 import io.muster.raft.ShardStatus;
@@ -106,7 +103,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
         MemoryPlan plan = MemoryPlan.ofThisJvm(shards);
         ShardMemory memory = new ShardMemory(
                 plan.shardStateBytes(), plan.groupStateBytes(), new QueuedCommands(plan.queuedCommandBytes()));
-        GroupEngine engine = newEngine();
+        GroupEngine engine = GroupEngine.create();
         Clock clock = new SystemClock(wallClock);
         IdSource ids = new RandomIds();
         ClusterIdentity founding = config.cluster().of(ids.freshId());
@@ -363,11 +360,6 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
                 LOG.atWarn().addKeyValue("shard", shard).setCause(e).log("stopping without handing over a shard");
             }
         }
-    }
-
-    static GroupEngine newEngine() {
-        ClaimLogic claims = new ClaimLogic();
-        return new GroupEngine(new ConsumerGroupLogic(claims), new StreamsGroupLogic(claims), claims);
     }
 
     private static void drain(ShardLeader leader) {

@@ -2,6 +2,7 @@ package io.muster.node;
 
 import io.muster.cluster.ClusterIdentity;
 import io.muster.codec.LogEntryCodec;
+import io.muster.core.GroupEngine;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.Command;
@@ -53,7 +54,7 @@ final class ScratchShard implements ReplicatedLog, ShardAnnouncements {
                 new SystemClock(InstantSource.system()),
                 new RandomIds(),
                 new ClusterIdentity(NAME, NAME, 1, List.of(NAME)));
-        this.leader = new ShardLeader(NUMBER, NodeShards.newEngine(), CoordinatorConfig.defaults(NAME), ports);
+        this.leader = new ShardLeader(NUMBER, GroupEngine.create(), CoordinatorConfig.defaults(NAME), ports);
     }
 
     void lead(long term) {

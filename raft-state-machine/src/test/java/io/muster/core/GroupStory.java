@@ -1,8 +1,6 @@
 package io.muster.core;
 
-import io.muster.core.claim.ClaimLogic;
 import io.muster.core.claim.ClaimStatus;
-import io.muster.core.consumer.ConsumerGroupLogic;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
@@ -24,7 +22,6 @@ import io.muster.core.state.Derivation;
 import io.muster.core.state.Group;
 import io.muster.core.state.KnownConnections;
 import io.muster.core.state.LeaderMemory;
-import io.muster.core.streams.StreamsGroupLogic;
 import io.muster.core.value.ClaimIdentity;
 import io.muster.core.value.ClassicGroup;
 import io.muster.core.value.CoordinatorConfig;
@@ -103,8 +100,7 @@ public final class GroupStory {
     }
 
     public GroupStory() {
-        ClaimLogic claims = new ClaimLogic();
-        this.engine = new GroupEngine(new ConsumerGroupLogic(claims), new StreamsGroupLogic(claims), claims);
+        this.engine = GroupEngine.create();
         this.reusable = new ReusableReplies(engine);
     }
 

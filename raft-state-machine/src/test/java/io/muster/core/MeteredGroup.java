@@ -1,9 +1,7 @@
 package io.muster.core;
 
 import com.sun.management.ThreadMXBean;
-import io.muster.core.claim.ClaimLogic;
 import io.muster.core.claim.ClaimStatus;
-import io.muster.core.consumer.ConsumerGroupLogic;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
@@ -18,7 +16,6 @@ import io.muster.core.state.Decision;
 import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
 import io.muster.core.state.LeaderMemory;
-import io.muster.core.streams.StreamsGroupLogic;
 import io.muster.core.value.ClaimIdentity;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.OffsetsDigest;
@@ -59,8 +56,7 @@ public final class MeteredGroup {
     private int identities;
 
     public MeteredGroup() {
-        ClaimLogic claims = new ClaimLogic();
-        engine = new GroupEngine(new ConsumerGroupLogic(claims), new StreamsGroupLogic(claims), claims);
+        engine = GroupEngine.create();
     }
 
     public Group group() {

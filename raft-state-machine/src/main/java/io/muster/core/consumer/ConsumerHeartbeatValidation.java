@@ -33,13 +33,13 @@ final class ConsumerHeartbeatValidation {
                         "Either SubscribedTopicNames or SubscribedTopicRegex must be non-null when (re-)joining."));
     }
 
+    /** Uses Kafka's message, which lists only Kafka's own assignors. The documentation lists all of them. */
     private static Optional<Refused> assignor(@Nullable String name) {
         if (name == null || PartitionAssignors.find(name).isPresent()) {
             return Optional.empty();
         }
         return Refused.because(
                 GroupError.UNSUPPORTED_ASSIGNOR,
-                "ServerAssignor " + name + " is not supported. Supported assignors: "
-                        + String.join(", ", PartitionAssignors.names()) + ".");
+                "ServerAssignor " + name + " is not supported. Supported assignors: uniform, range.");
     }
 }

@@ -117,7 +117,7 @@ public record LeaderMemory(
     /**
      * Where the claim stands beyond what the log keeps.
      *
-     * @param operation what was asked of upstream and not heard back
+     * @param operation the operation that is under way
      * @param wanted what to ask of upstream next, once it can be asked
      * @param firstJoin how far the first join has come
      * @param deletion admission id of the offset deletion for which the claim is suspended

@@ -3,7 +3,6 @@ package io.muster.core.consumer;
 import io.muster.core.Cost;
 import io.muster.core.GroupEngine;
 import io.muster.core.GroupStory;
-import io.muster.core.claim.ClaimLogic;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.ClassicCommand;
@@ -19,7 +18,6 @@ import io.muster.core.state.Decision;
 import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
 import io.muster.core.state.LeaderMemory;
-import io.muster.core.streams.StreamsGroupLogic;
 import io.muster.core.value.ClassicProfile;
 import io.muster.core.value.ClassicSubscription;
 import io.muster.core.value.ClientInfo;
@@ -48,8 +46,7 @@ final class MeteredConsumers {
 
     /** Begins with one member, which subscribes to nothing. */
     MeteredConsumers() {
-        ClaimLogic claims = new ClaimLogic();
-        engine = new GroupEngine(new ConsumerGroupLogic(claims), new StreamsGroupLogic(claims), claims);
+        engine = GroupEngine.create();
         GroupStory story = new GroupStory();
         story.decide(List.of(join("first", List.of(), null)));
         group = story.group();

@@ -3,9 +3,7 @@ package io.muster.core.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.GroupEngine;
-import io.muster.core.claim.ClaimLogic;
 import io.muster.core.collection.Partitions;
-import io.muster.core.consumer.ConsumerGroupLogic;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.MemberHeartbeat.Sender;
@@ -104,8 +102,7 @@ class StreamsHeartbeatValidationTest {
     @Test
     void heartbeat_toConsumerGroup_findsNoStreamsGroup() {
         // Given
-        ClaimLogic claims = new ClaimLogic();
-        GroupEngine engine = new GroupEngine(new ConsumerGroupLogic(claims), new StreamsGroupLogic(claims), claims);
+        GroupEngine engine = GroupEngine.create();
         Group consumers = engine.evolve(Group.absent("g"), new ConsumerGroupRecord.GroupSet(1, 1, 0));
         DecisionContext context =
                 new DecisionContext(1, TopicCatalogue.EMPTY, CoordinatorConfig.defaults("blue"), LeaderMemory.UNKNOWN);
