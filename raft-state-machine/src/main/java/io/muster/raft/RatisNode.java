@@ -39,6 +39,7 @@ import io.muster.storage.AppliedIndex;
 import io.muster.storage.ShardStore;
 import io.muster.support.FileTrees;
 import io.muster.support.Scheduler;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.jspecify.annotations.Nullable;
 
 /** One node of the Raft cluster: one server, one Raft group per shard. */
-public final class RatisNode implements AutoCloseable {
+public final class RatisNode implements Closeable {
     private static final long SNAPSHOT_TIMEOUT_MILLIS = 60_000;
 
     private static final long TRIM_PERIOD_MILLIS = 250;
@@ -191,27 +192,20 @@ public final class RatisNode implements AutoCloseable {
     public static RatisNode start(RaftConfig config, KnownNodes nodes, StoreFactory stores, FatalHandler fatalHandler)
             throws IOException {
         while (true) {
-            RatisNode node = create(config, new RaftPeers(config, nodes), stores, fatalHandler);
+            RaftPeers peers = new RaftPeers(config, nodes);
+            Closeable started = peers;
             try {
+                RatisNode node = new RatisNode(config, peers, stores, fatalHandler);
+                started = node;
                 node.open();
                 node.shards().forEach(node::watch);
                 return node;
             } catch (ShardJoiner.NotListedException e) {
-                node.close(); // a Ratis server cannot change its id
+                started.close(); // a Ratis server cannot change its id
             } catch (IOException | RuntimeException e) {
-                node.close();
+                started.close();
                 throw e;
             }
-        }
-    }
-
-    private static RatisNode create(RaftConfig config, RaftPeers peers, StoreFactory stores, FatalHandler fatalHandler)
-            throws IOException {
-        try {
-            return new RatisNode(config, peers, stores, fatalHandler);
-        } catch (IOException | RuntimeException e) {
-            peers.close();
-            throw e;
         }
     }
 

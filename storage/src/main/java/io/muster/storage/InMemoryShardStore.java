@@ -15,7 +15,7 @@ import java.util.TreeMap;
 public final class InMemoryShardStore implements ShardStore {
     private static final String CHECKPOINT_FILE = "entries";
 
-    private NavigableMap<byte[], byte[]> entries = new TreeMap<>(Arrays::compareUnsigned);
+    private final NavigableMap<byte[], byte[]> entries = new TreeMap<>(Arrays::compareUnsigned);
     private AppliedIndex applied = AppliedIndex.NONE;
     private boolean closed;
 
@@ -140,7 +140,7 @@ public final class InMemoryShardStore implements ShardStore {
     @Override
     public synchronized void close() {
         closed = true;
-        entries = new TreeMap<>(Arrays::compareUnsigned);
+        entries.clear();
     }
 
     private void ensureOpen() {

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The first place where a shard's log cannot be read, and what the bytes from there on show about the cause (ADR 7).
@@ -16,6 +18,8 @@ import org.apache.ratis.server.RaftServerConfigKeys;
  * @param at the first entry that cannot be read
  */
 public record LogDamage(Kind kind, Path segment, Position at) {
+    private static final Logger LOG = LoggerFactory.getLogger(LogDamage.class);
+
     /** Ratis syncs after this many entries at the latest. */
     private static final int MAX_UNSYNCED_ENTRIES = RaftServerConfigKeys.Log.FORCE_SYNC_NUM_DEFAULT;
 
@@ -46,6 +50,19 @@ public record LogDamage(Kind kind, Path segment, Position at) {
     /** Its position, as a clause for a message. */
     String describe() {
         return "entry " + at.index() + " is damaged, at byte " + at.offset() + " of " + segment;
+    }
+
+    boolean mayBeAcknowledged(long committedIndex) {
+        return kind != Kind.TORN || at.index() <= committedIndex;
+    }
+
+    /** For a reader that leaves the file as it is. */
+    public void logLeftOut() {
+        LOG.atWarn()
+                .addKeyValue("index", at.index())
+                .addKeyValue("file", segment)
+                .log(
+                        "the log ends in an unfinished write, as after a power cut; it was never acknowledged and is left out");
     }
 
     /** Removes the damaged entry and all after it, durably. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.util.function.CheckedRunnable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,23 +24,23 @@ public final class LogTrimmer {
     private final RaftServer.Division division;
     private final ShardDirectories directories;
     private final long preservedEntries;
-    private final Snapshots snapshots;
+    private final CheckedRunnable<IOException> snapshot;
     private final RepeatFilter failures = new RepeatFilter();
     private final ThreadOwner owner = new ThreadOwner();
 
-    /** Takes a snapshot if that is cheap now, and otherwise prepares the next try. */
-    @FunctionalInterface
-    public interface Snapshots {
-        void take() throws IOException;
-    }
-
-    /** @param snapshotThreshold the entries after which Ratis takes a snapshot */
+    /**
+     * @param snapshotThreshold the entries after which Ratis takes a snapshot
+     * @param snapshot takes one if that is cheap now, and otherwise prepares the next try
+     */
     public LogTrimmer(
-            RaftServer.Division division, ShardDirectories directories, long snapshotThreshold, Snapshots snapshots) {
+            RaftServer.Division division,
+            ShardDirectories directories,
+            long snapshotThreshold,
+            CheckedRunnable<IOException> snapshot) {
         this.division = division;
         this.directories = directories;
         this.preservedEntries = Math.min(PRESERVED_ENTRIES, snapshotThreshold / 10);
-        this.snapshots = snapshots;
+        this.snapshot = snapshot;
     }
 
     /**
@@ -69,7 +70,7 @@ public final class LogTrimmer {
     private long snapshotOfOldest(long keptBytes) throws IOException {
         long last = new RaftLogFiles(directories.log()).lastIndexBeyond(keptBytes);
         if (snapshotIndex() < last && division.getInfo().getLastAppliedIndex() >= last) {
-            snapshots.take();
+            snapshot.run();
         }
         return last;
     }
@@ -83,7 +84,7 @@ public final class LogTrimmer {
     }
 
     private long snapshotIndex() {
-        SnapshotInfo snapshot = division.getStateMachine().getLatestSnapshot();
-        return snapshot == null ? RaftLog.INVALID_LOG_INDEX : snapshot.getIndex();
+        SnapshotInfo latest = division.getStateMachine().getLatestSnapshot();
+        return latest == null ? RaftLog.INVALID_LOG_INDEX : latest.getIndex();
     }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -26,6 +27,12 @@ public final class RaftLogFiles {
         SegmentFile open() throws IOException {
             return new SegmentFile(path, first);
         }
+
+        Optional<LogEntryProto> last(Predicate<LogEntryProto> test) throws IOException {
+            @Nullable LogEntryProto[] found = {null};
+            open().read(entry -> found[0] = test.test(entry) ? entry : found[0]);
+            return Optional.ofNullable(found[0]);
+        }
     }
 
     private final List<Segment> segments = new ArrayList<>();
@@ -40,7 +47,7 @@ public final class RaftLogFiles {
                 segments.add(new Segment(path, Long.parseLong(name.group(1)), last));
             }
         }
-        segments.sort((a, b) -> Long.compare(a.first(), b.first()));
+        segments.sort(Comparator.comparingLong(Segment::first));
     }
 
     /** Index of the first entry that can be there; empty if there is no segment. */
@@ -115,10 +122,9 @@ public final class RaftLogFiles {
     /** The last entry that passes the test. */
     Optional<LogEntryProto> last(Predicate<LogEntryProto> test) throws IOException {
         for (int i = segments.size() - 1; i >= 0; i--) {
-            @Nullable LogEntryProto[] last = {null};
-            segments.get(i).open().read(entry -> last[0] = test.test(entry) ? entry : last[0]);
-            if (last[0] != null) {
-                return Optional.of(last[0]);
+            Optional<LogEntryProto> last = segments.get(i).last(test);
+            if (last.isPresent()) {
+                return last;
             }
         }
         return Optional.empty();
@@ -150,19 +156,11 @@ public final class RaftLogFiles {
     }
 
     /** The term of an entry; empty if the log does not hold it. Reads a segment. */
-    OptionalLong termOf(long index) throws IOException {
+    Optional<Long> termOf(long index) throws IOException {
         Optional<Segment> holder =
                 segments.stream().filter(each -> each.first() <= index).reduce((a, b) -> b);
-        return holder.isPresent() ? termOf(index, holder.get()) : OptionalLong.empty();
-    }
-
-    private static OptionalLong termOf(long index, Segment segment) throws IOException {
-        long[] term = {-1};
-        segment.open().read(entry -> {
-            if (entry.getIndex() == index) {
-                term[0] = entry.getTerm();
-            }
-        });
-        return term[0] < 0 ? OptionalLong.empty() : OptionalLong.of(term[0]);
+        return holder.isEmpty()
+                ? Optional.empty()
+                : holder.get().last(entry -> entry.getIndex() == index).map(LogEntryProto::getTerm);
     }
 }

@@ -54,6 +54,11 @@ public final class SnapshotDirectory {
         return all.isEmpty() ? Optional.empty() : Optional.of(all.get(all.size() - 1));
     }
 
+    /** -1 without a snapshot. */
+    public long latestIndex() throws IOException {
+        return latest().map(TermIndex::getIndex).orElse(-1L);
+    }
+
     /** Takes a snapshot of all that the store has applied; one that is there already is kept. */
     public TermIndex take(ShardStore store) throws IOException {
         deleteUnfinished();
@@ -88,7 +93,7 @@ public final class SnapshotDirectory {
                 .toList();
     }
 
-    /** Deletes all but the newest {@code kept} snapshots and those that are being sent, but keeps {@value #MOST_KEPT} at most. */
+    /** Deletes all but the newest {@code kept} snapshots and those that are being sent, but keeps {@value #MAX_SNAPSHOTS} at most. */
     public void deleteAllBut(int kept) throws IOException {
         List<TermIndex> all = all();
         for (TermIndex old : all.subList(0, Math.max(0, all.size() - kept))) {

@@ -11,7 +11,6 @@ import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -132,26 +131,22 @@ public final class StoppedShard {
         ShardDirectories target = new ShardDirectories(directory, group);
         directories.copyMetadataTo(target);
         Optional<TermIndex> snapshot = directories.snapshots().latest();
-        List<CopiedStore> stores = new ArrayList<>();
+        CopiedStore newest = new CopiedStore(-1, false);
         if (snapshot.isPresent()) {
-            stores.add(copyStore(directories.snapshots().pathOf(snapshot.get()), target.store(), translator));
+            newest = copyStore(directories.snapshots().pathOf(snapshot.get()), target.store(), translator);
             try (ShardStore translated = RocksShardStore.open(target.store())) {
                 var unused = target.snapshots().take(translated);
             }
         }
         if (RocksShardStore.exists(directories.store())) {
-            stores.add(copyStore(directories.store(), target.store(), translator));
+            CopiedStore live = copyStore(directories.store(), target.store(), translator);
+            newest = snapshot.isEmpty() || live.index() > newest.index() ? live : newest;
         } else if (snapshot.isEmpty()) {
             try (ShardStore empty = new InMemoryShardStore()) {
                 var unused = copyStore(empty, target.store(), translator);
             }
         }
-        long storeIndex = stores.stream().mapToLong(CopiedStore::index).max().orElse(-1);
-        CopiedStore newest = stores.stream()
-                .filter(store -> store.index() == storeIndex)
-                .findFirst()
-                .orElse(new CopiedStore(-1, false));
-        return new Copied(storeIndex, copyLog(target, translator, newest));
+        return new Copied(newest.index(), copyLog(target, translator, newest));
     }
 
     private record CopiedStore(long index, boolean translated) {}
@@ -182,9 +177,11 @@ public final class StoppedShard {
     private long copyLog(ShardDirectories target, Translator translator, CopiedStore store) throws IOException {
         RaftLogFiles log = new RaftLogFiles(directories.log());
         Optional<LogDamage> damage = log.damageAfter(-1);
-        if (damage.isPresent()) {
-            requireTorn(damage.get(), Math.max(store.index(), directories.configurationIndex()));
+        long committedIndex = Math.max(store.index(), directories.configurationIndex());
+        if (damage.isPresent() && damage.get().mayBeAcknowledged(committedIndex)) {
+            throw new IOException(damage.get().describe() + ", and may have been acknowledged");
         }
+        damage.ifPresent(LogDamage::logLeftOut);
         return log.copyTo(target.log(), entry -> {
             if (!entry.hasStateMachineLogEntry()) {
                 return entry;
@@ -194,16 +191,5 @@ public final class StoppedShard {
             translated.getStateMachineLogEntryBuilder().setLogData(ByteString.copyFrom(data));
             return translated.build();
         });
-    }
-
-    private static void requireTorn(LogDamage damage, long committedIndex) throws IOException {
-        if (damage.kind() != LogDamage.Kind.TORN || damage.at().index() <= committedIndex) {
-            throw new IOException(damage.describe() + ", and may have been acknowledged");
-        }
-        LOG.atWarn()
-                .addKeyValue("index", damage.at().index())
-                .addKeyValue("file", damage.segment())
-                .log(
-                        "the log ends in an unfinished write, as after a power cut; it was never acknowledged and is left out");
     }
 }

@@ -69,8 +69,7 @@ public final class StoreCheck {
 
     /** Like {@link #find}, but ignores segments that the snapshot covers: only Ratis reads them. */
     public Finding findForRecovery() throws IOException {
-        return findAfter(
-                directories.snapshots().latest().map(TermIndex::getIndex).orElse(-1L));
+        return findAfter(directories.snapshots().latestIndex());
     }
 
     private Finding findAfter(long unreadIndex) throws IOException {
@@ -85,7 +84,7 @@ public final class StoreCheck {
                 damage,
                 Math.max(
                         directories.configurationIndex(),
-                        snapshot.map(TermIndex::getIndex).orElse(-1L)));
+                        directories.snapshots().latestIndex()));
         new StoreDirectory(directories.store()).recover();
         AppliedIndex stored = storedIndex();
         refuseIfSynced(damage, stored.index());
@@ -176,19 +175,16 @@ public final class StoreCheck {
 
     /** The log holds another entry at this index. */
     private static boolean contradicts(RaftLogFiles log, TermIndex position) throws IOException {
-        OptionalLong term = log.termOf(position.getIndex());
-        return term.isPresent() && term.getAsLong() != position.getTerm();
+        return log.termOf(position.getIndex()).orElse(position.getTerm()) != position.getTerm();
     }
 
     /** The log has no gap after this index. */
     private static boolean isContiguousFrom(RaftLogFiles log, long index) {
-        OptionalLong first = log.firstIndex();
-        return first.isEmpty() || first.getAsLong() <= index + 1;
+        return log.firstIndex().orElse(index) <= index + 1;
     }
 
     /** The log was purged up to this index, and begins with the next. */
     private static boolean endsAt(RaftLogFiles log, long index) {
-        OptionalLong first = log.firstIndex();
-        return first.isPresent() && first.getAsLong() == index + 1;
+        return log.firstIndex().equals(OptionalLong.of(index + 1));
     }
 }

@@ -5,6 +5,7 @@ import io.muster.cluster.NodeDirectory;
 import io.muster.codec.LogEntryCodec;
 import io.muster.raft.apply.EntryApplier;
 import io.muster.raft.config.RaftConfig;
+import io.muster.raft.files.LogDamage;
 import io.muster.raft.files.NodesFile;
 import io.muster.raft.files.RaftLogFiles;
 import io.muster.raft.files.ShardDirectories;
@@ -24,15 +25,12 @@ import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The shards of a stopped node, read for a recovery (ADR 13). Each gets a scratch store that holds the whole log, since
  * a store on disk lacks what was still in memory. The node's own data is moved, but never changed.
  */
 public final class SurvivingShards implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(SurvivingShards.class);
 
     /** Holds the old data while it is being replaced. A node does not start while this directory exists. */
     private static final String RECOVERING = "recovery-in-progress";
@@ -94,13 +92,7 @@ public final class SurvivingShards implements AutoCloseable {
         if (found.condition() == StoreCheck.Condition.LOST) {
             throw new IOException("shard " + shard + " is damaged: " + found.reason());
         }
-        found.tornTail()
-                .ifPresent(
-                        tail -> LOG.atWarn()
-                                .addKeyValue("shard", shard)
-                                .addKeyValue("index", tail.at().index())
-                                .log(
-                                        "the log ends in an unfinished write, as after a power cut; it was never acknowledged and is left out"));
+        found.tornTail().ifPresent(LogDamage::logLeftOut);
         Path copy = Files.createDirectories(scratch).resolve("shard-" + shard);
         copyNewestState(directories, found.condition() != StoreCheck.Condition.FOREIGN_STORE, copy);
         ShardStore store = RocksShardStore.open(copy);
@@ -117,8 +109,7 @@ public final class SurvivingShards implements AutoCloseable {
         Optional<TermIndex> snapshot = directories.snapshots().latest();
         if (storeFits && Files.exists(directories.store())) {
             try (ShardStore live = RocksShardStore.open(directories.store())) {
-                if (live.appliedIndex().index()
-                        > snapshot.map(TermIndex::getIndex).orElse(-1L)) {
+                if (live.appliedIndex().index() > directories.snapshots().latestIndex()) {
                     var unused = live.checkpoint(copy);
                     return;
                 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Adds the intended recipient and proof of the secret to Ratis's calls. Ratis does not expose its channels, but its shaded gRPC accepts
  * one configurator per process. So the headers are also kept per process, by target address.
  */
-final class RaftCallHeaders {
+record RaftCallHeaders(@Nullable String token, String nodeId, Supplier<String> incarnation) {
     static final Metadata.Key<String> TOKEN = key("muster-token");
     static final Metadata.Key<String> NODE = key("muster-node");
     static final Metadata.Key<String> INCARNATION = key("muster-incarnation");
@@ -39,16 +39,6 @@ final class RaftCallHeaders {
         }));
     }
 
-    private final @Nullable String token;
-    private final String nodeId;
-    private final Supplier<String> incarnation;
-
-    private RaftCallHeaders(@Nullable String token, String nodeId, Supplier<String> incarnation) {
-        this.token = token;
-        this.nodeId = nodeId;
-        this.incarnation = incarnation;
-    }
-
     /** Sets the headers of all later calls to the directory's nodes. */
     static void register(
             NodeDirectory directory, @Nullable ClusterCredentials credentials, Supplier<String> incarnation) {
@@ -61,6 +51,12 @@ final class RaftCallHeaders {
 
     private static Metadata.Key<String> key(String name) {
         return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
+    }
+
+    /** Never reveals the token. */
+    @Override
+    public String toString() {
+        return nodeId;
     }
 
     private void addTo(Metadata headers) {

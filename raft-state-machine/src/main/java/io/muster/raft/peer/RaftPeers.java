@@ -5,6 +5,7 @@ import io.muster.cluster.NodeDirectory;
 import io.muster.cluster.NodeDirectory.Node;
 import io.muster.raft.config.RaftConfig;
 import io.muster.support.DaemonThreads;
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -27,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Muster's own connections to the Raft ports of the nodes in the directory. Thread-safe. */
-public final class RaftPeers implements AutoCloseable {
+public final class RaftPeers implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(RaftPeers.class);
     private static final long GRACE_MILLIS = 1_000;
 

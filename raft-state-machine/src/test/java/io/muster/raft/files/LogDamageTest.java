@@ -106,7 +106,7 @@ final class LogDamageTest {
         Arrays.fill(foreignSector, SECTOR, 2 * SECTOR, (byte) 0xFF);
 
         assertThat(List.of(found(OPEN, twoFlips), found(OPEN, foreignSector)))
-                .containsExactly("DOUBTFUL 12", "DOUBTFUL 10");
+                .containsExactly("MAYBE_SYNCED 12", "MAYBE_SYNCED 10");
     }
 
     @Test
