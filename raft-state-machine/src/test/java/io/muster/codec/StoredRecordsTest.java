@@ -20,6 +20,7 @@ import io.muster.core.message.MemberProfile;
 import io.muster.core.message.StreamsGroupRecord;
 import io.muster.core.state.Group;
 import io.muster.core.streams.StreamsGroupLogic;
+import io.muster.core.value.Claim;
 import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.TopicInfo;
 import io.muster.core.value.Topology;
@@ -318,6 +319,11 @@ final class StoredRecordsTest {
 
     /** Topics lie under their own names. */
     private static GroupRecord wellFormed(GroupRecord record) {
+        if (record instanceof CommonRecord.ClaimSet set
+                && set.claim() instanceof Claim.Lost lost
+                && lost.kind() == Claim.Lost.Kind.SUSPENDED) {
+            return new CommonRecord.ClaimSet(Claim.Lost.SUSPENDED);
+        }
         if (!(record instanceof CommonRecord.TopicBasisSet basis)) {
             return record;
         }
