@@ -13,7 +13,7 @@ import io.muster.core.value.ShardTime;
 import io.muster.core.value.TopicInfo;
 import io.muster.raft.apply.EntryApplier;
 import io.muster.raft.apply.StoredGroups;
-import io.muster.runtime.InspectedLeader;
+import io.muster.runtime.LoadedGroups;
 import io.muster.runtime.ShardLeader;
 import io.muster.runtime.log.LogEntry;
 import io.muster.runtime.log.ProposalOutcome;
@@ -114,7 +114,7 @@ final class MeasuredShard implements ReplicatedLog, ShardAnnouncements, AutoClos
 
     boolean isLoaded(String groupId) {
         return CompletableFuture.supplyAsync(
-                        () -> InspectedLeader.settledGroup(leader, groupId).isPresent(), thread::execute)
+                        () -> LoadedGroups.isSettled(leader, groupId), thread::execute)
                 .join();
     }
 

@@ -14,6 +14,7 @@ import io.muster.gateway.check.BrokerCheck;
 import io.muster.gateway.check.BrokerReport;
 import io.muster.gateway.check.CannotCheckException;
 import io.muster.gateway.config.UpstreamConfig;
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -32,8 +33,16 @@ import org.junit.jupiter.api.TestInstance;
 /** What a broker must do for Muster to own groups on it: the checks of {@code muster check-broker}, and what needs a broker of our own. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class ClaimContract implements MigrationContract, AssignmentContract {
+    /** The broker under test. */
+    record Broker(String bootstrap, int port, Closeable process, Restart restart) {}
+
+    /** Kills the broker, and starts it again. */
+    interface Restart {
+        void run() throws IOException;
+    }
+
     private final KafkaVersion version;
-    private KafkaBrokers brokers;
+    private Broker brokers;
     private Claims blue;
 
     @SuppressWarnings("NullAway.Init")
@@ -41,9 +50,17 @@ abstract class ClaimContract implements MigrationContract, AssignmentContract {
         this.version = version;
     }
 
+    Broker start() throws IOException {
+        KafkaBrokers kafka = KafkaBrokers.start(version, 1, Map.of("group.initial.rebalance.delay.ms", "1000"));
+        return new Broker(kafka.bootstrap(), kafka.port(0), kafka::close, () -> {
+            kafka.kill(0);
+            kafka.restart(0);
+        });
+    }
+
     @BeforeAll
     void startBroker() throws IOException {
-        brokers = KafkaBrokers.start(version, 1, Map.of("group.initial.rebalance.delay.ms", "1000"));
+        brokers = start();
         blue = new Claims(brokers.bootstrap(), "blue");
         try (RawKafka broker = connection()) {
             new Offsets(broker).createTopic();
@@ -51,9 +68,9 @@ abstract class ClaimContract implements MigrationContract, AssignmentContract {
     }
 
     @AfterAll
-    void stopBroker() {
+    void stopBroker() throws IOException {
         blue.close();
-        brokers.close();
+        brokers.process().close();
     }
 
     @Test
@@ -234,8 +251,7 @@ abstract class ClaimContract implements MigrationContract, AssignmentContract {
         ClaimIdentity next = blue.fence("killed", old);
 
         // When
-        brokers.kill(0);
-        brokers.restart(0);
+        brokers.restart().run();
 
         // Then
         Awaitility.await()
@@ -363,7 +379,7 @@ abstract class ClaimContract implements MigrationContract, AssignmentContract {
 
     @Override
     public RawKafka connection() {
-        return new RawKafka(brokers.port(0)).waitAtMost(Duration.ofSeconds(60));
+        return new RawKafka(brokers.port()).waitAtMost(Duration.ofSeconds(60));
     }
 
     private static Errors consumerHeartbeat(RawKafka broker, String groupId) {

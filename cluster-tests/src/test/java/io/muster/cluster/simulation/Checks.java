@@ -1,0 +1,178 @@
+package io.muster.cluster.simulation;
+
+import io.muster.cluster.simulation.RaftDisk.Entry;
+import io.muster.runtime.log.LogEntry;
+import io.muster.runtime.log.ProposalOutcome;
+import io.muster.runtime.log.ProposalOutcome.Applied;
+import io.muster.runtime.log.ProposalOutcome.Verdict;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** All that must hold whatever happens. A violation names what it saw; the seed replays it. */
+final class Checks {
+    /** What the gateways' connections must go through in a run. */
+    enum Reached {
+        CONNECTIONS_RESET_AS_STALE,
+        REQUESTS_THAT_WAITED_FOR_EARLIER_ONES,
+        COMMITS_THAT_SHARED_AN_ADMISSION
+    }
+
+    private final Map<Reached, Integer> reached = new EnumMap<>(Reached.class);
+    private final ConnectionChecks connections;
+    private final GroupChecks groups;
+    private final LogChecks log;
+    private final SessionChecks sessions;
+    private final OffsetChecks offsets;
+    private final RequestChecks requests;
+    private final EvictionChecks evictions = new EvictionChecks();
+    private final ElectionChecks elections;
+    private final ClaimChecks claims = new ClaimChecks();
+
+    private final MigrationChecks migrations;
+    private int installs;
+    private int joins;
+
+    Checks(VirtualTime time, SimulatedTopics topics, long sessionTimeoutMillis) {
+        this.elections = new ElectionChecks(time);
+        this.sessions = new SessionChecks(time, sessionTimeoutMillis);
+        this.migrations = new MigrationChecks(sessions);
+        this.groups = new GroupChecks(time, topics, claims, migrations);
+        this.log = new LogChecks(groups);
+        this.offsets = new OffsetChecks(groups, migrations);
+        this.connections = new ConnectionChecks(time, groups, sessions);
+        this.requests = new RequestChecks(time);
+    }
+
+    GroupChecks groups() {
+        return groups;
+    }
+
+    ConnectionChecks connections() {
+        return connections;
+    }
+
+    void count(Reached situation) {
+        reached.merge(situation, 1, Integer::sum);
+    }
+
+    /** How a run's summary names it. */
+    static String label(Enum<?> situation) {
+        return situation.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    LogChecks log() {
+        return log;
+    }
+
+    SessionChecks sessions() {
+        return sessions;
+    }
+
+    OffsetChecks offsets() {
+        return offsets;
+    }
+
+    RequestChecks requests() {
+        return requests;
+    }
+
+    EvictionChecks evictions() {
+        return evictions;
+    }
+
+    ElectionChecks elections() {
+        return elections;
+    }
+
+    MigrationChecks migrations() {
+        return migrations;
+    }
+
+    ClaimChecks claims() {
+        return claims;
+    }
+
+    /** What happened how often: a simulation that does not do a thing says nothing about it. */
+    Map<String, Integer> seen() {
+        Map<String, Integer> seen = new HashMap<>(Map.ofEntries(
+                Map.entry("applied batches", log.appliedBatches()),
+                Map.entry("conflicts", log.conflicts()),
+                Map.entry("entries applied again", log.appliedAgain()),
+                Map.entry("snapshots installed", installs),
+                Map.entry("nodes that began with a copy", joins),
+                Map.entry("groups deleted", groups.deletions()),
+                Map.entry("groups evicted", evictions.evictions()),
+                Map.entry("evicted groups joined again", evictions.returns()),
+                Map.entry("late heartbeats refused", connections.refused()),
+                Map.entry("sessions expired", groups.expirations()),
+                Map.entry("entries too large with one group", requests.refusedEntries()),
+                Map.entry("entries too large with several groups", requests.splitEntries()),
+                Map.entry("commands refused as too large", requests.refusedCommands())));
+        seen.putAll(elections.seen());
+        seen.putAll(offsets.seen());
+        Stream.of(Reached.values())
+                .forEach(situation -> seen.put(label(situation), reached.getOrDefault(situation, 0)));
+        seen.putAll(claims.seen());
+        return seen;
+    }
+
+    // ---- what nodes do
+
+    /** The log takes an entry. */
+    void proposed(LogEntry entry) {
+        entry.batches().forEach(batch -> sessions.decided(batch.groupId(), false));
+    }
+
+    /** The log refused an entry. */
+    void refused(LogEntry entry) {
+        requests.refused(entry);
+        if (entry.batches().size() == 1) {
+            sessions.decided(entry.batches().get(0).groupId(), true);
+        }
+    }
+
+    void ended(ShardProcess process, LogEntry entry, ProposalOutcome end) {
+        boolean fine = end instanceof Applied judged
+                && judged.verdicts().stream().allMatch(verdict -> verdict == Verdict.APPLIED);
+        if (!fine) {
+            entry.batches().forEach(batch -> sessions.mayReload(batch.groupId()));
+        }
+    }
+
+    void confirmed(ShardProcess process, long term, boolean leads) {
+        if (leads) {
+            elections.confirmed(process, term);
+        } else {
+            sessions.mayReloadAll();
+        }
+    }
+
+    void installing() {
+        installs++;
+    }
+
+    /** A node that held nothing begins with a copy. */
+    void joined() {
+        joins++;
+    }
+
+    boolean isNew(long index) {
+        return log.isNew(index);
+    }
+
+    void passed(ShardProcess process, long index, Entry entry) {
+        log.passed(index, entry);
+    }
+
+    void applied(ShardProcess process, long index, Entry entry, List<String> before, List<Verdict> verdicts) {
+        if (log.isNew(index)) {
+            requests.applied(Objects.requireNonNull(entry.proposal()).entry());
+        }
+        log.applied(process, index, entry, before, verdicts);
+    }
+}

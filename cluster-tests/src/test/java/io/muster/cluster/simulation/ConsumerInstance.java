@@ -1,0 +1,79 @@
+package io.muster.cluster.simulation;
+
+import io.muster.core.message.CommitCommand.TopicPartition;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One instance of an application. It is restarted now and then, with either protocol, and a static one keeps its instance id. */
+final class ConsumerInstance {
+    /** What the instance runs as. */
+    enum Protocol {
+        CLASSIC,
+        CONSUMER,
+        NONE
+    }
+
+    private final String groupId;
+    private final String name;
+    private final @Nullable String instanceId;
+    private final VirtualTime time;
+    private final SimulatedCluster cluster;
+
+    private Protocol running = Protocol.NONE;
+    private Runnable stop = () -> {};
+    private Supplier<Set<TopicPartition>> reading = Set::of;
+    private int starts;
+
+    ConsumerInstance(String groupId, String name, boolean isStatic, SimulatedCluster cluster) {
+        this.groupId = groupId;
+        this.name = name;
+        this.instanceId = isStatic ? name : null;
+        this.time = cluster.time();
+        this.cluster = cluster;
+    }
+
+    /** Until it is calm, it changes now and then to one of these. */
+    void varyAmong(List<Protocol> protocols) {
+        time.after(3_000 + time.pick(20_000), () -> {
+            if (!time.isCalm()) {
+                runAs(protocols.get(time.pick(protocols.size())));
+                varyAmong(protocols);
+            }
+        });
+    }
+
+    /** Restarts it, unless it runs so already. */
+    void runAs(Protocol protocol) {
+        if (protocol == running) {
+            return;
+        }
+        stop.run();
+        running = protocol;
+        String process = name + ++starts;
+        time.trace("%s of %s starts as %s", process, groupId, protocol);
+        switch (protocol) {
+            case CLASSIC -> {
+                ClassicClient client = new ClassicClient(groupId, process, instanceId, cluster);
+                stop = client::stop;
+                reading = client::reading;
+            }
+            case CONSUMER -> {
+                List<String> topics = SimulatedTopics.LASTING.subList(0, 1 + time.pick(2));
+                ConsumerClient client = new ConsumerClient(groupId, process, instanceId, cluster, topics);
+                stop = client::stop;
+                reading = client::reading;
+            }
+            case NONE -> {
+                stop = () -> {};
+                reading = Set::of;
+            }
+        }
+    }
+
+    /** The partitions that its process believes it has. */
+    Set<TopicPartition> reading() {
+        return reading.get();
+    }
+}

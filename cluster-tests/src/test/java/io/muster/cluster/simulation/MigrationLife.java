@@ -1,0 +1,161 @@
+package io.muster.cluster.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.cluster.simulation.ConsumerInstance.Protocol;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.state.Group;
+import io.muster.core.value.Claim;
+import io.muster.core.value.Migration;
+import io.muster.raft.apply.DrivenStateMachine;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One life of a shard whose groups change their protocol again and again while everything goes wrong. Once it is calm, each group must
+ * be at rest in one world. It then changes the world again, which must harm nobody.
+ */
+final class MigrationLife {
+    private static final long FAULTY_MILLIS = 120_000;
+    private static final long CALM_MILLIS = 100_000;
+
+    /** Some heartbeats and the broker's initial delay. */
+    private static final long MIGRATION_MILLIS = 25_000;
+
+    private static final List<String> GROUPS = List.of("mixed-0", "mixed-1");
+
+    /** @param visitor the instance that never speaks the classic protocol */
+    private record Application(String groupId, List<ConsumerInstance> residents, ConsumerInstance visitor) {}
+
+    private final VirtualTime time;
+    private final SimulatedCluster cluster;
+    private final List<Application> applications;
+
+    private MigrationLife(long seed, Path directory, Set<Safeguard> safeguards) {
+        this.time = new VirtualTime(seed);
+        this.cluster = new SimulatedCluster(time, directory, GROUPS, safeguards);
+        this.applications = GROUPS.stream().map(this::start).toList();
+    }
+
+    /** Lives one life; returns how often each situation was reached. */
+    static Map<String, Integer> live(long seed, Path root, Set<Safeguard> safeguards) {
+        Path directory = root.resolve("seed-" + seed);
+        try {
+            Files.createDirectories(directory);
+            MigrationLife life = new MigrationLife(seed, directory, safeguards);
+            QuietThreads.run(life::run);
+            return life.cluster.checks().migrations().seen();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            DrivenStateMachine.wipe(directory);
+        }
+    }
+
+    private Application start(String groupId) {
+        List<ConsumerInstance> residents = List.of(
+                new ConsumerInstance(groupId, "a", false, cluster),
+                new ConsumerInstance(groupId, "b", time.chance(30), cluster),
+                new ConsumerInstance(groupId, "s", true, cluster));
+        residents.forEach(instance -> instance.runAs(Protocol.CLASSIC));
+        residents.get(1).varyAmong(List.of(Protocol.CLASSIC, Protocol.CLASSIC, Protocol.NONE));
+        residents.get(2).varyAmong(List.of(Protocol.CLASSIC, Protocol.CLASSIC, Protocol.CLASSIC, Protocol.CONSUMER));
+        ConsumerInstance visitor = new ConsumerInstance(groupId, "v", false, cluster);
+        visitor.varyAmong(List.of(Protocol.CONSUMER, Protocol.NONE));
+        return new Application(groupId, residents, visitor);
+    }
+
+    private void run() {
+        new SimulatedOperator(cluster, GROUPS.get(1), List.of());
+        release(GROUPS.get(1));
+        new Faults(cluster);
+        new MigrationFaults(cluster);
+        time.run(FAULTY_MILLIS);
+
+        time.calmDown();
+        applications.forEach(application -> application.residents().forEach(one -> one.runAs(Protocol.CLASSIC)));
+        boolean mixed = time.pick(2) == 0;
+        settle(mixed, CALM_MILLIS);
+
+        cluster.checks().migrations().expectNoHarm();
+        settle(!mixed, MIGRATION_MILLIS);
+        settle(mixed, MIGRATION_MILLIS);
+        if (mixed) {
+            restartVisitors();
+        }
+        awaitEqualIndexes();
+        cluster.settled();
+    }
+
+    /** The history of a group that has gone back to the brokers may be forgotten just now. */
+    private void awaitEqualIndexes() {
+        for (int tries = 0; tries < 100 && appliedIndexes().size() > 1; tries++) {
+            time.run(10);
+        }
+    }
+
+    private Set<Long> appliedIndexes() {
+        return cluster.nodes().stream()
+                .map(node -> node.process().orElseThrow().appliedIndex())
+                .collect(Collectors.toSet());
+    }
+
+    /** The only member of the consumer protocol comes back during the downgrade that its leave has begun, or soon after it. */
+    private void restartVisitors() {
+        applications.forEach(application -> application.visitor().runAs(Protocol.NONE));
+        time.run(time.pick(3_000));
+        settle(true, MIGRATION_MILLIS);
+    }
+
+    private void release(String groupId) {
+        time.after(2_000 + time.pick(20_000), () -> {
+            if (!time.isCalm()) {
+                cluster.submit(new GroupCommand.Release(groupId));
+                release(groupId);
+            }
+        });
+    }
+
+    private void settle(boolean mixed, long millis) {
+        applications.forEach(application -> application.visitor().runAs(mixed ? Protocol.CONSUMER : Protocol.NONE));
+        time.run(millis);
+        for (Application application : applications) {
+            Group group = cluster.leader().orElseThrow().group(application.groupId());
+            if (mixed) {
+                isMusters(group, application.residents().size() + 1);
+            } else {
+                isTheBrokers(group, application.residents().size());
+            }
+            assertThat(Stream.concat(application.residents().stream(), Stream.of(application.visitor()))
+                            .flatMap(instance -> instance.reading().stream()))
+                    .as("what the clients of group %s read", group.id())
+                    .containsExactlyInAnyOrderElementsOf(cluster.topics().partitionsOf(SimulatedTopics.LASTING));
+        }
+    }
+
+    private void isMusters(Group group, int members) {
+        assertThat(group.typed().migration().stage())
+                .as("the stage of group %s", group.id())
+                .isEqualTo(Migration.Stage.NONE);
+        cluster.checks().groups().restored(group, members, cluster.topics().partitionsOf(SimulatedTopics.LASTING));
+        assertThat(group.claim() instanceof Claim.Held held && cluster.broker().isStableAs(group.id(), held.identity()))
+                .as("the brokers know the claim of group %s: %s", group.id(), group.claim())
+                .isTrue();
+    }
+
+    private void isTheBrokers(Group group, int members) {
+        assertThat(group.exists())
+                .as("Muster still has group %s: %s", group.id(), group.typed())
+                .isFalse();
+        assertThat(cluster.broker().model().describe(group.id()).members())
+                .as("the brokers' members of group %s", group.id())
+                .hasSize(members);
+    }
+}

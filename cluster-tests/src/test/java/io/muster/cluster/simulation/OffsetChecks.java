@@ -1,0 +1,174 @@
+package io.muster.cluster.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.cluster.simulation.broker.OffsetsModel;
+import io.muster.cluster.simulation.broker.OffsetsModel.Committed;
+import io.muster.core.message.CommitCommand;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What must hold of the offsets that the broker stores: they never go back, but for a member that commits again what it has fetched
+ * again; nobody overwrites what it never read; nobody commits a partition that somebody else owns; and only its producer commits a
+ * transaction. An offset's metadata labels where it came from.
+ */
+final class OffsetChecks implements OffsetsModel.Listener {
+    /** Writes while the group is not Muster's, and may commit what it likes. */
+    static final String OTHERS = "others";
+
+    /**
+     * @param order rises with each offset that any client commits
+     * @param read the order of the offset that the writer fetched and began with; 0 if there was none
+     * @param readAtMillis when it did so
+     */
+    private record Origin(String writer, int order, int read, long readAtMillis) {}
+
+    private final GroupChecks groups;
+    private final MigrationChecks migrations;
+    private final List<Origin> origins = new ArrayList<>();
+    private final Map<List<Object>, Committed> stored = new HashMap<>();
+
+    /** By group and member id: the process of a classic member. */
+    private final Map<String, String> writers = new HashMap<>();
+
+    /** The labels of offsets that were held up between a gateway and the broker. */
+    private final Set<String> delayed = new HashSet<>();
+
+    private final Set<String> committingProducers = new HashSet<>();
+    private boolean delayedBehindGateway;
+    private int commitsStored;
+    private int transactions;
+    private int othersCame;
+
+    OffsetChecks(GroupChecks groups, MigrationChecks migrations) {
+        this.groups = groups;
+        this.migrations = migrations;
+    }
+
+    Map<String, Integer> seen() {
+        return Map.of(
+                "offsets stored",
+                commitsStored,
+                "transactions committed",
+                transactions,
+                "times others owned a group",
+                othersCame);
+    }
+
+    /** The metadata for an offset that is committed now. */
+    String label(String writer, int read, long readAtMillis) {
+        origins.add(new Origin(writer, origins.size() + 1, read, readAtMillis));
+        return String.valueOf(origins.size());
+    }
+
+    /** The order of the offset with this metadata; 0 if there is no offset. */
+    static int orderOf(String label) {
+        return label.isEmpty() ? 0 : Integer.parseInt(label);
+    }
+
+    void othersCame() {
+        othersCame++;
+    }
+
+    /** A classic client has learnt its member id. */
+    void commitsAs(String groupId, String memberId, String writer) {
+        writers.put(groupId + "/" + memberId, writer);
+    }
+
+    /** Describes the request that the broker handles next. */
+    void setDelayedBehindGateway(boolean value) {
+        delayedBehindGateway = value;
+    }
+
+    /** A producer has asked to commit its open transaction, or has learnt the outcome. */
+    void setCommitting(String transactionalId, boolean committing) {
+        if (committing) {
+            committingProducers.add(transactionalId);
+        } else {
+            committingProducers.remove(transactionalId);
+        }
+    }
+
+    @Override
+    public void onTransactionCommitted(String transactionalId) {
+        transactions++;
+        assertThat(committingProducers.contains(transactionalId))
+                .as("a late EndTxn commits the next transaction of %s", transactionalId)
+                .isTrue();
+    }
+
+    @Override
+    public void onAccepted(Committed offset) {
+        Origin origin = originOf(offset);
+        if (origin.writer().equals(OTHERS)) {
+            return;
+        }
+        if (!isUnderClaim(offset)) {
+            migrations.count(MigrationChecks.Reached.COMMITS_OF_CLASSIC_MEMBERS_ON_THE_BROKERS);
+            if (delayedBehindGateway) {
+                delayed.add(offset.metadata());
+            }
+            return;
+        }
+        if (writers.containsValue(origin.writer())) {
+            migrations.count(MigrationChecks.Reached.COMMITS_OF_CLASSIC_MEMBERS_UNDER_THE_CLAIM);
+        }
+        String owner = groups.ownerOf(
+                offset.groupId(),
+                new CommitCommand.TopicPartition(
+                        offset.partition().topic(), offset.partition().partition()));
+        if (owner != null && !isOfADeletedGroup(offset)) {
+            assertThat(writers.getOrDefault(offset.groupId() + "/" + owner, owner))
+                    .as("%s by %s was taken though %s owns the partition", offset, origin, owner)
+                    .isEqualTo(origin.writer());
+        }
+    }
+
+    @Override
+    public void onStored(Committed offset) {
+        commitsStored++;
+        Committed before = stored.put(List.of(offset.groupId(), offset.partition()), offset);
+        Origin origin = originOf(offset);
+        if (before == null
+                || origin.writer().equals(OTHERS)
+                || isOfADeletedGroup(offset)
+                || isOfADeletedGroup(before)) {
+            return;
+        }
+        Origin last = originOf(before);
+        if (!last.writer().equals(origin.writer())) {
+            assertThat(origin.read())
+                    .as("%s by %s replaces %s by %s, which its member never read", offset, origin, before, last)
+                    .isEqualTo(last.order());
+            assertThat(offset.offset())
+                    .as("an offset goes back: %s by %s replaces %s by %s", offset, origin, before, last)
+                    .isGreaterThanOrEqualTo(before.offset());
+        } else if (isUnderClaim(offset) || !delayed.contains(offset.metadata())) {
+            // Without the claim, nothing keeps a member's commits in order once they have left their gateways (ADR 20).
+            assertThat(origin.order())
+                    .as("a late commit: %s by %s replaces %s by %s", offset, origin, before, last)
+                    .isGreaterThan(last.order());
+        }
+    }
+
+    private Origin originOf(Committed offset) {
+        return origins.get(orderOf(offset.metadata()) - 1);
+    }
+
+    private static boolean isUnderClaim(Committed offset) {
+        return offset.memberId().startsWith(SimulatedConfig.CLAIM_NAME);
+    }
+
+    /**
+     * Known: a group that is deleted and founded again counts its epochs from 1, as in Kafka. What a member commits of what it had before
+     * may come when it has the same epoch again.
+     */
+    private boolean isOfADeletedGroup(Committed offset) {
+        return originOf(offset).readAtMillis() <= groups.deletedAt(offset.groupId());
+    }
+}

@@ -1,0 +1,27 @@
+package io.muster.cluster.simulation;
+
+import java.util.EnumSet;
+import java.util.Set;
+
+/** What a life can do without, to show that the simulation finds the faults that it prevents. The product has no switch for any of them. */
+enum Safeguard {
+    /** Without it, a node that has lost its disk begins with an empty log, and votes (ADR 7). */
+    NO_VOTE_WITHOUT_DATA,
+
+    /** Without it, {@code gateway.staleAfter} is longer than a life (ADR 20). */
+    FRESHNESS,
+
+    /** Without it, requests reach the leader as from an older gateway, which names no connection (ADR 4). */
+    CONNECTION_ORDER,
+
+    /** Without it, the broker takes the commits of a member that was replaced (ADR 3). */
+    FENCE;
+
+    static Set<Safeguard> all() {
+        return EnumSet.allOf(Safeguard.class);
+    }
+
+    static Set<Safeguard> allBut(Safeguard missing) {
+        return EnumSet.complementOf(EnumSet.of(missing));
+    }
+}

@@ -1,0 +1,55 @@
+package io.muster.cluster.simulation;
+
+import java.nio.file.Path;
+import java.util.function.LongConsumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The simulation is worth something only if it fails without the rules that it is meant to check. */
+@Tag("full")
+final class SafeguardSimulationTest {
+    private static final int MAX_SEEDS = 150;
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void withoutFreshness_aLateEndTxnCommitsTheNextTransaction() {
+        assertFinds("a late EndTxn", seed -> ShardLife.live(seed, directory, Safeguard.allBut(Safeguard.FRESHNESS)));
+    }
+
+    @Test
+    void withoutFreshness_aLateCommitOfAClassicMemberTakesAnOffsetBack() {
+        assertFinds(
+                "a late commit", seed -> MigrationLife.live(seed, directory, Safeguard.allBut(Safeguard.FRESHNESS)));
+    }
+
+    @Test
+    void withoutTheOrderOfConnections_aLateHeartbeatIsCarriedOut() {
+        assertFinds(
+                "a late heartbeat",
+                seed -> ShardLife.live(seed, directory, Safeguard.allBut(Safeguard.CONNECTION_ORDER)));
+    }
+
+    @Test
+    void withoutTheFence_aLateCommitTakesAnOffsetBack() {
+        assertFinds("a late commit", seed -> ShardLife.live(seed, directory, Safeguard.allBut(Safeguard.FENCE)));
+    }
+
+    /** A life ends with its first violation, which may be another consequence of the same missing rule. */
+    private static void assertFinds(String violation, LongConsumer life) {
+        for (long seed = 1; seed <= MAX_SEEDS; seed++) {
+            try {
+                life.accept(seed);
+            } catch (AssertionError found) {
+                System.out.println("seed " + seed + " finds: "
+                        + found.getMessage().strip().lines().findFirst().orElseThrow());
+                if (found.getMessage().contains(violation)) {
+                    return;
+                }
+            }
+        }
+        throw new AssertionError("no seed finds " + violation);
+    }
+}

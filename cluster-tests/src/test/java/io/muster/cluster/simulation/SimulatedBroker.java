@@ -1,0 +1,159 @@
+package io.muster.cluster.simulation;
+
+import io.muster.cluster.simulation.broker.BrokerModel;
+import io.muster.core.value.ClaimIdentity;
+import io.muster.gateway.kafka.MusterMembers;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
+import org.apache.kafka.common.message.DescribeGroupsResponseData;
+import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
+import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
+import org.apache.kafka.common.message.EndTxnRequestData;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.LeaveGroupRequestData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+
+/** The model of the broker, and what goes wrong with it: it is away, it loads its groups anew, and others use them. */
+final class SimulatedBroker {
+    /** A request that takes longer from the gateway into the broker is late by no fault of the gateway. */
+    private static final long ON_TIME_MILLIS = 100;
+
+    private final VirtualTime time;
+    private final Checks checks;
+    private final CommitPrompts prompts;
+    private final BrokerModel model;
+    private final List<String> groupIds;
+    private long awayUntil;
+
+    SimulatedBroker(VirtualTime time, Checks checks, CommitPrompts prompts, List<String> groupIds, boolean fences) {
+        this.time = time;
+        this.checks = checks;
+        this.prompts = prompts;
+        this.groupIds = groupIds;
+        long initialDelayMillis = time.pick(2) == 0 ? 3_000 : 0;
+        this.model = new BrokerModel(
+                new VirtualTimers(time, Runnable::run),
+                new BrokerModel.Settings(new Node(0, "broker", 9092), initialDelayMillis, fences),
+                checks.offsets());
+        time.after(3_000 + time.pick(10_000), this::disturb);
+    }
+
+    BrokerModel model() {
+        return model;
+    }
+
+    /** Responds, or drops the connection. */
+    void handle(ApiMessage request, short version, long writtenAtMillis, Runnable drop, Consumer<ApiMessage> respond) {
+        if (time.isCalm() || time.now() >= awayUntil) {
+            observe(request, time.now() - writtenAtMillis > ON_TIME_MILLIS);
+            model.handle(request, version, response -> {
+                time.trace("the broker answers %s with %s", request, response);
+                observe(response);
+                respond.accept(response);
+            });
+        } else if (time.chance(33)) {
+            drop.run();
+        } else if (time.chance(50) || isOfTransactionCoordinator(request)) {
+            respond.accept(BrokerModel.uniformResponse(request, version, Errors.COORDINATOR_NOT_AVAILABLE));
+        } else {
+            time.after(
+                    awayUntil - time.now() + time.pick(2_000),
+                    () -> handle(request, version, writtenAtMillis, drop, respond));
+        }
+    }
+
+    /** Nothing protects the transactions of Kafka 3 from a delay of these inside the broker. */
+    private static boolean isOfTransactionCoordinator(ApiMessage request) {
+        return request instanceof EndTxnRequestData
+                || request instanceof AddOffsetsToTxnRequestData
+                || request instanceof InitProducerIdRequestData;
+    }
+
+    private void observe(ApiMessage request, boolean late) {
+        checks.offsets().setDelayedBehindGateway(late);
+        if (request instanceof LeaveGroupRequestData leave) {
+            checks.migrations().onRemovalAtBroker(leave.groupId());
+            if (time.chance(10)) {
+                time.after(0, () -> maybeOthersCome(leave.groupId()));
+            }
+        } else if (request instanceof JoinGroupRequestData join
+                && MusterMembers.isPlaceholder(join.groupInstanceId())) {
+            checks.migrations().count(MigrationChecks.Reached.JOINS_OF_A_PLACEHOLDER);
+        } else if (request instanceof JoinGroupRequestData join
+                && MusterMembers.isOurs(join.groupInstanceId())
+                && time.chance(50)) {
+            time.after(0, () -> prompts.prompt(join.groupId()));
+        }
+    }
+
+    private void observe(ApiMessage response) {
+        if (response instanceof DescribeGroupsResponseData described) {
+            described.groups().stream()
+                    .filter(group -> group.members().isEmpty() || claimIn(group).isPresent())
+                    .forEach(group -> checks.claims().foundFree(group.groupId()));
+        }
+    }
+
+    private static Optional<String> claimIn(DescribedGroup group) {
+        return group.members().stream()
+                .filter(member -> SimulatedConfig.CLAIM_NAME.equals(member.groupInstanceId()))
+                .map(DescribedGroupMember::memberId)
+                .findFirst();
+    }
+
+    boolean listsClaim(String groupId) {
+        return claimIn(model.describe(groupId)).isPresent();
+    }
+
+    /** Whether the group is stable, and this is its only member. */
+    boolean isStableAs(String groupId, ClaimIdentity identity) {
+        DescribedGroup group = model.describe(groupId);
+        return group.groupState().equals(GroupState.STABLE.toString())
+                && group.members().size() == 1
+                && claimIn(group).equals(Optional.of(identity.memberId()))
+                && model.generation(groupId) == identity.generation();
+    }
+
+    // ---- faults
+
+    void goAway(long millis) {
+        time.trace("the broker is away for %d ms", millis);
+        awayUntil = time.now() + millis;
+    }
+
+    private void disturb() {
+        if (time.isCalm()) {
+            return;
+        }
+        int what = time.pick(100);
+        if (what < 25) {
+            goAway(time.pick(8_000));
+        } else if (what < 45) {
+            time.trace("the broker loads its groups anew");
+            model.reload();
+        } else if (what < 70) {
+            groupIds.forEach(this::maybeRemoveClaim);
+        }
+        groupIds.forEach(this::maybeOthersCome);
+        time.after(2_000 + time.pick(12_000), this::disturb);
+    }
+
+    private void maybeRemoveClaim(String groupId) {
+        if (model.describe(groupId).protocolData().equals(SimulatedConfig.CLAIM_NAME) && time.chance(50)) {
+            time.trace("an admin removes the claim of %s", groupId);
+            OtherConsumer.remove(model, groupId, SimulatedConfig.CLAIM_NAME);
+        }
+    }
+
+    void maybeOthersCome(String groupId) {
+        if (model.describe(groupId).members().isEmpty() && !model.hasOpenTransaction(groupId) && time.chance(60)) {
+            new OtherConsumer(time, model, checks.offsets(), groupId).join();
+        }
+    }
+}

@@ -1,0 +1,247 @@
+package io.muster.cluster.simulation;
+
+import io.muster.core.GroupEngine;
+import io.muster.core.claim.ClaimLogic;
+import io.muster.core.consumer.ConsumerGroupLogic;
+import io.muster.core.message.Command;
+import io.muster.core.state.Group;
+import io.muster.core.state.GroupWeight;
+import io.muster.core.streams.StreamsGroupLogic;
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.runtime.InspectedLeader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Three nodes, two gateways, a network, a broker, and what must hold of them. */
+final class SimulatedCluster {
+    static final int NODES = 3;
+    private static final int GATEWAYS = 2;
+    private static final long CHECK_MILLIS = 500;
+    private static final Comparator<ShardProcess> BY_TERM =
+            Comparator.comparingLong(process -> process.raft().term());
+
+    private final VirtualTime time;
+    private final Set<Safeguard> safeguards;
+    private final CoordinatorConfig config;
+    private final SimulatedTopics topics;
+    private final Checks checks;
+    private final Network network;
+    private final CommitPrompts prompts = new CommitPrompts();
+    private final SimulatedBroker broker;
+    private final CommandChecks commandChecks;
+    private final List<SimulatedNode> nodes = new ArrayList<>();
+    private final List<SimulatedGateway> gateways = new ArrayList<>();
+    private final List<String> groupIds;
+    private final Map<String, Compared> compared = new HashMap<>();
+    private Optional<Leadership> lastLeadership = Optional.empty();
+    private long leadsSince;
+    private int gatewayStarts;
+
+    SimulatedCluster(VirtualTime time, Path directory, List<String> groupIds, Set<Safeguard> safeguards) {
+        this.time = time;
+        this.safeguards = safeguards;
+        this.groupIds = groupIds;
+        this.config = SimulatedConfig.pick(time);
+        this.topics = new SimulatedTopics(time);
+        this.checks = new Checks(time, topics, config.consumer().sessionTimeoutMillis());
+        this.network = new Network(time);
+        this.broker = new SimulatedBroker(time, checks, prompts, groupIds, has(Safeguard.FENCE));
+        this.commandChecks = new CommandChecks(this);
+        for (int id = 0; id < NODES; id++) {
+            nodes.add(new SimulatedNode(id, this, time, directory.resolve("node-" + id)));
+        }
+        for (int id = 0; id < GATEWAYS; id++) {
+            gateways.add(newGateway());
+        }
+        nodes.forEach(SimulatedNode::start);
+        time.after(CHECK_MILLIS, this::checkNowAndThen);
+    }
+
+    VirtualTime time() {
+        return time;
+    }
+
+    boolean has(Safeguard safeguard) {
+        return safeguards.contains(safeguard);
+    }
+
+    CoordinatorConfig config() {
+        return config;
+    }
+
+    SimulatedTopics topics() {
+        return topics;
+    }
+
+    Checks checks() {
+        return checks;
+    }
+
+    CommitPrompts prompts() {
+        return prompts;
+    }
+
+    Network network() {
+        return network;
+    }
+
+    SimulatedBroker broker() {
+        return broker;
+    }
+
+    CommandChecks commandChecks() {
+        return commandChecks;
+    }
+
+    SimulatedNode node(int id) {
+        return nodes.get(id);
+    }
+
+    List<SimulatedNode> nodes() {
+        return nodes;
+    }
+
+    SimulatedGateway gateway() {
+        return gateways.get(time.pick(GATEWAYS));
+    }
+
+    private SimulatedGateway newGateway() {
+        return new SimulatedGateway("gateway-" + ++gatewayStarts, this);
+    }
+
+    /** A gateway's process dies, and another takes its place. */
+    void restartGateway() {
+        gateways.set(time.pick(GATEWAYS), newGateway()).kill();
+    }
+
+    /** The product's engine, whose decisions take as long as the node is slow. */
+    GroupEngine engine(SimulatedNode node) {
+        ClaimLogic claims = new ClaimLogic();
+        return new GroupEngine(
+                SlowLogic.of(new ConsumerGroupLogic(claims), node::work),
+                SlowLogic.of(new StreamsGroupLogic(claims), node::work),
+                claims);
+    }
+
+    // ---- who leads
+
+    /** The node that leads in the newest term and is ready. */
+    Optional<ShardProcess> leader() {
+        return readyLeaders().max(BY_TERM);
+    }
+
+    /** 0 unless exactly one node believes that it leads. */
+    long termOfOnlyLeader() {
+        List<ShardProcess> leaders = readyLeaders().toList();
+        return leaders.size() == 1 ? leaders.get(0).raft().term() : 0;
+    }
+
+    private Stream<ShardProcess> readyLeaders() {
+        return nodes.stream()
+                .flatMap(node -> node.process().stream())
+                .filter(process -> process.raft().isReady());
+    }
+
+    // ---- requests
+
+    /** An operator may not know the leader, or still believe in a deposed one. */
+    private SimulatedNode target() {
+        Optional<ShardProcess> known = time.chance(90) ? readyLeaders().min(BY_TERM) : leader();
+        Optional<ShardProcess> leading = time.chance(10) ? Optional.empty() : known;
+        return leading.map(ShardProcess::node).orElseGet(() -> nodes.get(time.pick(NODES)));
+    }
+
+    /** Sends a command past the gateways. */
+    void submit(Command command) {
+        target().submit(command);
+    }
+
+    // ---- checks
+
+    /** After each task of a leader: what it has in memory is what its store says. */
+    void checkMemory(ShardProcess process) {
+        boolean leads = leader().filter(leading -> leading == process).isPresent()
+                && InspectedLeader.term(process.shard()) == process.raft().term();
+        if (!leads) {
+            return;
+        }
+        groupIds.forEach(groupId -> checks.evictions().check(process, groupId));
+        groupIds.forEach(groupId -> InspectedLeader.settledGroup(process.shard(), groupId)
+                .filter(inMemory -> hasChanged(process, inMemory))
+                .ifPresent(inMemory -> {
+                    Group stored = process.group(groupId);
+                    if (!inMemory.equals(stored)) {
+                        throw new AssertionError("group " + groupId + " in the memory of " + process.node()
+                                + " is not what its store says:\n" + inMemory + "\n" + stored);
+                    }
+                    GroupWeight kept = InspectedLeader.weightOf(process.shard(), groupId);
+                    if (!kept.equals(GroupWeight.of(stored))) {
+                        throw new AssertionError(
+                                "group " + groupId + " is charged " + kept + ", and weighs " + GroupWeight.of(stored));
+                    }
+                }));
+    }
+
+    /** What was compared last of each group; comparing the same again would take most of the time. */
+    private record Compared(ShardProcess process, int inMemory, long changedAt) {}
+
+    private boolean hasChanged(ShardProcess process, Group inMemory) {
+        Compared now = new Compared(
+                process, System.identityHashCode(inMemory), checks.groups().changedAt(inMemory.id()));
+        return !now.equals(compared.put(inMemory.id(), now));
+    }
+
+    /** One process may lead in several terms: it begins anew in each. */
+    private record Leadership(ShardProcess process, long term) {}
+
+    private void checkNowAndThen() {
+        checks.requests().check();
+        Optional<Leadership> leading =
+                leader().map(process -> new Leadership(process, process.raft().term()));
+        if (!leading.equals(lastLeadership)) {
+            lastLeadership = leading;
+            leadsSince = time.now();
+        }
+        leading.ifPresent(leadership -> {
+            long since = Math.max(leadsSince, leadership.process().node().undisturbedSince());
+            for (String groupId : groupIds) {
+                checks.sessions().check(groupId, checks.groups().membersOf(groupId), since);
+            }
+        });
+        time.after(CHECK_MILLIS, this::checkNowAndThen);
+    }
+
+    /** A node says that it must not go on: that is never right here. */
+    void fatal(SimulatedNode node, String reason, Throwable cause) {
+        time.fail(new AssertionError(node + " stops: " + reason, cause));
+    }
+
+    /** The process dies, and is started again after a while. */
+    void crash(SimulatedNode node) {
+        node.kill();
+        time.after(500 + time.pick(3_000), node::start);
+    }
+
+    /** Once everything is applied everywhere: no errors, and equal stores. */
+    void settled() {
+        List<String> digests = new ArrayList<>();
+        for (SimulatedNode node : nodes) {
+            ShardProcess process = node.process().orElseThrow();
+            long failures = process.shard().counters().counts().failures();
+            if (failures > 0) {
+                throw new AssertionError(node + " had " + failures + " exceptions");
+            }
+            digests.add(process.digest());
+        }
+        if (digests.stream().distinct().count() > 1) {
+            throw new AssertionError("stores are not equal: " + digests);
+        }
+    }
+}

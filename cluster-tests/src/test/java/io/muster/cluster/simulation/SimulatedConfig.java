@@ -1,0 +1,42 @@
+package io.muster.cluster.simulation;
+
+import io.muster.cluster.ClusterIdentity;
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.core.value.CoordinatorConfig.TypeDefaults;
+import io.muster.gateway.kafka.MusterMembers;
+import java.util.List;
+
+/** The cluster's configuration: Kafka's, with times that pass within a short life. */
+final class SimulatedConfig {
+    static final String CLUSTER_NAME = "sim";
+    static final String CLAIM_NAME = MusterMembers.CLAIM_PREFIX + CLUSTER_NAME;
+    static final ClusterIdentity IDENTITY = new ClusterIdentity("simulation", "incarnation", 1, List.of("0", "1", "2"));
+
+    private static final int SESSION_MILLIS = 10_000;
+    private static final int CLAIM_SESSION_MILLIS = 40_000;
+    private static final TypeDefaults TYPE =
+            new TypeDefaults(SESSION_MILLIS, 5_000, 60_000, 2_000, 1_000, 15_000, 0, Integer.MAX_VALUE);
+
+    /** The short times let claims leave, and groups be evicted, before their members come back. */
+    private static final List<Integer> RELEASE_MILLIS = List.of(5_000, 1_000, 600_000);
+
+    private SimulatedConfig() {}
+
+    static CoordinatorConfig pick(VirtualTime time) {
+        CoordinatorConfig defaults = CoordinatorConfig.defaults(CLUSTER_NAME);
+        boolean aside = time.pick(2) == 0;
+        return new CoordinatorConfig(
+                CLUSTER_NAME,
+                TYPE,
+                TYPE,
+                defaults.onlyStreams(),
+                new CoordinatorConfig.Retention(
+                        CLAIM_SESSION_MILLIS,
+                        RELEASE_MILLIS.get(time.pick(RELEASE_MILLIS.size())),
+                        time.pick(3) == 0 ? 5_000 : defaults.retention().emptyGroupCheckIntervalMillis(),
+                        10_000),
+                defaults.onlyConsumer(),
+                defaults.maxWaitMillis(),
+                aside ? 0 : defaults.largeTargetSize());
+    }
+}

@@ -1,0 +1,150 @@
+package io.muster.cluster.simulation;
+
+import io.grpc.stub.ClientResponseObserver;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.gateway.broker.KnownBrokers;
+import io.muster.gateway.broker.claim.BrokerClaimExecutor;
+import io.muster.gateway.config.UpstreamConfig;
+import io.muster.gateway.coordinator.ClaimExecutor;
+import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.coordinator.CoordinatorClientConfig;
+import io.muster.gateway.coordinator.DrivenTransport;
+import io.muster.gateway.kafka.ApiDispatcher;
+import io.muster.gateway.kafka.LiveBrokers;
+import io.muster.gateway.kafka.UpstreamVersions;
+import io.muster.gateway.kafka.VirtualBrokers;
+import io.muster.gateway.kafka.api.ApiRegistry;
+import io.muster.rpc.proto.Wire;
+import io.muster.support.Timers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * A gateway's process from its start to its end: the product's APIs, routing and claim operations on a simulated event loop and
+ * simulated sockets.
+ */
+final class SimulatedGateway {
+    static final Duration STALE_AFTER = Duration.ofSeconds(2);
+
+    private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+
+    /** So few that first joins wait for each other. */
+    private static final int JOIN_CONNECTIONS = 2;
+
+    private final String name;
+    private final SimulatedCluster cluster;
+    private final VirtualTime time;
+    private final PausableProcess process;
+    private final SimulatedLoop loop;
+    private final SimulatedBrokerNetwork network;
+    private final ClaimExecutor claims;
+    private final Coordinator coordinator;
+    private final ApiDispatcher dispatcher;
+    private final Map<Integer, SimulatedStream> streams = new TreeMap<>();
+    private final Map<Integer, Long> cutOffUntil = new HashMap<>();
+    private final List<Runnable> socketResets = new ArrayList<>();
+
+    /** @param name unique to this process */
+    SimulatedGateway(String name, SimulatedCluster cluster) {
+        this.name = name;
+        this.cluster = cluster;
+        this.time = cluster.time();
+        this.process = new PausableProcess(time);
+        Timers timers = new VirtualTimers(time, process);
+        this.loop = new SimulatedLoop(
+                process, timers, name, cluster.has(Safeguard.FRESHNESS) ? STALE_AFTER : Duration.ofDays(1));
+        this.network = new SimulatedBrokerNetwork(cluster, process, timers);
+        UpstreamConfig upstream = new UpstreamConfig(List.of("broker:9092"), SimulatedConfig.CLUSTER_NAME, Map.of());
+        this.claims =
+                new BrokerClaimExecutor(network, new KnownBrokers(upstream), upstream.claimName(), JOIN_CONNECTIONS);
+        List<CoordinatorClientConfig.NodeAddress> nodes = cluster.nodes().stream()
+                .map(node -> new CoordinatorClientConfig.NodeAddress(String.valueOf(node.id()), "node", 0))
+                .toList();
+        this.coordinator = DrivenTransport.coordinator(
+                new CoordinatorClientConfig(
+                        SimulatedConfig.IDENTITY, name, nodes, FAILOVER_TIMEOUT, REQUEST_TIMEOUT, null),
+                timers,
+                this::dial,
+                this::startClaim);
+        this.dispatcher = ApiRegistry.all(
+                coordinator,
+                new LiveBrokers(
+                        new VirtualBrokers(name, 9000, id -> CompletableFuture.completedFuture(null), warnings -> {}),
+                        brokerId -> false),
+                new UpstreamVersions(),
+                partitions -> CompletableFuture.completedFuture(List.of()),
+                topics -> CompletableFuture.failedFuture(new UnsupportedOperationException("no topic is created")),
+                (groupIds, brokerId) -> CompletableFuture.completedFuture(Set.of()),
+                cluster.config());
+    }
+
+    SimulatedLoop loop() {
+        return loop;
+    }
+
+    Coordinator coordinator() {
+        return coordinator;
+    }
+
+    ApiDispatcher dispatcher() {
+        return dispatcher;
+    }
+
+    /** @param reset what the client notices when this process ends */
+    void onEnd(Runnable reset) {
+        socketResets.add(reset);
+    }
+
+    private void dial(String nodeId, ClientResponseObserver<Wire.GatewayFrame, Wire.NodeFrame> observer) {
+        int id = Integer.parseInt(nodeId);
+        SimulatedStream stream = new SimulatedStream(time, process, observer, cluster.node(id));
+        stream.stall(cutOffUntil.getOrDefault(id, 0L) - time.now());
+        streams.put(id, stream);
+    }
+
+    /** After a group was found vacant the broker may be slow, so that others can come before the join. */
+    private void startClaim(ClaimExecutor.Task task, BooleanSupplier givenUp, Consumer<ClaimOutcome> report) {
+        claims.start(task, givenUp, outcome -> {
+            if (outcome instanceof ClaimOutcome.Vacant && time.chance(60)) {
+                network.stall(time.pick(9_000));
+                time.after(time.pick(1_000), () -> cluster.broker().maybeOthersCome(task.groupId()));
+            }
+            report.accept(outcome);
+        });
+    }
+
+    // ---- faults
+
+    /** The process stands still, with whatever it has in hand. */
+    void pause(long millis) {
+        time.trace("%s pauses for %d ms", name, millis);
+        process.pause(millis);
+    }
+
+    /** Nothing passes between it and this node for a while. Clients and the broker still reach it. */
+    void cutOff(SimulatedNode node, long millis) {
+        time.trace("%s is cut off from %s for %d ms", name, node, millis);
+        cutOffUntil.merge(node.id(), time.now() + millis, Math::max);
+        streams.get(node.id()).stall(millis);
+    }
+
+    void cutOff(long millis) {
+        cluster.nodes().forEach(node -> cutOff(node, millis));
+    }
+
+    void kill() {
+        time.trace("%s is killed", name);
+        process.end();
+        streams.values().forEach(SimulatedStream::cancel);
+        socketResets.forEach(Runnable::run);
+    }
+}

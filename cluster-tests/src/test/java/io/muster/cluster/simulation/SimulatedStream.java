@@ -1,0 +1,146 @@
+package io.muster.cluster.simulation;
+
+import io.grpc.Status;
+import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.ClientResponseObserver;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import io.muster.rpc.proto.Wire;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** The gRPC call between a gateway and a node. Both of its ends are the product's. */
+final class SimulatedStream {
+    private final StreamObserver<Wire.NodeFrame> gatewayEnd;
+    private final Pipe toNode;
+    private final Pipe toGateway;
+    private final Optional<StreamObserver<Wire.GatewayFrame>> nodeEnd;
+    private Runnable onCancel = () -> {};
+    private boolean closedByNode;
+
+    SimulatedStream(
+            VirtualTime time,
+            Executor gateway,
+            ClientResponseObserver<Wire.GatewayFrame, Wire.NodeFrame> gatewayEnd,
+            SimulatedNode node) {
+        Optional<ShardProcess> process = node.process();
+        this.gatewayEnd = gatewayEnd;
+        this.toGateway = new Pipe(time, gateway);
+        this.toNode = new Pipe(
+                time, task -> process.ifPresent(running -> running.sessions().execute(task)));
+        this.nodeEnd = process.map(running -> running.sessions().connect(new NodeSide(), this::reset));
+        gatewayEnd.beforeStart(new GatewaySide());
+        if (process.isEmpty()) {
+            reset();
+        }
+    }
+
+    void stall(long millis) {
+        toNode.stall(millis);
+        toGateway.stall(millis);
+    }
+
+    /** The gateway ends the call, or has died. */
+    void cancel() {
+        toNode.send(() -> onCancel.run());
+    }
+
+    private void reset() {
+        toGateway.send(() -> gatewayEnd.onError(Status.UNAVAILABLE.asRuntimeException()));
+    }
+
+    private final class GatewaySide extends ClientCallStreamObserver<Wire.GatewayFrame> {
+        @Override
+        public void onNext(Wire.GatewayFrame frame) {
+            nodeEnd.ifPresent(end -> toNode.send(() -> {
+                if (!closedByNode) {
+                    end.onNext(frame);
+                }
+            }));
+        }
+
+        @Override
+        public void cancel(@Nullable String message, @Nullable Throwable cause) {
+            SimulatedStream.this.cancel();
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            SimulatedStream.this.cancel();
+        }
+
+        @Override
+        public void onCompleted() {
+            SimulatedStream.this.cancel();
+        }
+
+        @Override
+        public boolean isReady() {
+            return true;
+        }
+
+        @Override
+        public void setOnReadyHandler(Runnable handler) {}
+
+        @Override
+        public void request(int count) {}
+
+        @Override
+        public void setMessageCompression(boolean enable) {}
+
+        @Override
+        public void disableAutoInboundFlowControl() {}
+    }
+
+    private final class NodeSide extends ServerCallStreamObserver<Wire.NodeFrame> {
+        @Override
+        public void onNext(Wire.NodeFrame frame) {
+            toGateway.send(() -> gatewayEnd.onNext(frame));
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            onCompleted();
+        }
+
+        @Override
+        public void onCompleted() {
+            closedByNode = true;
+            reset();
+        }
+
+        @Override
+        public void setOnCancelHandler(Runnable handler) {
+            onCancel = handler;
+        }
+
+        @Override
+        public boolean isCancelled() {
+            return false;
+        }
+
+        @Override
+        public boolean isReady() {
+            return true;
+        }
+
+        @Override
+        public void setOnReadyHandler(Runnable handler) {}
+
+        @Override
+        public void request(int count) {}
+
+        @Override
+        public void setCompression(String compression) {}
+
+        @Override
+        public void setMessageCompression(boolean enable) {}
+
+        @Override
+        public void disableAutoRequest() {}
+
+        @Override
+        public void disableAutoInboundFlowControl() {}
+    }
+}
