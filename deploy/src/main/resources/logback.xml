@@ -11,8 +11,9 @@
   </appender>
   <logger name="org.apache.ratis" level="WARN"/>
   <logger name="org.apache.kafka" level="WARN"/>
-  <!-- It warns of every connection that fails, several times a second. The gateway logs an outage once. -->
+  <!-- They warn of every connection that fails, several times a second. The gateway logs an outage once. -->
   <logger name="org.apache.kafka.clients.NetworkClient" level="${muster.loglevel.brokers:-OFF}"/>
+  <logger name="org.apache.kafka.common.network.Selector" level="${muster.loglevel.brokers:-OFF}"/>
   <!-- It logs the path of a missing key store, which may be the key itself if ${file:PATH} was written there. Muster reports the fault. -->
   <logger name="org.apache.kafka.common.security.ssl.DefaultSslEngineFactory" level="OFF"/>
   <!-- It warns of each offset whose transaction is still open. check-broker asks again, and reports what fails. -->

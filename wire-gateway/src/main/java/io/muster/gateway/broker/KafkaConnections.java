@@ -28,7 +28,6 @@ import org.apache.kafka.clients.ManualMetadataUpdater;
 import org.apache.kafka.clients.MetadataRecoveryStrategy;
 import org.apache.kafka.clients.NetworkClient;
 import org.apache.kafka.clients.admin.AdminClientConfig;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.metrics.Metrics;
@@ -88,7 +87,7 @@ final class KafkaConnections implements AutoCloseable {
                     ClientUtils.createChannelBuilder(properties, Time.SYSTEM, log),
                     log);
             this.client = newClient(properties, log);
-        } catch (KafkaException | LinkageError e) {
+        } catch (RuntimeException | LinkageError e) {
             throw PluginClasses.unusable(e);
         }
     }

@@ -11,6 +11,7 @@ import io.muster.core.value.ClaimMarks;
 import io.muster.core.value.TopicInfo;
 import io.muster.gateway.StandInBroker;
 import io.muster.gateway.broker.claim.BrokerClaimExecutor;
+import io.muster.gateway.broker.metadata.BrokerGroupReader;
 import io.muster.gateway.broker.metadata.BrokerRefresh;
 import io.muster.gateway.broker.metadata.BrokerWatch;
 import io.muster.gateway.broker.metadata.ControllerTopicCreator;
@@ -48,6 +49,8 @@ import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
+import org.apache.kafka.common.message.ListGroupsResponseData;
+import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
@@ -228,6 +231,28 @@ class KnownBrokersTest {
     }
 
     @Test
+    void runningGroups_areListedAtTheirCoordinator_andAreNoneIfItIsDown() throws Exception {
+        // Given
+        teach(
+                second,
+                ApiKeys.LIST_GROUPS,
+                () -> new ListGroupsResponseData()
+                        .setGroups(List.of(
+                                new ListedGroup().setGroupId("g").setGroupState("Stable"),
+                                new ListedGroup().setGroupId("idle").setGroupState("Empty"),
+                                new ListedGroup().setGroupId("unasked").setGroupState("Stable"))));
+        VirtualBrokers ports = ports();
+        ports.learn(0, "127.0.0.1", first.port());
+        BrokerGroupReader reader = new BrokerGroupReader(client, ports);
+
+        // Then
+        assertThat(reader.running(Set.of("g", "idle"), 0).get(30, TimeUnit.SECONDS))
+                .containsExactly("g");
+        second.close();
+        assertThat(reader.running(Set.of("g"), 0).get(30, TimeUnit.SECONDS)).isEmpty();
+    }
+
+    @Test
     void brokerThatFailed_isAskedLast_untilItAnswers() throws Exception {
         learnTheBrokers();
         Node broker = known.candidates().get(0);
@@ -309,10 +334,12 @@ class KnownBrokersTest {
         known.candidates().forEach(known::onAnswer);
     }
 
+    private static VirtualBrokers ports() {
+        return new VirtualBrokers("127.0.0.1", 1, id -> CompletableFuture.completedFuture(null), troubles -> {});
+    }
+
     private BrokerWatch watch(BrokerClient brokers) {
-        VirtualBrokers ports =
-                new VirtualBrokers("127.0.0.1", 1, id -> CompletableFuture.completedFuture(null), troubles -> {});
-        return new BrokerWatch(brokers, ports, new UpstreamVersions(), new BrokerWatch.Listener() {
+        return new BrokerWatch(brokers, ports(), new UpstreamVersions(), new BrokerWatch.Listener() {
             @Override
             public void onUpstreamReachable(boolean now) {
                 answered.add(now);
