@@ -6,10 +6,12 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A Streams topology as a member sends it (KIP-1071).
@@ -31,6 +33,16 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
             topics.addAll(subtopology.allSources());
             subtopology.stateChangelogTopics().forEach(topic -> topics.add(topic.name()));
         }
+        return topics;
+    }
+
+    /** All topics that a topology reads or writes by name; none without a topology. */
+    public static Set<String> namedTopics(@Nullable Topology topology) {
+        if (topology == null) {
+            return Set.of();
+        }
+        SortedSet<String> topics = topology.requiredTopics();
+        topology.subtopologies.forEach(subtopology -> topics.addAll(subtopology.repartitionSinkTopics()));
         return topics;
     }
 

@@ -9,11 +9,11 @@ import io.muster.gateway.kafka.message.ErrorResponses;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.order.OrderingKey;
 import io.muster.gateway.proxy.BrokerSilentException;
+import io.muster.support.Futures;
 import io.netty.buffer.ByteBuf;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -126,8 +126,8 @@ final class AnsweredRequests {
 
     /** A client that waits for a silent broker gets a retriable error. */
     private static Optional<ApiMessage> refusal(KafkaRequest request, Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        return cause instanceof BrokerSilentException
+
+        return Futures.unwrap(failure) instanceof BrokerSilentException
                 ? request.decodedBody()
                         .flatMap(body -> ErrorResponses.ifAffordable(request, body, Errors.COORDINATOR_NOT_AVAILABLE))
                 : Optional.empty();

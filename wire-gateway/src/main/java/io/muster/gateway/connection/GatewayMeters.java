@@ -5,7 +5,6 @@ import io.micrometer.core.instrument.Timer;
 import io.muster.gateway.channel.CloseReason;
 import io.muster.gateway.channel.EventLoopThread;
 import io.muster.gateway.connection.ConnectionMetrics.Outcome;
-import io.muster.gateway.kafka.api.common.HeartbeatErrors;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.metrics.Meters;
 import io.netty.buffer.ByteBuf;
@@ -24,6 +23,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -106,9 +107,16 @@ public final class GatewayMeters {
         @Override
         public void onAnswered(KafkaRequest request, ApiMessage response) {
             onFinished(request, Outcome.ANSWERED);
-            Errors error = HeartbeatErrors.of(response);
-            if (error != Errors.NONE) {
-                heartbeatErrors.of(error).increment();
+            if (response instanceof ConsumerGroupHeartbeatResponseData consumer) {
+                countError(consumer.errorCode());
+            } else if (response instanceof StreamsGroupHeartbeatResponseData streams) {
+                countError(streams.errorCode());
+            }
+        }
+
+        private void countError(short code) {
+            if (code != Errors.NONE.code()) {
+                heartbeatErrors.of(Errors.forCode(code)).increment();
             }
         }
 

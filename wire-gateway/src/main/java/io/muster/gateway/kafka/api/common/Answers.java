@@ -3,6 +3,8 @@ package io.muster.gateway.kafka.api.common;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.message.ErrorMapper;
+import io.muster.support.Futures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +30,11 @@ public final class Answers {
                 ? refused
                 : new Response.Refused(
                         GroupError.COORDINATOR_NOT_AVAILABLE, "The coordinator gave an unexpected answer.");
+    }
+
+    /** The Kafka error of {@link #refusal}. */
+    public static Errors errorOf(Response response) {
+        return ErrorMapper.errorOf(refusal(response).error());
     }
 
     /** Whether the coordinator says that it has no such group. */
@@ -60,7 +67,7 @@ public final class Answers {
             List<I> items, Function<I, CompletableFuture<T>> ask, Executor thread) {
         List<T> answers = new ArrayList<>();
         Function<Integer, CompletableFuture<Void>> turn =
-                from -> all(items.subList(from, Math.min(items.size(), from + ITEMS_PER_TURN)).stream()
+                from -> Futures.all(items.subList(from, Math.min(items.size(), from + ITEMS_PER_TURN)).stream()
                                 .map(ask)
                                 .toList())
                         .thenAccept(answers::addAll);
@@ -70,10 +77,5 @@ public final class Answers {
             last = last.thenComposeAsync(done -> turn.apply(from), thread);
         }
         return last.thenApply(done -> answers);
-    }
-
-    public static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> futures) {
-        return CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))
-                .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
     }
 }

@@ -1,6 +1,7 @@
 package io.muster.gateway.kafka.api.common;
 
 import io.muster.gateway.kafka.offsets.ClientUpstream;
+import io.muster.support.Futures;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,7 @@ public final class UpstreamCoordinators {
                             return new CoordinatorResult(one.nodeId(), Errors.forCode(one.errorCode()));
                         }))
                 .toList();
-        return Answers.all(found).thenApply(all -> {
+        return Futures.all(found).thenApply(all -> {
             Map<String, CoordinatorResult> results = new HashMap<>();
             for (int i = 0; i < groupIds.size(); i++) {
                 results.put(groupIds.get(i), all.get(i));

@@ -1,118 +1,116 @@
 package io.muster.gateway.kafka.api.configs;
 
-import io.muster.core.state.GroupConfigs;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.configs.GroupConfigChange.Refusal;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
+import io.muster.support.Futures;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apache.kafka.common.message.AlterConfigsRequestData;
-import org.apache.kafka.common.message.AlterConfigsRequestData.AlterConfigsResource;
-import org.apache.kafka.common.message.AlterConfigsRequestData.AlterableConfig;
-import org.apache.kafka.common.message.AlterConfigsResponseData;
-import org.apache.kafka.common.message.AlterConfigsResponseData.AlterConfigsResourceResponse;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
 
-/** Legacy AlterConfigs, which replaces all configs of a resource. Muster's group configs go to Raft, the others upstream. */
-final class AlterConfigsApi implements Api {
-    private final GroupConfigOwners owners;
+/** AlterConfigs and IncrementalAlterConfigs: Muster's group configs go to Raft, everything else upstream. One result per resource. */
+record AlterConfigsApi(GroupConfigOwners owners) implements Api {
+    private static final Refusal NONE = new Refusal(Errors.NONE.code(), null);
+    private static final Refusal NO_RESULT = new Refusal(Errors.UNKNOWN_SERVER_ERROR.code(), null);
 
-    AlterConfigsApi(GroupConfigOwners owners) {
-        this.owners = owners;
+    /** Names a resource. It is compared rather than hashed, because the client chooses the names. */
+    private record Key(String name, byte type) {
+        static final Comparator<Key> ORDER = Comparator.comparing(Key::name).thenComparing(Key::type);
     }
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
-        if (AlterConfigsPipeline.passesUnread(request)) {
+        if (GroupConfigOwners.passesUnread(request)) {
             return Route.Forward.UNREAD;
         }
-        return AlterConfigsPipeline.route(
-                new Messages(request.body(AlterConfigsRequestData.class)), owners, request, session);
+        ConfigAlteration asked = ConfigAlteration.of(request.body(ApiMessage.class));
+        List<GroupConfigChange> groups = GroupConfigChange.allOf(asked);
+        if (groups.isEmpty()) {
+            return Route.Forward.UNREAD;
+        }
+        return Route.Answer.of(owners.ofBrokers(groups.stream().map(GroupConfigChange::groupId), session)
+                .thenCompose(brokersGroups -> answer(asked, groups, brokersGroups, request, session)));
     }
 
-    private static GroupConfigChange change(AlterConfigsResource resource) {
-        List<String> names =
-                resource.configs().stream().map(AlterableConfig::name).toList();
-        List<String> withoutValue = resource.configs().stream()
-                .filter(config -> config.value() == null)
-                .map(AlterableConfig::name)
+    private static CompletableFuture<ApiMessage> answer(
+            ConfigAlteration asked,
+            List<GroupConfigChange> groups,
+            Set<String> brokersGroups,
+            KafkaRequest request,
+            ClientSession session) {
+        GroupConfigChanges changes = new GroupConfigChanges(session, request);
+        return Futures.all(groups.stream()
+                        .filter(change -> !brokersGroups.contains(change.groupId()))
+                        .map(changes::validate)
+                        .toList())
+                .thenCompose(validated -> asked.forUpstream(refused(validated), brokersGroups)
+                        .map(rest -> session.upstream()
+                                .call(request.api(), request.version(), rest)
+                                .thenApply(asked::read))
+                        .orElseGet(() -> CompletableFuture.completedFuture(new IncrementalAlterConfigsResponseData()))
+                        .thenCompose(upstream -> apply(asked, validated, upstream, changes)));
+    }
+
+    private static Set<String> refused(List<GroupConfigChange> changes) {
+        return changes.stream()
+                .filter(change -> change.refusal().isPresent())
+                .map(GroupConfigChange::groupId)
+                .collect(Collectors.toSet());
+    }
+
+    /** Applies Muster's part, and merges the results with upstream's. */
+    private static CompletableFuture<ApiMessage> apply(
+            ConfigAlteration asked,
+            List<GroupConfigChange> validated,
+            IncrementalAlterConfigsResponseData upstream,
+            GroupConfigChanges changes) {
+        Map<Key, Refusal> results = new TreeMap<>(Key.ORDER);
+        for (AlterConfigsResourceResponse one : upstream.responses()) {
+            results.putIfAbsent(
+                    new Key(one.resourceName(), one.resourceType()), new Refusal(one.errorCode(), one.errorMessage()));
+        }
+        List<CompletableFuture<Optional<Refusal>>> applied = validated.stream()
+                .map(change ->
+                        changes.apply(change, results.getOrDefault(keyOf(change), NO_RESULT), asked.validateOnly()))
                 .toList();
-        SortedMap<String, Optional<String>> own = new TreeMap<>();
-        GroupConfigs.all().forEach(name -> own.put(name, Optional.empty()));
-        resource.configs().stream()
-                .filter(config -> !GroupConfigChanges.isUpstreams(config.name()))
-                .forEach(config -> own.put(config.name(), Optional.ofNullable(config.value())));
-        return GroupConfigRules.refusal(resource.resourceName(), names, withoutValue)
-                .orElseGet(() -> new GroupConfigChange(
-                        resource.resourceName(),
-                        own,
-                        names.stream().anyMatch(GroupConfigChanges::isUpstreams),
-                        Optional.empty()));
+        return Futures.all(applied).thenApply(own -> {
+            for (int i = 0; i < own.size(); i++) {
+                results.put(keyOf(validated.get(i)), own.get(i).orElse(NONE));
+            }
+            return asked.write(inRequestOrder(asked, results).setThrottleTimeMs(upstream.throttleTimeMs()));
+        });
     }
 
-    private record Messages(AlterConfigsRequestData asked) implements AlterConfigsMessages {
-        @Override
-        public boolean validateOnly() {
-            return asked.validateOnly();
-        }
+    private static Key keyOf(GroupConfigChange change) {
+        return new Key(change.groupId(), GroupConfigOwners.GROUP);
+    }
 
-        @Override
-        public List<Resource> resources() {
-            return asked.resources().stream()
-                    .map(one -> new Resource(one.resourceType(), one.resourceName()))
-                    .toList();
+    private static IncrementalAlterConfigsResponseData inRequestOrder(
+            ConfigAlteration asked, Map<Key, Refusal> results) {
+        IncrementalAlterConfigsResponseData response = new IncrementalAlterConfigsResponseData();
+        for (ConfigAlteration.Resource resource : asked.resources()) {
+            Refusal result = results.get(new Key(resource.name(), resource.type()));
+            if (result != null) {
+                response.responses()
+                        .add(new AlterConfigsResourceResponse()
+                                .setResourceType(resource.type())
+                                .setResourceName(resource.name())
+                                .setErrorCode(result.errorCode())
+                                .setErrorMessage(result.message()));
+            }
         }
-
-        @Override
-        public List<GroupConfigChange> groupChanges() {
-            return asked.resources().stream()
-                    .filter(resource -> resource.resourceType() == GroupConfigChanges.GROUP)
-                    .map(AlterConfigsApi::change)
-                    .toList();
-        }
-
-        @Override
-        public Optional<ApiMessage> forUpstream(Set<String> refusedGroups, Set<String> brokersGroups) {
-            AlterConfigsRequestData passed = asked.duplicate();
-            passed.resources()
-                    .removeIf(one -> one.resourceType() == GroupConfigChanges.GROUP
-                            && refusedGroups.contains(one.resourceName()));
-            passed.resources().stream()
-                    .filter(one -> one.resourceType() == GroupConfigChanges.GROUP
-                            && !brokersGroups.contains(one.resourceName()))
-                    .forEach(one -> one.configs().removeIf(config -> !GroupConfigChanges.isUpstreams(config.name())));
-            return passed.resources().isEmpty() ? Optional.empty() : Optional.of(passed);
-        }
-
-        @Override
-        public Results read(ApiMessage response) {
-            AlterConfigsResponseData said = (AlterConfigsResponseData) response;
-            return new Results(
-                    said.responses().stream()
-                            .map(one -> new Outcome(
-                                    new Resource(one.resourceType(), one.resourceName()),
-                                    new Refusal(one.errorCode(), Optional.ofNullable(one.errorMessage()))))
-                            .toList(),
-                    said.throttleTimeMs());
-        }
-
-        @Override
-        public ApiMessage write(Results results) {
-            return new AlterConfigsResponseData()
-                    .setThrottleTimeMs(results.throttleTimeMillis())
-                    .setResponses(results.outcomes().stream()
-                            .map(one -> new AlterConfigsResourceResponse()
-                                    .setResourceType(one.resource().type())
-                                    .setResourceName(one.resource().name())
-                                    .setErrorCode(one.result().errorCode())
-                                    .setErrorMessage(one.result().message().orElse(null)))
-                            .toList());
-        }
+        return response;
     }
 }

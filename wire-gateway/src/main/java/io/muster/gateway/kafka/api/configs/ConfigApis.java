@@ -20,7 +20,7 @@ public final class ConfigApis {
             UpstreamVersions versions) {
         GroupConfigOwners owners = new GroupConfigOwners(coordinator, brokerGroups);
         apis.register(ApiKeys.ALTER_CONFIGS, new AlterConfigsApi(owners));
-        apis.register(ApiKeys.INCREMENTAL_ALTER_CONFIGS, new IncrementalAlterConfigsApi(owners));
+        apis.register(ApiKeys.INCREMENTAL_ALTER_CONFIGS, new AlterConfigsApi(owners));
         apis.register(
                 ApiKeys.DESCRIBE_CONFIGS, new RemovedVersions(new DescribeConfigsApi(defaults, owners), versions));
         apis.register(ApiKeys.LIST_CONFIG_RESOURCES, new ListConfigResourcesApi(coordinator));

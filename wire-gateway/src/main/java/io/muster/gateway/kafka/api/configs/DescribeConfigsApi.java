@@ -12,6 +12,7 @@ import io.muster.gateway.kafka.api.common.GroupListLimits;
 import io.muster.gateway.kafka.message.ErrorMapper;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
+import io.muster.support.Futures;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,26 +36,18 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** DescribeConfigs: merges Muster's group configs into upstream's answer. */
-final class DescribeConfigsApi implements Api {
+record DescribeConfigsApi(CoordinatorConfig defaults, GroupConfigOwners owners) implements Api {
     private static final byte DEFAULT_CONFIG = 5;
     private static final byte GROUP_CONFIG = 8;
 
-    private final CoordinatorConfig defaults;
-    private final GroupConfigOwners owners;
-
-    DescribeConfigsApi(CoordinatorConfig defaults, GroupConfigOwners owners) {
-        this.owners = owners;
-        this.defaults = defaults;
-    }
-
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
-        if (AlterConfigsPipeline.passesUnread(request)) {
+        if (GroupConfigOwners.passesUnread(request)) {
             return Route.Forward.UNREAD;
         }
         DescribeConfigsRequestData asked = request.body(DescribeConfigsRequestData.class);
         List<DescribeConfigsResource> groups = asked.resources().stream()
-                .filter(resource -> resource.resourceType() == GroupConfigChanges.GROUP)
+                .filter(resource -> resource.resourceType() == GroupConfigOwners.GROUP)
                 .toList();
         boolean anyUnknownType = asked.resources().stream()
                 .anyMatch(
@@ -90,10 +83,10 @@ final class DescribeConfigsApi implements Api {
     private static CompletableFuture<DescribeConfigsResponseData> authorized(
             DescribeConfigsResponseData upstream, ClientSession session) {
         List<DescribeConfigsResult> unknown = upstream.results().stream()
-                .filter(result -> result.resourceType() == GroupConfigChanges.GROUP
+                .filter(result -> result.resourceType() == GroupConfigOwners.GROUP
                         && result.errorCode() != Errors.NONE.code()
                         && !result.resourceName().isEmpty()
-                        && !GroupConfigRights.isFinal(result.errorCode(), session.upstream()))
+                        && !GroupConfigOwners.isFinal(result.errorCode(), session.upstream()))
                 .toList();
         if (unknown.isEmpty()) {
             return CompletableFuture.completedFuture(upstream);
@@ -121,7 +114,7 @@ final class DescribeConfigsApi implements Api {
         for (DescribeConfigsResult result : upstream.results()) {
             Deque<DescribeConfigsResource> left = asked.get(result.resourceName());
             DescribeConfigsResource group =
-                    result.resourceType() == GroupConfigChanges.GROUP && left != null ? left.poll() : null;
+                    result.resourceType() == GroupConfigOwners.GROUP && left != null ? left.poll() : null;
             if (group != null
                     && result.errorCode() == Errors.NONE.code()
                     && !group.resourceName().isEmpty()) {
@@ -131,7 +124,7 @@ final class DescribeConfigsApi implements Api {
                         .thenAccept(response -> merge(result, group, response, synonyms)));
             }
         }
-        return Answers.all(merges).thenApply(done -> upstream);
+        return Futures.all(merges).thenApply(done -> upstream);
     }
 
     private void merge(

@@ -2,7 +2,6 @@ package io.muster.gateway.kafka.api.configs;
 
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
-import io.muster.core.state.GroupConfigs;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.api.common.Answers;
 import io.muster.gateway.kafka.api.configs.GroupConfigChange.Refusal;
@@ -10,34 +9,19 @@ import io.muster.gateway.kafka.message.ErrorMapper;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Changes group configs in three steps: Muster validates, upstream authorizes the client and applies its part, then Muster applies its
  * part in Raft.
  */
-final class GroupConfigChanges {
-    static final byte GROUP = ConfigResource.Type.GROUP.id();
+record GroupConfigChanges(ClientSession session, KafkaRequest request) {
 
     private static final Refusal NOT_ALLOWED =
-            new Refusal(Errors.CLUSTER_AUTHORIZATION_FAILED.code(), Optional.of("Cluster authorization failed."));
-
-    private final ClientSession session;
-    private final KafkaRequest request;
-
-    GroupConfigChanges(ClientSession session, KafkaRequest request) {
-        this.session = session;
-        this.request = request;
-    }
-
-    /** Whether upstream stores the config, as it does for share groups. */
-    static boolean isUpstreams(String name) {
-        return !GroupConfigs.isKept(name);
-    }
+            new Refusal(Errors.CLUSTER_AUTHORIZATION_FAILED.code(), "Cluster authorization failed.");
 
     /** Validates a change that has not been refused yet. */
-    CompletableFuture<GroupConfigChange> checked(GroupConfigChange change) {
+    CompletableFuture<GroupConfigChange> validate(GroupConfigChange change) {
         if (change.refusal().isPresent() || change.own().isEmpty()) {
             return CompletableFuture.completedFuture(change);
         }
@@ -48,9 +32,9 @@ final class GroupConfigChanges {
      * Applies a validated change after upstream has applied its part. Skips a refused change.
      *
      * @param upstream upstream's result for the group
-     * @return why it was not made, empty if it was
+     * @return why it was not applied, empty if it was
      */
-    CompletableFuture<Optional<Refusal>> made(GroupConfigChange change, Refusal upstream, boolean validateOnly) {
+    CompletableFuture<Optional<Refusal>> apply(GroupConfigChange change, Refusal upstream, boolean validateOnly) {
         if (change.refusal().isPresent()) {
             return CompletableFuture.completedFuture(change.refusal());
         }
@@ -65,7 +49,7 @@ final class GroupConfigChanges {
         if (upstream.errorCode() == Errors.NONE.code()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        if (change.hasUpstreams() || GroupConfigRights.isFinal(upstream.errorCode(), session.upstream())) {
+        if (change.hasUpstreams() || GroupConfigOwners.isFinal(upstream.errorCode(), session.upstream())) {
             return CompletableFuture.completedFuture(Optional.of(upstream));
         }
         return session.permissions()
@@ -81,6 +65,6 @@ final class GroupConfigChanges {
     }
 
     private static Refusal refusal(Response.Refused refused) {
-        return new Refusal(ErrorMapper.codeOf(refused.error()), Optional.of(refused.message()));
+        return new Refusal(ErrorMapper.codeOf(refused.error()), refused.message());
     }
 }

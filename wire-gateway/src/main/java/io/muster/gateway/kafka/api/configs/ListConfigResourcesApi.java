@@ -6,14 +6,15 @@ import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
-import io.muster.gateway.kafka.api.common.Answers;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.runtime.query.GroupSummary;
-import java.util.ArrayList;
+import io.muster.support.Futures;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.ListConfigResourcesRequestData;
 import org.apache.kafka.common.message.ListConfigResourcesResponseData;
@@ -22,20 +23,14 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** ListConfigResources: upstream's resources and the groups whose configs Muster keeps. */
-final class ListConfigResourcesApi implements Api {
+record ListConfigResourcesApi(Coordinator coordinator) implements Api {
     private static final short FIRST_WITH_TYPES = 1;
     private static final ListConfigResourcesResponseData UNAVAILABLE =
             new ListConfigResourcesResponseData().setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code());
 
     /** A request for another type is refused, because an empty list would say that there are no such resources. */
     private static final Set<Byte> LISTED_WITH_OLD_BROKERS =
-            Set.of(GroupConfigChanges.GROUP, ConfigResource.Type.CLIENT_METRICS.id());
-
-    private final Coordinator coordinator;
-
-    ListConfigResourcesApi(Coordinator coordinator) {
-        this.coordinator = coordinator;
-    }
+            Set.of(GroupConfigOwners.GROUP, ConfigResource.Type.CLIENT_METRICS.id());
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
@@ -43,7 +38,7 @@ final class ListConfigResourcesApi implements Api {
         short lowered =
                 (short) Math.min(request.version(), session.upstream().maxVersion(ApiKeys.LIST_CONFIG_RESOURCES));
         boolean groups = request.version() >= FIRST_WITH_TYPES
-                && (asked.resourceTypes().isEmpty() || asked.resourceTypes().contains(GroupConfigChanges.GROUP));
+                && (asked.resourceTypes().isEmpty() || asked.resourceTypes().contains(GroupConfigOwners.GROUP));
         if (!groups && lowered == request.version()) {
             return Route.Forward.UNREAD;
         }
@@ -85,36 +80,32 @@ final class ListConfigResourcesApi implements Api {
             }
             List<String> ids =
                     listed.groups().stream().map(GroupSummary::groupId).toList();
-            return Answers.all(ids.stream()
+            return Futures.all(ids.stream()
                             .map(id -> session.ask(new GroupCommand.DescribeConfigs(id), request))
                             .toList())
                     .thenApply(responses -> {
                         if (responses.stream().anyMatch(Response.Refused.class::isInstance)) {
                             return UNAVAILABLE.duplicate();
                         }
-                        List<String> configured = new ArrayList<>();
-                        for (int i = 0; i < ids.size(); i++) {
-                            if (responses.get(i) instanceof Response.Configs own
-                                    && !own.configs().isEmpty()) {
-                                configured.add(ids.get(i));
-                            }
-                        }
-                        return merged(upstream, configured);
+                        return merged(upstream, ids, responses);
                     });
         });
     }
 
-    private static ApiMessage merged(ListConfigResourcesResponseData upstream, List<String> groups) {
-        byte type = GroupConfigChanges.GROUP;
-        for (String group : groups) {
-            boolean listed = upstream.configResources().stream()
-                    .anyMatch(one ->
-                            one.resourceType() == type && one.resourceName().equals(group));
-            if (!listed) {
+    private static ApiMessage merged(
+            ListConfigResourcesResponseData upstream, List<String> groupIds, List<Response> configs) {
+        Set<String> listed = upstream.configResources().stream()
+                .filter(one -> one.resourceType() == GroupConfigOwners.GROUP)
+                .map(one -> one.resourceName())
+                .collect(Collectors.toCollection(HashSet::new));
+        for (int i = 0; i < groupIds.size(); i++) {
+            if (configs.get(i) instanceof Response.Configs own
+                    && !own.configs().isEmpty()
+                    && listed.add(groupIds.get(i))) {
                 upstream.configResources()
                         .add(new ListConfigResourcesResponseData.ConfigResource()
-                                .setResourceType(type)
-                                .setResourceName(group));
+                                .setResourceType(GroupConfigOwners.GROUP)
+                                .setResourceName(groupIds.get(i)));
             }
         }
         return upstream;

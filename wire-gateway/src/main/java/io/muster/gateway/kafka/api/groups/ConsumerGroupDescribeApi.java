@@ -4,15 +4,7 @@ import io.muster.core.collection.Partitions;
 import io.muster.core.message.GroupDescription;
 import io.muster.core.value.GroupType;
 import io.muster.gateway.coordinator.Coordinator;
-import io.muster.gateway.kafka.Api;
-import io.muster.gateway.kafka.ClientSession;
-import io.muster.gateway.kafka.Route;
-import io.muster.gateway.kafka.api.common.GroupListLimits;
 import io.muster.gateway.kafka.api.common.KafkaTypes;
-import io.muster.gateway.kafka.message.ErrorResponses;
-import io.muster.gateway.kafka.message.KafkaRequest;
-import io.muster.gateway.kafka.message.MalformedRequestException;
-import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,54 +21,38 @@ import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.Describ
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.Member;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.TopicPartitions;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.Errors;
 
 /** ConsumerGroupDescribe (KIP-848), for Muster's groups and for those that run on the brokers. */
-final class ConsumerGroupDescribeApi implements Api {
+final class ConsumerGroupDescribeApi
+        extends TypedDescribeApi<ConsumerGroupDescribeRequestData, GroupDescription.Consumer> {
     private static final byte CLASSIC_MEMBER = 0;
     private static final byte MODERN_MEMBER = 1;
 
-    private final DescribePipeline<GroupDescription.Consumer> pipeline;
-
     ConsumerGroupDescribeApi(Coordinator coordinator) {
-        this.pipeline = new DescribePipeline<>(
-                coordinator, GroupType.CONSUMER, GroupDescription.Consumer.class, ConsumerGroupDescribeApi::topics);
+        super(coordinator, GroupType.CONSUMER, ConsumerGroupDescribeRequestData.class, GroupDescription.Consumer.class);
     }
 
     @Override
-    public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
-        List<String> groupIds =
-                request.body(ConsumerGroupDescribeRequestData.class).groupIds();
-        return OrderingKey.of(OrderingKey.Kind.DESCRIBE, groupIds, false);
+    List<String> groupIds(ConsumerGroupDescribeRequestData asked) {
+        return asked.groupIds();
     }
 
     @Override
-    public Optional<ApiMessage> responseIfLate(KafkaRequest request) throws MalformedRequestException {
-        return Optional.of(
-                ErrorResponses.of(request, request.body(ApiMessage.class), Errors.COORDINATOR_NOT_AVAILABLE));
+    ConsumerGroupDescribeRequestData forBroker(
+            ConsumerGroupDescribeRequestData asked, List<String> groupIds, short version) {
+        return asked.duplicate().setGroupIds(groupIds);
     }
 
     @Override
-    public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
-        ConsumerGroupDescribeRequestData asked = request.body(ConsumerGroupDescribeRequestData.class);
-        return Route.Answer.of(pipeline.describe(GroupListLimits.toDescribe(request, asked.groupIds()), session)
-                .thenCompose(outcomes -> pipeline.askBroker(
-                                outcomes,
-                                request,
-                                session.upstream(),
-                                (groupIds, version) -> asked.duplicate().setGroupIds(groupIds))
-                        .thenApply(broker -> merged(outcomes, broker, asked, request.version()))));
-    }
-
-    private static ApiMessage merged(
-            List<DescribePipeline.Outcome<GroupDescription.Consumer>> outcomes,
+    ApiMessage merged(
+            List<Outcome<GroupDescription.Consumer>> outcomes,
             Optional<ApiMessage> broker,
             ConsumerGroupDescribeRequestData asked,
             short version) {
         Map<String, DescribedGroup> theirs = new HashMap<>();
         broker.ifPresent(response -> ((ConsumerGroupDescribeResponseData) response)
                 .groups().stream()
-                        .filter(group -> DescribePipeline.overrides(group.errorCode()))
+                        .filter(group -> overrides(group.errorCode()))
                         .forEach(group -> theirs.put(group.groupId(), group)));
         return new ConsumerGroupDescribeResponseData()
                 .setGroups(outcomes.stream()
@@ -85,7 +61,8 @@ final class ConsumerGroupDescribeApi implements Api {
                         .toList());
     }
 
-    private static Set<String> topics(GroupDescription.Consumer group) {
+    @Override
+    Set<String> topics(GroupDescription.Consumer group) {
         return group.members().stream()
                 .flatMap(member -> Stream.of(member.assignment(), member.targetAssignment()))
                 .flatMap(assignment -> assignment.byKey().keySet().stream())
@@ -95,7 +72,7 @@ final class ConsumerGroupDescribeApi implements Api {
     }
 
     private static DescribedGroup group(
-            DescribePipeline.Outcome<GroupDescription.Consumer> outcome, boolean withOperations, short version) {
+            Outcome<GroupDescription.Consumer> outcome, boolean withOperations, short version) {
         DescribedGroup described = new DescribedGroup()
                 .setGroupId(outcome.groupId())
                 .setErrorCode(outcome.error().code())

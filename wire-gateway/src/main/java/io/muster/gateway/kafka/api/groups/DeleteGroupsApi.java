@@ -2,19 +2,18 @@ package io.muster.gateway.kafka.api.groups;
 
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
-import io.muster.core.value.GroupError;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.common.Answers;
-import io.muster.gateway.kafka.message.ErrorMapper;
 import io.muster.gateway.kafka.message.HashCollisions;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import io.muster.gateway.kafka.offsets.OffsetRequests;
 import io.muster.gateway.kafka.order.OrderingKey;
+import io.muster.support.Futures;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -31,12 +30,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** DeleteGroups: a group of Muster's is deleted there, its claim leaves, and then its offsets are deleted upstream. */
-final class DeleteGroupsApi implements Api {
-    private final Coordinator coordinator;
-
-    DeleteGroupsApi(Coordinator coordinator) {
-        this.coordinator = coordinator;
-    }
+record DeleteGroupsApi(Coordinator coordinator) implements Api {
 
     @Override
     public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
@@ -74,11 +68,10 @@ final class DeleteGroupsApi implements Api {
                 owned.stream().filter(id -> !refused.containsKey(id)).toList();
         List<CompletableFuture<Response>> deletions =
                 allowed.stream().map(id -> delete(id, session, request)).toList();
-        return Answers.all(deletions).thenCompose(responses -> {
+        return Futures.all(deletions).thenCompose(responses -> {
             for (int i = 0; i < allowed.size(); i++) {
                 if (!(responses.get(i) instanceof Response.Done)) {
-                    GroupError error = Answers.refusal(responses.get(i)).error();
-                    refused.put(allowed.get(i), ErrorMapper.errorOf(error));
+                    refused.put(allowed.get(i), Answers.errorOf(responses.get(i)));
                 }
             }
             return upstream(asked, new HashSet<>(owned), refused, session.upstream());
@@ -95,12 +88,8 @@ final class DeleteGroupsApi implements Api {
                 .submit(deletion, session::isFresh)
                 .thenCompose(first -> OffsetRequests.isRetriable(first)
                         ? session.ask(deletion, request)
-                                .thenApply(later -> isAbsent(later) ? new Response.Done() : later)
+                                .thenApply(later -> Answers.isNotFound(later) ? new Response.Done() : later)
                         : CompletableFuture.completedFuture(first));
-    }
-
-    private static boolean isAbsent(Response response) {
-        return response instanceof Response.Refused refused && refused.error() == GroupError.GROUP_ID_NOT_FOUND;
     }
 
     private CompletableFuture<ApiMessage> upstream(

@@ -17,7 +17,6 @@ import io.muster.gateway.kafka.api.common.ClassicView;
 import io.muster.gateway.kafka.api.common.GroupListLimits;
 import io.muster.gateway.kafka.api.common.HiddenMembers;
 import io.muster.gateway.kafka.api.common.Ownership;
-import io.muster.gateway.kafka.message.ErrorMapper;
 import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
@@ -183,7 +182,7 @@ final class DescribeGroupsApi implements Api {
                 DescribedGroup theirs, Response response, Optional<ClassicView> view) {
             String groupId = theirs.groupId();
             if (!(response instanceof GroupDescription group)) {
-                Errors error = ErrorMapper.errorOf(Answers.refusal(response).error());
+                Errors error = Answers.errorOf(response);
                 return error == Errors.GROUP_ID_NOT_FOUND ? Optional.empty() : Optional.of(refused(groupId, error));
             }
             if (group.state() == GroupState.EMPTY && hidden.areOthersIn(theirs, upstreamVersion)) {

@@ -35,21 +35,13 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** ListGroups: upstream's groups without Muster's claims, plus Muster's own groups, each on the port of its upstream coordinator. */
-final class ListGroupsApi implements Api {
+record ListGroupsApi(Coordinator coordinator, VirtualBrokers brokers) implements Api {
     private static final short FIRST_WITH_TYPES = 5;
     private static final short FIRST_WITH_STATES = 4;
 
     /** After any other result of FindCoordinator, it is unknown whether the client may see the group. */
     private static final Set<Errors> DECIDED =
             Set.of(Errors.NONE, Errors.GROUP_AUTHORIZATION_FAILED, Errors.COORDINATOR_NOT_AVAILABLE);
-
-    private final Coordinator coordinator;
-    private final VirtualBrokers brokers;
-
-    ListGroupsApi(Coordinator coordinator, VirtualBrokers brokers) {
-        this.coordinator = coordinator;
-        this.brokers = brokers;
-    }
 
     @Override
     public OrderingKey orderingKey(KafkaRequest request) {

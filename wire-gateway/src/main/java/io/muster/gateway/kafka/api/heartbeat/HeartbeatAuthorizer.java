@@ -22,20 +22,6 @@ final class HeartbeatAuthorizer {
         this.remembered = remembered;
     }
 
-    /**
-     * The result of authorizing a heartbeat.
-     *
-     * @param error the error for the client; none if the heartbeat is authorized
-     * @param keepsAlive whether to send the coordinator only a keep-alive
-     */
-    record Verdict(Errors error, boolean keepsAlive) {
-        private static final Verdict GRANTED = refused(Errors.NONE);
-
-        private static Verdict refused(Errors error) {
-            return new Verdict(error, false);
-        }
-    }
-
     /** Whether the connection's cached READ on the group covers the heartbeat. An expired entry covers only keep-alives. */
     boolean isCachedAsAllowed(ClientSession session, GroupHeartbeat heartbeat) {
         MemberHeartbeat command = heartbeat.command();
@@ -47,27 +33,26 @@ final class HeartbeatAuthorizer {
                 && session.permissions().hasFreshRead(command.groupId());
     }
 
-    /** Asks the broker, with a fallback if it does not answer. Never completes exceptionally. */
-    CompletableFuture<Verdict> authorize(ClientSession session, GroupHeartbeat heartbeat) {
-        CompletableFuture<Verdict> verdict = session.permissions()
+    /** Asks the broker. Completes with NONE, an authorization error, or COORDINATOR_NOT_AVAILABLE if the broker does not answer. */
+    CompletableFuture<Errors> authorize(ClientSession session, GroupHeartbeat heartbeat) {
+        CompletableFuture<Errors> verdict = session.permissions()
                 .mayRead(heartbeat.command().groupId())
                 .thenCombine(
                         session.permissions().undescribableCached(heartbeat.topics()), HeartbeatAuthorizer::verdict);
         return session.thread()
                 .orTimeout(verdict, Answers.PERMISSION_TIMEOUT)
-                .exceptionally(
-                        unknown -> new Verdict(Errors.COORDINATOR_NOT_AVAILABLE, isKnownMember(session, heartbeat)));
+                .exceptionally(unknown -> Errors.COORDINATOR_NOT_AVAILABLE);
     }
 
-    private static Verdict verdict(boolean read, Set<String> hidden) {
+    private static Errors verdict(boolean read, Set<String> hidden) {
         if (!read) {
-            return Verdict.refused(Errors.GROUP_AUTHORIZATION_FAILED);
+            return Errors.GROUP_AUTHORIZATION_FAILED;
         }
-        return hidden.isEmpty() ? Verdict.GRANTED : Verdict.refused(Errors.TOPIC_AUTHORIZATION_FAILED);
+        return hidden.isEmpty() ? Errors.NONE : Errors.TOPIC_AUTHORIZATION_FAILED;
     }
 
     /** Whether the member was answered on an authorized connection. For authenticated clients it must be this connection. */
-    private boolean isKnownMember(ClientSession session, GroupHeartbeat heartbeat) {
+    boolean isKnownMember(ClientSession session, GroupHeartbeat heartbeat) {
         String groupId = heartbeat.command().groupId();
         if (heartbeat.command().memberEpoch() <= 0) {
             return false;

@@ -58,15 +58,15 @@ final class HeartbeatPipeline {
     }
 
     private CompletableFuture<ApiMessage> onVerdict(
-            HeartbeatAuthorizer.Verdict verdict, GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
-        if (verdict.error() == Errors.NONE) {
+            Errors verdict, GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
+        if (verdict == Errors.NONE) {
             return decide(heartbeat, session, deadlineNanos);
         }
-        if (verdict.keepsAlive()) {
+        if (verdict == Errors.COORDINATOR_NOT_AVAILABLE && authorizer.isKnownMember(session, heartbeat)) {
             var unused = coordinator.submit(
                     session.offsets().onThisConnection(heartbeat.command().asKeepAlive()), session::isFresh);
         }
-        return CompletableFuture.completedFuture(heartbeat.refusal(verdict.error()));
+        return CompletableFuture.completedFuture(heartbeat.refusal(verdict));
     }
 
     private CompletableFuture<ApiMessage> decide(GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
@@ -84,9 +84,7 @@ final class HeartbeatPipeline {
     /** Completes with the coordinator's answer on the connection's thread, to keep the shard's thread free. */
     private CompletableFuture<Response> submit(GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
         return heartbeat.command().leaves()
-                ? leaves.answer(
-                        new LeaveHeartbeats.Leave(heartbeat.command(), heartbeat.leaveResponse(), deadlineNanos),
-                        session)
+                ? leaves.answer(heartbeat.command(), heartbeat.leaveResponse(), session, deadlineNanos)
                 : MemberRequests.submit(coordinator, heartbeat.command(), session);
     }
 

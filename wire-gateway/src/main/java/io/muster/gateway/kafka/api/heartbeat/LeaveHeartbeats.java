@@ -12,37 +12,21 @@ import io.muster.gateway.kafka.offsets.OffsetRequests;
 import java.util.concurrent.CompletableFuture;
 
 /** Handles leave heartbeats. Clients send them only once, so the gateway shortens the session if one may be lost. */
-final class LeaveHeartbeats {
-    private final Coordinator coordinator;
-
-    LeaveHeartbeats(Coordinator coordinator) {
-        this.coordinator = coordinator;
-    }
+record LeaveHeartbeats(Coordinator coordinator) {
 
     /**
-     * A heartbeat by which a member leaves.
+     * Submits a leave. If it fails or its outcome is unknown, the retry only shortens the session, because the member may have rejoined.
      *
      * @param left the answer to a member that has left
-     * @param deadlineNanos the request's deadline
      */
-    record Leave(MemberHeartbeat heartbeat, Response left, long deadlineNanos) {}
-
-    /**
-     * Submits a leave. If it fails or its outcome is unknown, the retry only shortens the session, because the member may have
-     * rejoined.
-     */
-    CompletableFuture<Response> answer(Leave leave, ClientSession session) {
-        return MemberRequests.submit(coordinator, leave.heartbeat(), session)
+    CompletableFuture<Response> answer(
+            MemberHeartbeat leave, Response left, ClientSession session, long deadlineNanos) {
+        MemberRequest shorten = new GroupCommand.ShortenSession(leave.groupId(), leave.memberId());
+        return MemberRequests.submit(coordinator, leave, session)
                 .thenCompose(first -> OffsetRequests.isRetriable(first)
-                        ? shortenSession(leave, session)
+                        ? MemberRequests.ask(shorten, session, deadlineNanos)
+                                .thenApply(later -> hasLeft(later) ? left : later)
                         : CompletableFuture.completedFuture(first));
-    }
-
-    private static CompletableFuture<Response> shortenSession(Leave leave, ClientSession session) {
-        MemberRequest command = new GroupCommand.ShortenSession(
-                leave.heartbeat().groupId(), leave.heartbeat().memberId());
-        return MemberRequests.ask(command, session, leave.deadlineNanos())
-                .thenApply(later -> hasLeft(later) ? leave.left() : later);
     }
 
     private static boolean hasLeft(Response response) {

@@ -5,6 +5,7 @@ import io.muster.core.message.StreamsCommand;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.message.StreamsLimits;
 import io.muster.core.value.GroupError;
+import io.muster.core.value.Topology;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
@@ -89,7 +90,7 @@ final class StreamsGroupHeartbeatApi implements Api {
             implements GroupHeartbeat {
         @Override
         public Set<String> topics() {
-            return StreamsRequests.topics(command.topology());
+            return Topology.namedTopics(command.topology());
         }
 
         @Override

@@ -18,12 +18,7 @@ import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateResp
 import org.apache.kafka.common.protocol.MessageUtil;
 
 /** StreamsGroupTopologyDescriptionUpdate (KIP-1331). */
-final class StreamsGroupTopologyDescriptionUpdateApi implements Api {
-    private final Coordinator coordinator;
-
-    StreamsGroupTopologyDescriptionUpdateApi(Coordinator coordinator) {
-        this.coordinator = coordinator;
-    }
+record StreamsGroupTopologyDescriptionUpdateApi(Coordinator coordinator) implements Api {
 
     @Override
     public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {

@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.KeyValue;
@@ -31,7 +30,7 @@ import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.TopicInf
 import org.jspecify.annotations.Nullable;
 
 /** Reads StreamsGroupHeartbeat requests. */
-public final class StreamsRequests {
+final class StreamsRequests {
     private StreamsRequests() {}
 
     static StreamsHeartbeat heartbeat(StreamsGroupHeartbeatRequestData data, ClientInfo client, short version) {
@@ -114,21 +113,6 @@ public final class StreamsRequests {
     private static Optional<String> twice(List<KeyValue> entries) {
         Set<String> seen = new HashSet<>();
         return entries.stream().map(KeyValue::key).filter(key -> !seen.add(key)).findFirst();
-    }
-
-    /** The topics that a topology names; none without a topology. */
-    public static Set<String> topics(@Nullable Topology topology) {
-        if (topology == null) {
-            return Set.of();
-        }
-        Set<String> names = new TreeSet<>();
-        for (Subtopology subtopology : topology.subtopologies()) {
-            names.addAll(subtopology.sourceTopics());
-            names.addAll(subtopology.repartitionSinkTopics());
-            subtopology.repartitionSourceTopics().forEach(topic -> names.add(topic.name()));
-            subtopology.stateChangelogTopics().forEach(topic -> names.add(topic.name()));
-        }
-        return names;
     }
 
     private static Topology topology(StreamsGroupHeartbeatRequestData.Topology topology) {

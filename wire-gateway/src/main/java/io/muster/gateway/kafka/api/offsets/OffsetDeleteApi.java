@@ -2,11 +2,11 @@ package io.muster.gateway.kafka.api.offsets;
 
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.Response;
-import io.muster.core.value.GroupError;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.api.common.Answers;
 import io.muster.gateway.kafka.api.common.BrokerGroupLookup;
 import io.muster.gateway.kafka.api.common.Ownership;
 import io.muster.gateway.kafka.message.ErrorMapper;
@@ -34,14 +34,8 @@ import org.apache.kafka.common.protocol.Errors;
  * OffsetDelete for a group that Muster owns: topics that its members consume are refused; for the others the claim is released,
  * since upstream deletes no offset under it, and is taken again afterwards.
  */
-final class OffsetDeleteApi implements Api {
+record OffsetDeleteApi(Coordinator coordinator) implements Api {
     private static final short VERSION = 0;
-
-    private final Coordinator coordinator;
-
-    OffsetDeleteApi(Coordinator coordinator) {
-        this.coordinator = coordinator;
-    }
 
     @Override
     public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
@@ -133,11 +127,10 @@ final class OffsetDeleteApi implements Api {
         if (response instanceof Response.CommitRefused refused && !refused.claimed()) {
             return byBroker(connection, request);
         }
-        GroupError error = response instanceof Response.CommitRefused refused
-                ? refused.error()
-                : response instanceof Response.Refused other ? other.error() : GroupError.COORDINATOR_NOT_AVAILABLE;
-        return CompletableFuture.completedFuture(
-                new OffsetDeleteResponseData().setErrorCode(ErrorMapper.codeOf(error)));
+        Errors error = response instanceof Response.CommitRefused refused
+                ? ErrorMapper.errorOf(refused.error())
+                : Answers.errorOf(response);
+        return CompletableFuture.completedFuture(new OffsetDeleteResponseData().setErrorCode(error.code()));
     }
 
     /** The group is the brokers'. If Muster had it until just now, its members may still be on their way there. */

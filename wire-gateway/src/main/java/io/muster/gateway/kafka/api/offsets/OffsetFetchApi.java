@@ -37,17 +37,11 @@ import org.apache.kafka.common.protocol.Errors;
  * OffsetFetch that names a group which Muster owns: members are validated by the coordinator, then the offsets are read upstream without the
  * member, and only stable ones where the version can ask for that.
  */
-final class OffsetFetchApi implements Api {
+record OffsetFetchApi(Coordinator coordinator) implements Api {
     private static final short FIRST_WITH_GROUPS = 8;
 
     private static final CompletableFuture<OffsetFetchResponseData> NOTHING_ASKED =
             CompletableFuture.completedFuture(new OffsetFetchResponseData());
-
-    private final Coordinator coordinator;
-
-    OffsetFetchApi(Coordinator coordinator) {
-        this.coordinator = coordinator;
-    }
 
     @Override
     public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
@@ -154,7 +148,7 @@ final class OffsetFetchApi implements Api {
         if (response instanceof Response.CommitRefused refused) {
             return refused.claimed() ? Verdict.refuse(ErrorMapper.errorOf(refused.error())) : Verdict.PASS;
         }
-        return Verdict.refuse(ErrorMapper.errorOf(Answers.refusal(response).error()));
+        return Verdict.refuse(Answers.errorOf(response));
     }
 
     /** Groups of members ask for stable offsets, the others for what the client asked for. */

@@ -25,7 +25,7 @@ import org.apache.kafka.common.protocol.Errors;
  * ApiVersions: forwards the request, limits the answer to the pinned versions, and adds Muster's own versions of the group APIs.
  * Features are left unchanged.
  */
-final class ApiVersionsApi implements Api {
+record ApiVersionsApi(UpstreamVersions versions) implements Api {
     /** Answered by Muster, whatever upstream has. */
     private static final Set<ApiKeys> ANSWERED = EnumSet.of(
             ApiKeys.CONSUMER_GROUP_HEARTBEAT,
@@ -49,12 +49,6 @@ final class ApiVersionsApi implements Api {
 
     /** From here on upstream adds partitions to transactions itself. */
     private static final short FIRST_THAT_ADDS_PARTITIONS = 5;
-
-    private final UpstreamVersions versions;
-
-    ApiVersionsApi(UpstreamVersions versions) {
-        this.versions = versions;
-    }
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {

@@ -14,6 +14,8 @@ import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
@@ -76,13 +78,32 @@ class AlterConfigsApiTest {
         assertThat(groups.made).isEmpty();
     }
 
+    @Test
+    void groupConfigs_thatTheRequestOmits_areRemoved_andRefusalsKeepTheirMessages() throws MalformedRequestException {
+        // Given
+        AlterConfigsRequestData request = new AlterConfigsRequestData();
+        request.resources().add(resource(GROUP, "g", STANDBYS));
+        request.resources().add(resource(GROUP, "twice", STANDBYS, STANDBYS));
+
+        // When
+        AlterConfigsResponseData answer = alter(request);
+
+        // Then
+        assertThat(answer.responses())
+                .extracting(AlterConfigsResourceResponse::errorMessage)
+                .containsExactly(null, "Error due to duplicate config keys");
+        assertThat(groups.made.get(0).changes())
+                .containsEntry(STANDBYS, Optional.of("1"))
+                .containsEntry("consumer.session.timeout.ms", Optional.empty());
+    }
+
     private AlterConfigsResponseData alter(AlterConfigsRequestData request) throws MalformedRequestException {
         KafkaRequest parsed = KafkaRequest.parse(
                 KafkaFrames.request(ApiKeys.ALTER_CONFIGS, ApiKeys.ALTER_CONFIGS.latestVersion(), "client", 1, request)
                         .position(KafkaFrames.LENGTH_BYTES));
-        Route.Answer route = (Route.Answer)
-                new AlterConfigsApi(new GroupConfigOwners(groups, (groupIds, brokerId) -> new CompletableFuture<>()))
-                        .route(parsed, broker);
+        Route.Answer route = (Route.Answer) new AlterConfigsApi(new GroupConfigOwners(
+                        groups, (groupIds, brokerId) -> CompletableFuture.completedFuture(Set.of())))
+                .route(parsed, broker);
         return (AlterConfigsResponseData) route.message().join();
     }
 

@@ -164,7 +164,7 @@ class GroupConfigApisTest {
         twice.resources().add(twice.resources().iterator().next().duplicate());
 
         // When
-        ApiMessage answer = answer(new IncrementalAlterConfigsApi(owners), (short) 1, twice);
+        ApiMessage answer = answer(new AlterConfigsApi(owners), (short) 1, twice);
 
         // Then
         assertThat(((IncrementalAlterConfigsResponseData) answer).responses())
@@ -227,7 +227,7 @@ class GroupConfigApisTest {
 
         // When
         CompletableFuture<ApiMessage> altered =
-                underWay(new IncrementalAlterConfigsApi(owners), (short) 1, alteration(set(STANDBYS, "1")));
+                underWay(new AlterConfigsApi(owners), (short) 1, alteration(set(STANDBYS, "1")));
         CompletableFuture<ApiMessage> described =
                 underWay(new DescribeConfigsApi(DEFAULTS, owners), (short) 4, description(STANDBYS));
         upstream.thread.advance(TIMEOUT.dividedBy(2));
@@ -249,7 +249,7 @@ class GroupConfigApisTest {
 
         // When
         CompletableFuture<ApiMessage> altered =
-                underWay(new IncrementalAlterConfigsApi(owners), (short) 1, alteration(set(STANDBYS, "1")));
+                underWay(new AlterConfigsApi(owners), (short) 1, alteration(set(STANDBYS, "1")));
         upstream.thread.advance(TIMEOUT);
 
         // Then
@@ -264,13 +264,13 @@ class GroupConfigApisTest {
     }
 
     private AlterConfigsResourceResponse alter(AlterableConfig... configs) throws MalformedRequestException {
-        ApiMessage answer = answer(new IncrementalAlterConfigsApi(owners), (short) 1, alteration(configs));
+        ApiMessage answer = answer(new AlterConfigsApi(owners), (short) 1, alteration(configs));
         return ((IncrementalAlterConfigsResponseData) answer).responses().get(0);
     }
 
     private static IncrementalAlterConfigsRequestData alteration(AlterableConfig... configs) {
         AlterConfigsResource resource = new AlterConfigsResource()
-                .setResourceType(GroupConfigChanges.GROUP)
+                .setResourceType(GroupConfigOwners.GROUP)
                 .setResourceName("g")
                 .setConfigs(new AlterableConfigCollection(List.of(configs).iterator()));
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
@@ -287,7 +287,7 @@ class GroupConfigApisTest {
         return new DescribeConfigsRequestData()
                 .setIncludeSynonyms(true)
                 .setResources(List.of(new DescribeConfigsResource()
-                        .setResourceType(GroupConfigChanges.GROUP)
+                        .setResourceType(GroupConfigOwners.GROUP)
                         .setResourceName("g")
                         .setConfigurationKeys(List.of(name))));
     }
@@ -369,7 +369,7 @@ class GroupConfigApisTest {
             if (request instanceof DescribeConfigsRequestData) {
                 return CompletableFuture.completedFuture(new DescribeConfigsResponseData()
                         .setResults(List.of(new DescribeConfigsResult()
-                                .setResourceType(GroupConfigChanges.GROUP)
+                                .setResourceType(GroupConfigOwners.GROUP)
                                 .setResourceName("g")
                                 .setErrorCode(error.code()))));
             }

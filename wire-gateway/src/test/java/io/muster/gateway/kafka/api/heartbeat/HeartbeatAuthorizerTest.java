@@ -10,6 +10,7 @@ import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.GroupOwner;
 import io.muster.gateway.kafka.api.OpenSession;
+import io.muster.gateway.kafka.api.common.Answers;
 import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
@@ -261,8 +262,12 @@ class HeartbeatAuthorizerTest {
     private Errors send(Session on, ByteBuffer frame) throws MalformedRequestException {
         frame.position(frame.position() + KafkaFrames.LENGTH_BYTES);
         Route route = api.route(KafkaRequest.parse(frame), on);
-        ApiMessage answer = ((Route.Answer) route).message().join();
-        return Errors.forCode(((ConsumerGroupHeartbeatResponseData) answer).errorCode());
+        CompletableFuture<ApiMessage> answer = ((Route.Answer) route).message();
+        if (!answer.isDone()) {
+            on.advance(Answers.PERMISSION_TIMEOUT);
+        }
+        assertThat(answer).isDone();
+        return Errors.forCode(((ConsumerGroupHeartbeatResponseData) answer.join()).errorCode());
     }
 
     private static ConsumerGroupHeartbeatRequestData keepAlive() {

@@ -73,8 +73,7 @@ class LeaveHeartbeatsTest {
     }
 
     private CompletableFuture<Response> leave() {
-        return new LeaveHeartbeats(answers)
-                .answer(new LeaveHeartbeats.Leave(LEAVE, LEFT, DEADLINE_NANOS), new Session(answers));
+        return new LeaveHeartbeats(answers).answer(LEAVE, LEFT, new Session(answers), DEADLINE_NANOS);
     }
 
     private MemberRequest.Connection connection() {

@@ -7,12 +7,18 @@ import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
 import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.common.Answers;
 import io.muster.gateway.kafka.api.common.BrokerGroupLookup;
+import io.muster.gateway.kafka.api.common.GroupListLimits;
 import io.muster.gateway.kafka.message.ErrorMapper;
+import io.muster.gateway.kafka.message.ErrorResponses;
 import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
+import io.muster.gateway.kafka.order.OrderingKey;
 import io.muster.gateway.kafka.permissions.GroupAccess;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,8 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -31,9 +35,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Handles describe requests for one group type. The client must be allowed to describe both the group and the topics that it names.
  *
+ * @param <Q> its requests
  * @param <D> how the coordinator describes groups of this type
  */
-final class DescribePipeline<D extends GroupDescription> {
+abstract class TypedDescribeApi<Q extends ApiMessage, D extends GroupDescription> implements Api {
     private static final String HIDDEN_TOPICS =
             "The group has described topic(s) that the client is not authorized to describe.";
 
@@ -42,15 +47,43 @@ final class DescribePipeline<D extends GroupDescription> {
 
     private final Coordinator coordinator;
     private final GroupType type;
+    private final Class<Q> requests;
     private final Class<D> descriptions;
-    private final Function<D, Set<String>> topics;
 
-    /** @param topics the topics that a description names */
-    DescribePipeline(Coordinator coordinator, GroupType type, Class<D> descriptions, Function<D, Set<String>> topics) {
+    TypedDescribeApi(Coordinator coordinator, GroupType type, Class<Q> requests, Class<D> descriptions) {
         this.coordinator = coordinator;
         this.type = type;
+        this.requests = requests;
         this.descriptions = descriptions;
-        this.topics = topics;
+    }
+
+    abstract List<String> groupIds(Q asked);
+
+    /** The topics that a description names. */
+    abstract Set<String> topics(D group);
+
+    /** The request for these groups, in the broker's version. */
+    abstract Q forBroker(Q asked, List<String> groupIds, short version);
+
+    /** @param broker its response; empty if there was nothing to ask, or it lacks the API */
+    abstract ApiMessage merged(List<Outcome<D>> outcomes, Optional<ApiMessage> broker, Q asked, short version);
+
+    @Override
+    public final OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
+        return OrderingKey.of(OrderingKey.Kind.DESCRIBE, groupIds(request.body(requests)), false);
+    }
+
+    @Override
+    public final Optional<ApiMessage> responseIfLate(KafkaRequest request) throws MalformedRequestException {
+        return Optional.of(ErrorResponses.of(request, request.body(requests), Errors.COORDINATOR_NOT_AVAILABLE));
+    }
+
+    @Override
+    public final Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
+        Q asked = request.body(requests);
+        return Route.Answer.of(describe(GroupListLimits.toDescribe(request, groupIds(asked)), session)
+                .thenCompose(outcomes -> askBroker(outcomes, request, asked, session.upstream())
+                        .thenApply(broker -> merged(outcomes, broker, asked, request.version()))));
     }
 
     /**
@@ -72,28 +105,19 @@ final class DescribePipeline<D extends GroupDescription> {
     }
 
     /** One outcome for each group that is asked about; those that the client may not see come first, as in Kafka. */
-    CompletableFuture<List<Outcome<D>>> describe(List<String> groupIds, ClientSession session) {
+    private CompletableFuture<List<Outcome<D>>> describe(List<String> groupIds, ClientSession session) {
         return session.permissions()
                 .groups(groupIds)
                 .thenCompose(access -> Answers.inTurns(
                         groupIds, id -> describe(id, access.get(id), session.upstream()), session.thread()))
                 .thenCompose(outcomes -> withoutHidden(outcomes, session))
-                .thenApply(DescribePipeline::deniedFirst);
+                .thenApply(TypedDescribeApi::deniedFirst);
     }
 
-    /**
-     * Lets the broker describe the groups that Muster does not have, which may run there with the same protocol. The broker authorizes
-     * that by itself.
-     *
-     * @param request makes the request for these groups, in this version
-     * @return the broker's response; empty if there is nothing to ask, or it lacks the API
-     */
-    CompletableFuture<Optional<ApiMessage>> askBroker(
-            List<Outcome<D>> outcomes,
-            KafkaRequest asked,
-            ClientUpstream upstream,
-            BiFunction<List<String>, Short, ApiMessage> request) {
-        short version = (short) Math.min(asked.version(), upstream.maxVersion(asked.api()));
+    /** Lets the broker describe the groups that Muster does not have, which may run there with the same protocol. It authorizes that by itself. */
+    private CompletableFuture<Optional<ApiMessage>> askBroker(
+            List<Outcome<D>> outcomes, KafkaRequest request, Q asked, ClientUpstream upstream) {
+        short version = (short) Math.min(request.version(), upstream.maxVersion(request.api()));
         List<String> groupIds = outcomes.stream()
                 .filter(outcome -> outcome.error() == Errors.GROUP_ID_NOT_FOUND)
                 .map(Outcome::groupId)
@@ -101,7 +125,7 @@ final class DescribePipeline<D extends GroupDescription> {
                 .toList();
         return version < 0 || groupIds.isEmpty()
                 ? CompletableFuture.completedFuture(Optional.empty())
-                : upstream.call(asked.api(), version, request.apply(groupIds, version))
+                : upstream.call(request.api(), version, forBroker(asked, groupIds, version))
                         .thenApply(Optional::of);
     }
 
@@ -153,20 +177,20 @@ final class DescribePipeline<D extends GroupDescription> {
 
     private CompletableFuture<List<Outcome<D>>> withoutHidden(List<Outcome<D>> outcomes, ClientSession session) {
         Set<String> all = new TreeSet<>();
-        outcomes.forEach(outcome -> all.addAll(topics(outcome)));
+        outcomes.forEach(outcome -> all.addAll(topicsOf(outcome)));
         return session.permissions()
                 .undescribable(all)
                 .thenApply(hidden -> outcomes.stream()
-                        .map(outcome -> Collections.disjoint(topics(outcome), hidden)
+                        .map(outcome -> Collections.disjoint(topicsOf(outcome), hidden)
                                 ? outcome
                                 : Outcome.<D>refused(
                                         outcome.groupId(), Errors.TOPIC_AUTHORIZATION_FAILED, HIDDEN_TOPICS))
                         .toList());
     }
 
-    private Set<String> topics(Outcome<D> outcome) {
+    private Set<String> topicsOf(Outcome<D> outcome) {
         D group = outcome.group();
-        return group == null ? Set.of() : topics.apply(group);
+        return group == null ? Set.of() : topics(group);
     }
 
     private static <D> List<Outcome<D>> deniedFirst(List<Outcome<D>> outcomes) {
