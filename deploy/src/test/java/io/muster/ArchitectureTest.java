@@ -90,7 +90,7 @@ final class ArchitectureTest {
             "server.config server.monitoring",
             "server.console certs",
             "server",
-            "cli.client quickstart",
+            "cli.client cli.monitoring quickstart",
             "cli.cluster",
             "cli.groups",
             "cli");

@@ -5,6 +5,7 @@ import io.muster.security.ClusterRole;
 import io.muster.server.config.SecretFile;
 import io.muster.server.config.TlsDirectory;
 import io.muster.server.config.yaml.InvalidConfigException;
+import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -15,7 +16,6 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Writes one {@link TlsDirectory} per holder. It never overwrites, and checks that before it writes anything.
@@ -39,7 +39,9 @@ public record CertificateFiles(Path directory, List<CertificateHolder> holders, 
      * @throws InvalidConfigException if the directory is not empty or a name is taken
      */
     public void writeWithNewAuthority() throws InvalidConfigException, GeneralSecurityException, IOException {
-        requireEmptyDirectory();
+        if (!FileTrees.list(directory).isEmpty()) {
+            throw new InvalidConfigException(directory + " is not empty; to add certificates, name their CA with --ca");
+        }
         CertificateAuthority authority = CertificateAuthority.create();
         check(authority);
         Path place = Files.createDirectories(directory.resolve(AUTHORITY_DIRECTORY));
@@ -57,15 +59,6 @@ public record CertificateFiles(Path directory, List<CertificateHolder> holders, 
                 TlsDirectory.readKey("--ca", place.resolve(TlsDirectory.AUTHORITIES), place.resolve(AUTHORITY_KEY)));
         check(authority);
         issueAll(authority, place);
-    }
-
-    private void requireEmptyDirectory() throws InvalidConfigException, IOException {
-        try (Stream<Path> entries = Files.exists(directory) ? Files.list(directory) : Stream.empty()) {
-            if (entries.findAny().isPresent()) {
-                throw new InvalidConfigException(
-                        directory + " is not empty; to add certificates, name their CA with --ca");
-            }
-        }
     }
 
     private void check(CertificateAuthority authority) throws InvalidConfigException {

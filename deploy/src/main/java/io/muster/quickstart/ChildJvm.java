@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** A child process of this JVM that ends with its parent. */
 final class ChildJvm implements AutoCloseable {
@@ -77,8 +76,8 @@ final class ChildJvm implements AutoCloseable {
     }
 
     private String lastLines() {
-        try (Stream<String> lines = Files.lines(log)) {
-            List<String> all = lines.toList();
+        try {
+            List<String> all = Files.readAllLines(log);
             return String.join("\n", all.subList(Math.max(0, all.size() - 15), all.size()));
         } catch (IOException e) {
             return "(cannot be read: " + e.getMessage() + ")";

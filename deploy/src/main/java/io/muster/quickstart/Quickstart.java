@@ -1,16 +1,14 @@
 package io.muster.quickstart;
 
 import io.muster.quickstart.QuickstartLayout.NodeLayout;
+import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.ToIntFunction;
-import java.util.stream.Stream;
 
 /** Everything on one machine: Kafka, three nodes with gateways, and a word-count application. */
 public final class Quickstart {
@@ -25,7 +23,10 @@ public final class Quickstart {
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final Waiter waiter = new Waiter(this::isStopRequested, WAIT_LIMIT);
 
-    /** @param commands runs a {@code muster} command, and returns its exit code */
+    /**
+     * @param out must flush each line
+     * @param commands runs a {@code muster} command, and returns its exit code
+     */
     public Quickstart(QuickstartOptions options, PrintWriter out, ToIntFunction<String[]> commands) {
         this.options = options;
         this.out = out;
@@ -45,7 +46,7 @@ public final class Quickstart {
             return 1;
         } finally {
             if (!options.keepsData()) {
-                deleteTree(directory);
+                FileTrees.delete(directory);
             }
             stopped.countDown();
         }
@@ -76,7 +77,6 @@ public final class Quickstart {
         QuickstartFile.forget(directory);
         layout.security().prepare(layout.nodes());
         out.println("Starting Apache Kafka " + options.release() + " and three Muster nodes in " + directory + " ...");
-        out.flush();
         try (QuickstartKafka kafka = QuickstartKafka.start(
                         directory.resolve("kafka"), layout.kafkaPort(), layout.controllerPort(), options);
                 QuickstartNodes nodes = QuickstartNodes.start(layout, kafka.bootstrap(), options);
@@ -100,12 +100,11 @@ public final class Quickstart {
             demo.start();
             QuickstartTour tour = new QuickstartTour(cluster, demo, waiter, out, commands);
             if (options.once()) {
-                QuickstartFile.of(layout, cluster.kafka(), cluster.nodes()).write(layout.directory());
+                QuickstartFile.write(cluster);
                 if (!tour.run(options.release())) {
                     throw new QuickstartException("the demo found a problem; see above");
                 }
                 out.printf("%nStopping. The first run after a build also saves its classes for quicker starts.%n");
-                out.flush();
             } else {
                 tour.run(options.release());
                 out.println();
@@ -136,10 +135,8 @@ public final class Quickstart {
                             nodes.aliveCount(),
                             QuickstartLayout.NODES);
             out.printf(lineFormat, progress);
-            out.flush();
         }
         out.println();
-        out.flush();
     }
 
     @SuppressWarnings("SystemConsoleNull") // Console.isTerminal needs Java 22
@@ -156,7 +153,7 @@ public final class Quickstart {
         QuickstartLayout layout = cluster.layout();
         NodeLayout leader = waiter.untilPresent(
                 "a leader", () -> cluster.admin().leaderSeenBy(layout.nodes().get(0)));
-        QuickstartFile.of(layout, cluster.kafka(), cluster.nodes()).write(layout.directory());
+        QuickstartFile.write(cluster);
         out.println("Ready. Clients connect with bootstrap.servers=" + layout.bootstrap());
         if (options.secure()) {
             out.println(
@@ -177,16 +174,5 @@ public final class Quickstart {
         out.println(options.demo() ? "  muster groups describe " + WordCount.GROUP : "  muster groups list");
         out.println("  kill -9 " + cluster.nodes().process(leader).pid() + "    # " + leader.name()
                 + ", the leader; the other two go on");
-        out.flush();
-    }
-
-    private static void deleteTree(Path tree) throws IOException {
-        try (Stream<Path> paths = Files.walk(tree)) {
-            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
-        }
     }
 }

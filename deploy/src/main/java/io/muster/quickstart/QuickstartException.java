@@ -2,7 +2,6 @@ package io.muster.quickstart;
 
 /** The quickstart cannot go on; the message is for people. */
 final class QuickstartException extends Exception {
-    private static final long serialVersionUID = 1L;
 
     QuickstartException(String message) {
         super(message);

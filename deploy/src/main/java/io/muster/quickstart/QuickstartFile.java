@@ -1,12 +1,10 @@
 package io.muster.quickstart;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
+import io.muster.support.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,34 +30,28 @@ record QuickstartFile(
     /** One node. */
     record NodeEntry(String id, String gateway, String admin, String console, long pid) {}
 
-    static QuickstartFile of(QuickstartLayout layout, QuickstartKafka kafka, QuickstartNodes nodes) {
-        List<NodeEntry> entries = new ArrayList<>();
-        for (int i = 0; i < layout.nodes().size(); i++) {
-            QuickstartLayout.NodeLayout node = layout.nodes().get(i);
-            entries.add(new NodeEntry(
-                    node.name(),
-                    node.gateway(),
-                    node.rpc(),
-                    layout.console(node),
-                    nodes.pids().get(i)));
-        }
+    /** Writes the file in one step, so that nobody reads half of it. */
+    static void write(QuickstartCluster cluster) throws IOException {
+        QuickstartLayout layout = cluster.layout();
+        List<NodeEntry> entries = layout.nodes().stream()
+                .map(node -> new NodeEntry(
+                        node.name(),
+                        node.gateway(),
+                        node.rpc(),
+                        layout.console(node),
+                        cluster.nodes().process(node).pid()))
+                .toList();
         QuickstartSecurity security = layout.security();
-        return new QuickstartFile(
+        QuickstartFile file = new QuickstartFile(
                 layout.bootstrap(),
-                kafka.bootstrap(),
+                cluster.kafka().bootstrap(),
                 security.tls() ? null : security.secretFile().toString(),
                 security.tls() ? security.operatorDirectory().toString() : null,
                 ProcessHandle.current().pid(),
-                kafka.process().pid(),
+                cluster.kafka().process().pid(),
                 entries);
-    }
-
-    /** Writes the file in one step, so that nobody reads half of it. */
-    void write(Path directory) throws IOException {
-        ObjectMapper mapper = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
-        Path unfinished = directory.resolve(NAME + ".tmp");
-        mapper.writeValue(unfinished.toFile(), this);
-        Files.move(unfinished, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+        byte[] json = new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsBytes(file);
+        AtomicFile.write(layout.directory().resolve(NAME), json);
     }
 
     /** Removes what an earlier quickstart left in the directory: the file says that everything is ready. */

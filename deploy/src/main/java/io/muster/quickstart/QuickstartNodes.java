@@ -57,7 +57,6 @@ final class QuickstartNodes implements AutoCloseable {
         for (NodeLayout node : layout.nodes()) {
             if (!process(node).isAlive()) {
                 out.println("Starting " + node.name() + " again ...");
-                out.flush();
                 processes.set(node.id() - 1, launch(node));
             }
         }
@@ -86,10 +85,6 @@ final class QuickstartNodes implements AutoCloseable {
     /** How many nodes run; people are invited to kill some. */
     long aliveCount() {
         return processes.stream().filter(ChildJvm::isAlive).count();
-    }
-
-    List<Long> pids() {
-        return processes.stream().map(ChildJvm::pid).toList();
     }
 
     /** Ends all at once, then waits for each. */

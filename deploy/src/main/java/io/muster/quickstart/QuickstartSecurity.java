@@ -11,9 +11,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
@@ -25,12 +27,13 @@ import java.util.Map;
  */
 record QuickstartSecurity(Path directory, boolean tls) {
     private static final String OPERATOR = "operator";
+    private static final int SECRET_BYTES = 32;
     private static final Duration VALIDITY = Duration.ofDays(730);
 
     /** Makes the secret or the certificates, unless an earlier run has. */
     void prepare(List<QuickstartLayout.NodeLayout> nodes) throws IOException, QuickstartException {
         if (!tls) {
-            NewSecret.write(secretFile());
+            prepareSecret();
             return;
         }
         if (!Files.exists(certificates())) {
@@ -42,6 +45,14 @@ record QuickstartSecurity(Path directory, boolean tls) {
                         .map(each -> each.getKey() + "=" + each.getValue())
                         .sorted()
                         .toList());
+    }
+
+    private void prepareSecret() throws IOException {
+        if (!Files.exists(secretFile())) {
+            byte[] random = new byte[SECRET_BYTES];
+            new SecureRandom().nextBytes(random);
+            SecretFile.create(secretFile(), Base64.getEncoder().encodeToString(random) + System.lineSeparator());
+        }
     }
 
     private void issue(List<QuickstartLayout.NodeLayout> nodes) throws IOException, QuickstartException {

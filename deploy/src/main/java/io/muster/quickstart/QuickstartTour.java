@@ -146,11 +146,9 @@ final class QuickstartTour {
     private void heading(String text) {
         out.println();
         out.println(text);
-        out.flush();
     }
 
     private void line(String text) {
         out.println("   " + text);
-        out.flush();
     }
 }

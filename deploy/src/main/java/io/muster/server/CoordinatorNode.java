@@ -31,6 +31,7 @@ import io.muster.session.LocalCoordinator;
 import io.muster.session.NodeIdentity;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -123,9 +124,8 @@ final class CoordinatorNode implements AutoCloseable {
      * @throws StartException if a port or the data directory cannot be had, or the directory belongs to another cluster
      */
     static CoordinatorNode open(MusterConfig config, Host host) throws StartException {
-        MusterConfig.ConfiguredNode self = config.self();
-        requireRaftPort(config);
-        Ports.requireFree("nodes[" + self.id() + "].rpc", config.bound(self.rpc()));
+        requireFree(config, "raft", config.self().raft());
+        requireFree(config, "rpc", config.self().rpc());
         DiskWatch disk = measureDisk(config);
         ClusterMembership membership = ClusterMembership.check(config.membership());
         RpcServer server = listen(config, membership);
@@ -137,14 +137,28 @@ final class CoordinatorNode implements AutoCloseable {
         }
     }
 
-    private static void requireRaftPort(MusterConfig config) throws StartException {
-        Ports.requireFree(
-                "nodes[" + config.self().id() + "].raft",
-                config.bound(config.self().raft()));
+    /** Checks a port before anything is started on it, so that the error message is short. */
+    private static void requireFree(MusterConfig config, String key, MusterConfig.Address listed)
+            throws StartException {
+        InetSocketAddress address = config.bound(listed);
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.setReuseAddress(true);
+            probe.bind(address);
+        } catch (IOException e) {
+            throw new StartException(
+                    "nodes[%s].%s: %s:%s cannot be listened on: %s"
+                            .formatted(
+                                    config.node().id(),
+                                    key,
+                                    address.getHostString(),
+                                    address.getPort(),
+                                    e.getMessage()),
+                    e);
+        }
     }
 
     private CoordinatorRun startRun(FatalHandler failures) throws StartException {
-        requireRaftPort(config);
+        requireFree(config, "raft", config.self().raft());
         host.pidFile().writeIfEmpty();
         CoordinatorRun run = CoordinatorRun.start(
                 raftConfig(config, host.skippedEntries()), membership, shards, host.meters(), failures);

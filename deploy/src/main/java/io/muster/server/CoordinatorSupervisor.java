@@ -8,7 +8,6 @@ import io.muster.support.DaemonThreads;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +29,7 @@ final class CoordinatorSupervisor implements AutoCloseable {
     private final DiskWatch disk;
     private final Starter starter;
     private final FatalHandler fatalHandler;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(DaemonThreads.named("coordinator"));
+    private final ExecutorService thread = DaemonThreads.pool("coordinator", 1);
     private final CompletableFuture<Optional<Exception>> firstStart = new CompletableFuture<>();
     private volatile @Nullable Attempt current;
     private volatile boolean closing;

@@ -5,7 +5,6 @@ import io.muster.gateway.Gateway;
 import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.claim.BrokerClaimExecutor;
 import io.muster.gateway.broker.metadata.TopicPoller;
-import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.coordinator.ClusterCoordinator;
 import io.muster.gateway.coordinator.CoordinatorClientConfig;
 import io.muster.gateway.coordinator.CoordinatorClientConfig.NodeAddress;
@@ -66,21 +65,7 @@ final class GatewayNode implements AutoCloseable {
         if (own.isEmpty()) {
             coordinator.nodes().follow(nodes -> save(config, nodes));
         }
-        this.gateway = new Gateway(
-                GatewayConfig.of(
-                                config.gateway().listenHost(),
-                                config.gateway().advertisedHost(),
-                                config.gateway().basePort())
-                        .with(config.gateway().location())
-                        .with(config.gateway().advertise())
-                        .with(config.gateway().limits())
-                        .withTls(config.gateway().tls())
-                        .withRequestTimeout(Duration.ofMillis(config.gateway().retryTimeoutMillis()))
-                        .withPermissionRefresh(
-                                Duration.ofMillis(config.gateway().permissionRefreshMillis())),
-                brokers,
-                coordinator,
-                config.coordinator());
+        this.gateway = new Gateway(config.gateway(), brokers, coordinator, config.coordinator());
     }
 
     /**
@@ -146,8 +131,9 @@ final class GatewayNode implements AutoCloseable {
 
     /** An error would only make the client ask a busy leader again. A dead or hung one is noticed by its stream, or by its successor. */
     private static Duration responseTimeout(MusterConfig config) {
-        return Duration.ofMillis(
-                Math.max(MIN_RESPONSE_TIMEOUT_MILLIS, config.gateway().retryTimeoutMillis()));
+        return Duration.ofMillis(Math.max(
+                MIN_RESPONSE_TIMEOUT_MILLIS,
+                config.gateway().timeouts().request().toMillis()));
     }
 
     private void measure(Meters meters) {
@@ -171,13 +157,13 @@ final class GatewayNode implements AutoCloseable {
     }
 
     /** The gateway's part of the summary line. */
-    Map<String, String> summary(MusterConfig.ConfiguredGateway configured) {
+    Map<String, String> summary(String advertisedHost) {
         SortedMap<Integer, Integer> brokers = gateway.brokerPorts();
         String ports = brokers.values().stream().map(String::valueOf).distinct().collect(Collectors.joining(","));
         Map<String, String> summary = new LinkedHashMap<>();
         summary.put("quorum", coordinator.hasAllLeaders() ? "every shard has a leader" : "a leader is missing");
         summary.put("upstream", gateway.isUpstreamReachable() ? brokers.size() + " broker(s)" : "not reached");
-        summary.put("gateway", ports.isEmpty() ? "no port yet" : configured.advertisedHost() + ":" + ports);
+        summary.put("gateway", ports.isEmpty() ? "no port yet" : advertisedHost + ":" + ports);
         if (!ports.isEmpty()) {
             summary.put("bootstrap.servers", gateway.bootstrapServers());
         }

@@ -17,9 +17,11 @@ import io.muster.server.monitoring.MonitoringServer;
 import io.muster.server.monitoring.Readiness;
 import io.muster.storage.NativeLibraries;
 import io.muster.support.DaemonThreads;
+import io.muster.support.Scheduler;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,8 @@ public final class MusterServer {
     /** How long the gateway waits for a coordinator that is still starting, as when it waits for other nodes. */
     private static final Duration GATEWAY_DELAY = Duration.ofSeconds(10);
 
+    private static final Duration EXPIRY_NOTICE = Duration.ofDays(30);
+
     private final MusterConfig config;
     private final Set<SkippedEntry> skippedEntries;
     private final InstantSource wallClock;
@@ -49,26 +53,23 @@ public final class MusterServer {
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final AtomicBoolean dying = new AtomicBoolean();
     private final Readiness readiness = new Readiness();
+    private final Scheduler expiryTimer = new Scheduler("certificate-expiry");
     private volatile boolean running;
     private Optional<BrokerClient> brokers = Optional.empty();
-    private @Nullable MonitoringServer monitoring;
-    private @Nullable StartSummary summary;
-    private @Nullable ConsoleServer console;
-    private @Nullable PidFile pidFile;
-    private @Nullable CoordinatorNode coordinator;
-    private volatile @Nullable GatewayNode gateway;
+    private Optional<MonitoringServer> monitoring = Optional.empty();
+    private Optional<StartSummary> summary = Optional.empty();
+    private Optional<ConsoleServer> console = Optional.empty();
+    private Optional<PidFile> pidFile = Optional.empty();
+    private Optional<CoordinatorNode> coordinator = Optional.empty();
+    private volatile Optional<GatewayNode> gateway = Optional.empty();
 
     /**
      * Prepares a node; {@link #start} opens its files and ports.
      *
      * @param skippedEntries entries of the Raft logs that are passed over
+     * @param wallClock dates the groups' history, and decides when it and their freezes expire
      * @param fatalHandler called once, after the reason is logged, if the node must not go on. {@link #stop} does nothing from then on
      */
-    public MusterServer(MusterConfig config, Set<SkippedEntry> skippedEntries, FatalHandler fatalHandler) {
-        this(config, skippedEntries, InstantSource.system(), fatalHandler);
-    }
-
-    /** @param wallClock dates the groups' history, and decides when it and their freezes expire */
     public MusterServer(
             MusterConfig config, Set<SkippedEntry> skippedEntries, InstantSource wallClock, FatalHandler fatalHandler) {
         this.wallClock = wallClock;
@@ -82,18 +83,18 @@ public final class MusterServer {
         checkSkippedEntries();
         checkMemory();
         if (config.cluster().credentials() instanceof ClusterTls tls) {
-            ExpiryWarning.start(tls.expiry());
+            warnBefore(tls.expiry());
         }
         boolean oldFormat = config.needsMigration();
         PidFile lock = PidFile.lock(config.node().dataDirectory());
-        pidFile = lock;
+        pidFile = Optional.of(lock);
         NativeLibraries.directory(config.node().dataDirectory()).ifPresent(MusterServer::unpackNettyIn);
         try {
-            Optional<Meters> meters = startMonitoring();
+            startMonitoring();
             if (oldFormat) {
                 new DataFormat(config.membership()).migrate(config.cluster().credentials());
             }
-            startRoles(meters, lock);
+            startRoles(monitoring.map(MonitoringServer::meters), lock);
         } catch (StartException | RuntimeException e) {
             stop();
             throw e;
@@ -102,13 +103,24 @@ public final class MusterServer {
         started.complete(true);
     }
 
+    /** Reminds operators daily to renew the process's certificate. */
+    private void warnBefore(Instant expiry) {
+        long delayMillis =
+                Duration.between(Instant.now(), expiry.minus(EXPIRY_NOTICE)).toMillis();
+        expiryTimer.every(
+                delayMillis,
+                Duration.ofDays(1).toMillis(),
+                () -> LOG.atError()
+                        .addKeyValue("expiry", expiry)
+                        .log("renew the certificate in cluster.tlsDirectory and restart this process"));
+    }
+
     /** Logs that the node has started and when it is ready, and begins the warm-up. */
     void announce() {
         NodeMemory.of(config).ifPresent(MusterServer::logMemory);
         logStart();
         if (config.raft().warmUp() && config.cluster().nodes().size() > 1) {
-            Optional<GatewayNode> own = Optional.ofNullable(gateway);
-            DaemonThreads.named("warm-up").newThread(() -> warmUp(own)).start();
+            DaemonThreads.start("warm-up", this::warmUp);
         }
     }
 
@@ -120,19 +132,17 @@ public final class MusterServer {
     }
 
     private synchronized void logStart() {
-        summary = new StartSummary(config, readiness, Optional.ofNullable(coordinator), Optional.ofNullable(gateway));
-        summary.start();
+        summary = Optional.of(new StartSummary(config, readiness, coordinator, gateway));
+        summary.get().start();
     }
 
     /** Comes first, because a node that waits for its peers is alive. */
-    private Optional<Meters> startMonitoring() throws StartException {
+    private void startMonitoring() throws StartException {
         Optional<InetSocketAddress> address = config.monitoring().address();
-        if (address.isEmpty()) {
-            return Optional.empty();
+        if (address.isPresent()) {
+            readiness.require("running", () -> running);
+            monitoring = Optional.of(MonitoringServer.start(address.get(), readiness));
         }
-        readiness.require("running", () -> running);
-        monitoring = MonitoringServer.start(address.get(), readiness);
-        return Optional.of(monitoring.meters());
     }
 
     private void startRoles(Optional<Meters> meters, PidFile lock) throws StartException {
@@ -153,8 +163,8 @@ public final class MusterServer {
                         this::stopOnceStarted,
                         wallClock,
                         this::fatal,
-                        () -> Optional.ofNullable(gateway).flatMap(GatewayNode::certificateExpiry)));
-        coordinator = node;
+                        () -> gateway.flatMap(GatewayNode::certificateExpiry)));
+        coordinator = Optional.of(node);
         node.addChecks(readiness);
         if (node.endsStartWithin(GATEWAY_DELAY)) {
             node.awaitStart();
@@ -172,28 +182,25 @@ public final class MusterServer {
 
     private void startConsoleAndGateway(Optional<Meters> meters) throws StartException {
         if (config.monitoring().console().isOn()) {
-            console = ConsoleServer.start(
+            console = Optional.of(ConsoleServer.start(
                     config.monitoring().console(),
                     config.self(),
-                    config.cluster().credentials());
+                    config.cluster().credentials()));
         }
         if (config.node().has(Role.GATEWAY)) {
-            gateway = GatewayNode.start(
-                    config,
-                    brokers.orElseThrow(),
-                    Optional.ofNullable(coordinator).map(CoordinatorNode::local),
-                    meters);
-            gateway.addChecks(readiness);
+            gateway = Optional.of(
+                    GatewayNode.start(config, brokers.orElseThrow(), coordinator.map(CoordinatorNode::local), meters));
+            gateway.get().addChecks(readiness);
         }
     }
 
     /** A failure costs only speed. */
-    private void warmUp(Optional<GatewayNode> own) {
+    private void warmUp() {
         try {
             if (config.node().has(Role.COORDINATOR)) {
                 WarmUp.run();
             }
-            own.ifPresent(GatewayNode::warmUp);
+            gateway.ifPresent(GatewayNode::warmUp);
             LOG.info("the warm-up is done");
         } catch (RuntimeException e) {
             LOG.warn("the warm-up failed", e);
@@ -245,39 +252,22 @@ public final class MusterServer {
         if (dying.get() || stopped.getCount() == 0) {
             return;
         }
-        if (summary != null) {
-            summary.close();
+        try {
+            expiryTimer.close();
+            summary.ifPresent(StartSummary::close);
+            gateway.ifPresent(GatewayNode::withdraw);
+            coordinator.ifPresent(handOver);
+            gateway.ifPresent(GatewayNode::close);
+            console.ifPresent(ConsoleServer::close);
+            monitoring.ifPresent(MonitoringServer::close);
+            coordinator.ifPresent(handOver); // a shard may have returned while the gateway was closing
+            coordinator.ifPresent(CoordinatorNode::close);
+            brokers.ifPresent(BrokerClient::close);
+            pidFile.ifPresent(PidFile::close);
+            LOG.info("Muster has stopped");
+        } finally {
+            stopped.countDown();
         }
-        if (gateway != null) {
-            gateway.withdraw();
-        }
-        if (coordinator != null) {
-            handOver.accept(coordinator);
-        }
-        if (gateway != null) {
-            gateway.close();
-            gateway = null;
-        }
-        if (console != null) {
-            console.close();
-            console = null;
-        }
-        if (monitoring != null) {
-            monitoring.close();
-            monitoring = null;
-        }
-        if (coordinator != null) {
-            handOver.accept(coordinator); // a shard may have returned while the gateway was closing
-            coordinator.close();
-            coordinator = null;
-        }
-        brokers.ifPresent(BrokerClient::close);
-        if (pidFile != null) {
-            pidFile.close();
-            pidFile = null;
-        }
-        LOG.info("Muster has stopped");
-        stopped.countDown();
     }
 
     /** No clean stop: what is in memory may be wrong, and what is on disk is consistent at any moment. */

@@ -9,6 +9,7 @@ import io.muster.server.monitoring.JsonLogLayout;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -51,6 +52,7 @@ public final class NodeMain {
             MusterServer server = new MusterServer(
                     config,
                     skippedEntries,
+                    InstantSource.system(),
                     (reason, cause) -> Runtime.getRuntime().halt(FATAL_EXIT));
             server.start();
             Runtime.getRuntime().addShutdownHook(new Thread(server::stop, "muster-stop"));

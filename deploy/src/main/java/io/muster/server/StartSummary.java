@@ -3,16 +3,13 @@ package io.muster.server;
 import io.muster.server.config.ConsoleConfig;
 import io.muster.server.config.MusterConfig;
 import io.muster.server.monitoring.Readiness;
-import io.muster.support.DaemonThreads;
 import io.muster.support.MusterVersion;
+import io.muster.support.Scheduler;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -20,7 +17,7 @@ import org.slf4j.spi.LoggingEventBuilder;
 /** Logs that the process has started, what it still waits for, and once that it is ready. Ready means what {@code /readyz} means. */
 final class StartSummary implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StartSummary.class);
-    private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
+    private static final long CHECK_INTERVAL_MILLIS = 50;
 
     /** An ordinary election is over by then. */
     private static final Duration QUIET_WAIT = Duration.ofSeconds(10);
@@ -29,8 +26,7 @@ final class StartSummary implements AutoCloseable {
     private final Readiness readiness;
     private final Optional<CoordinatorNode> coordinator;
     private final Optional<GatewayNode> gateway;
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("start-summary"));
+    private final Scheduler thread = new Scheduler("start-summary");
     private final long startNanos = System.nanoTime();
     private List<String> awaited = List.of();
 
@@ -53,7 +49,7 @@ final class StartSummary implements AutoCloseable {
                 .addKeyValue("nodeId", config.node().id())
                 .addKeyValue("roles", config.node().roles().stream().sorted().toList())
                 .log("Muster has started");
-        var unused = thread.scheduleWithFixedDelay(this::check, 0, CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        thread.every(0, CHECK_INTERVAL_MILLIS, this::check);
     }
 
     private void check() {
@@ -78,7 +74,8 @@ final class StartSummary implements AutoCloseable {
     /** Quorum, upstream and ports as they are now. */
     private Map<String, String> details() {
         Map<String, String> details = new LinkedHashMap<>();
-        gateway.ifPresent(node -> details.putAll(node.summary(config.gateway())));
+        gateway.ifPresent(
+                node -> details.putAll(node.summary(config.gateway().location().host())));
         coordinator.ifPresent(node -> {
             details.put("quorum", node.quorum());
             details.put("raft", config.self().raft().toString());

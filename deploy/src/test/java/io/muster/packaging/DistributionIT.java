@@ -86,7 +86,7 @@ class DistributionIT {
             String file = services.get(host).at("/volumes/0").asText().split(":")[0];
             MusterConfig config = NodeFiles.parse(Files.readString(CONTAINER.resolve(file)), scratch);
             String id = config.node().id();
-            int port = config.gateway().basePort() + brokerId;
+            int port = config.gateway().location().basePort() + brokerId;
 
             assertThat(config.cluster().nodes())
                     .anyMatch(node -> node.id().equals(id) && node.raft().host().equals(host));

@@ -73,7 +73,7 @@ class HelmChartIT {
         assertThat(config.cluster().name()).isEqualTo("prod");
         assertThat(config.node().id()).isEqualTo("prod-muster-1");
         assertThat(config.cluster().nodes().get(1).raft().host()).isEqualTo(host);
-        assertThat(config.gateway().advertisedHost()).isEqualTo(host);
+        assertThat(config.gateway().location().host()).isEqualTo(host);
         assertThat(config.monitoring().address().orElseThrow().getPort()).isEqualTo(9190);
     }
 
@@ -108,7 +108,7 @@ class HelmChartIT {
                 NodeFiles.parse(read(chart, Secret.class).getStringData().get("muster-4.yaml"), scratch);
         assertThat(config.cluster().name()).isEqualTo("orders");
         assertThat(config.cluster().nodes()).hasSize(5);
-        assertThat(config.gateway().advertisedHost()).isEqualTo("muster-4.example.com");
+        assertThat(config.gateway().location().host()).isEqualTo("muster-4.example.com");
         assertThat(config.gateway().limits().requestBytes()).isEqualTo(10_485_760);
     }
 

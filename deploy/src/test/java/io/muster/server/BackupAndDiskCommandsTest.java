@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -102,8 +103,8 @@ class BackupAndDiskCommandsTest {
     }
 
     private void start(Path config) throws Exception {
-        MusterServer starting =
-                new MusterServer(ConfigFile.read(config), Set.of(), (reason, cause) -> fatal.add(reason));
+        MusterServer starting = new MusterServer(
+                ConfigFile.read(config), Set.of(), InstantSource.system(), (reason, cause) -> fatal.add(reason));
         starting.start();
         server = starting;
     }

@@ -20,6 +20,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -130,7 +131,8 @@ class MonitoringTest {
                 raft: {warmUp: false}
                 monitoring: {port: %d}
                 """.formatted(id, role, data, node("a"), node("b"), ports.get(id)));
-        MusterServer server = new MusterServer(ConfigFile.read(file), Set.of(), (reason, cause) -> fatal.add(reason));
+        MusterServer server = new MusterServer(
+                ConfigFile.read(file), Set.of(), InstantSource.system(), (reason, cause) -> fatal.add(reason));
         servers.add(server);
         return starting.submit(() -> {
             server.start();

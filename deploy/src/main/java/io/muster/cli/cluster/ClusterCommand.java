@@ -141,12 +141,10 @@ public final class ClusterCommand {
                 "COMMITTED",
                 "SNAPSHOT",
                 hasDigests(status) ? "DIGEST" : "");
-
         for (NodeState node : status.getNodesList()) {
             if (!node.getReachable()) {
                 table.row(node.getNodeId(), node.getRpcAddress(), "-", "unreachable", "-", "-", "-", "-", "-", "");
             }
-
             for (ShardState shard : node.getShardsList()) {
                 table.row(
                         node.getNodeId(),

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Groups as maps and lists, for programs. */
+/** Groups as JSON, for programs. */
 public final class GroupJson {
     private GroupJson() {}
 

@@ -1,12 +1,15 @@
 package io.muster.server.config;
 
+import static io.muster.support.ByteSizes.MEGABYTE;
+
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.config.ConnectionLimits;
+import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.config.GatewayConfig.Advertise;
+import io.muster.gateway.config.GatewayLocation;
 import io.muster.gateway.config.UpstreamConfig.SharedRight;
 import io.muster.raft.config.RaftConfig;
 import io.muster.server.config.MusterConfig.ConfiguredCluster;
-import io.muster.server.config.MusterConfig.ConfiguredGateway;
 import io.muster.server.config.MusterConfig.ConfiguredNode;
 import io.muster.server.config.MusterConfig.OwnNode;
 import io.muster.server.config.MusterConfig.Role;
@@ -18,7 +21,6 @@ import io.muster.server.config.yaml.InvalidConfigException;
 import io.muster.server.config.yaml.YamlDocument;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -30,7 +32,7 @@ import java.util.function.Consumer;
 
 /** Reads the configuration file and checks all of it. */
 public final class ConfigFile {
-    private static final long MEGABYTE = 1024 * 1024;
+
     private static final int MAX_MEGABYTES = 1024 * 1024;
     private static final int MAX_REQUEST_BYTES = Integer.MAX_VALUE / 2;
     private static final String NAME_RULE = "may hold letters, digits, '.', '_' and '-' only, at most 64 of them";
@@ -59,7 +61,7 @@ public final class ConfigFile {
         MusterConfig config;
         try {
             config = config(reading.root());
-        } catch (InvalidConfigException | IllegalArgumentException e) {
+        } catch (IllegalArgumentException e) {
             reading.fault("", String.valueOf(e.getMessage()));
             reading.requireNoFault();
             throw e;
@@ -68,7 +70,7 @@ public final class ConfigFile {
         return config;
     }
 
-    private static MusterConfig config(ConfigSection root) throws InvalidConfigException {
+    private static MusterConfig config(ConfigSection root) {
         OwnNode node = node(root.section("node"));
         ConfiguredCluster cluster = cluster(root, node);
         CoordinatorConfig coordinator = CoordinatorSection.read(root.section("coordinator"), cluster.name());
@@ -103,7 +105,7 @@ public final class ConfigFile {
         return config;
     }
 
-    private static ConfiguredCluster cluster(ConfigSection root, OwnNode node) throws InvalidConfigException {
+    private static ConfiguredCluster cluster(ConfigSection root, OwnNode node) {
         List<ConfiguredNode> nodes = nodes(root);
         ConfigSection section = root.section("cluster");
         ConfiguredCluster cluster = new ConfiguredCluster(
@@ -117,7 +119,7 @@ public final class ConfigFile {
         return cluster;
     }
 
-    private static OwnNode node(ConfigSection section) throws InvalidConfigException {
+    private static OwnNode node(ConfigSection section) {
         String id = name(section, "id");
         Set<Role> roles = roles(section);
         OwnNode node = new OwnNode(
@@ -191,9 +193,8 @@ public final class ConfigFile {
         return ports;
     }
 
-    private static ConfiguredGateway gateway(
-            ConfigSection section, ConfiguredCluster cluster, OwnNode node, Set<Integer> namedPorts)
-            throws InvalidConfigException {
+    private static GatewayConfig gateway(
+            ConfigSection section, ConfiguredCluster cluster, OwnNode node, Set<Integer> namedPorts) {
         boolean used = node.has(Role.GATEWAY);
         section.renamed("requestPatience", "retryTimeout");
         String listenHost = ConfigHosts.host(section, "listenHost", "0.0.0.0", used, "gateway.basePort");
@@ -202,14 +203,15 @@ public final class ConfigFile {
         if (used) {
             warnOfLocalHost(section, advertisedHost, cluster);
         }
-        ConfiguredGateway gateway = new ConfiguredGateway(
-                listenHost,
-                GatewayLocationSection.read(section, advertisedHost, node.dataDirectory(), namedPorts),
-                advertise(section, advertisedHost, cluster),
-                section.millis("retryTimeout", "25s", "1s", "29s"),
-                section.millis("permissionRefresh", "1m", "1s", "1h"),
-                limits(section),
-                GatewayTlsSection.read(section));
+        GatewayLocation location =
+                GatewayLocationSection.read(section, advertisedHost, node.dataDirectory(), namedPorts);
+        GatewayConfig gateway = GatewayConfig.of(listenHost, location.host(), location.basePort())
+                .with(location)
+                .with(advertise(section, advertisedHost, cluster))
+                .withRequestTimeout(section.duration("retryTimeout", "25s", "1s", "29s"))
+                .withPermissionRefresh(section.duration("permissionRefresh", "1m", "1s", "1h"))
+                .with(limits(section))
+                .withTls(GatewayTlsSection.read(section));
         section.requireNothingElse();
         return gateway;
     }
@@ -232,14 +234,13 @@ public final class ConfigFile {
     }
 
     /** By default, a loopback address is not offered to the clients of other machines. */
-    private static Advertise advertise(ConfigSection section, String advertisedHost, ConfiguredCluster cluster)
-            throws InvalidConfigException {
+    private static Advertise advertise(ConfigSection section, String advertisedHost, ConfiguredCluster cluster) {
         boolean localOnly = isLocalOnly(advertisedHost, cluster);
         String value = section.choice("advertise", "", List.of("all", "self")).orElse(localOnly ? "self" : "all");
         return value.equals("all") ? Advertise.ALL : Advertise.SELF;
     }
 
-    private static ConnectionLimits limits(ConfigSection section) throws InvalidConfigException {
+    private static ConnectionLimits limits(ConfigSection section) {
         ConnectionLimits usual = ConnectionLimits.defaults();
         int requestBytes = section.integer("maxRequestBytes", usual.requestBytes(), 1024, MAX_REQUEST_BYTES);
         long requestMemory =
@@ -263,21 +264,21 @@ public final class ConfigFile {
                 timeouts(section));
     }
 
-    private static ConnectionLimits.Timeouts timeouts(ConfigSection section) throws InvalidConfigException {
+    private static ConnectionLimits.Timeouts timeouts(ConfigSection section) {
         return new ConnectionLimits.Timeouts(
-                Duration.ofMillis(section.millis("firstRequestTimeout", "30s", "1s", "10m")),
-                Duration.ofMillis(section.millis("requestTimeout", "30s", "1s", "1h")),
-                Duration.ofMillis(section.millis("idleTimeout", "10m", "10s", "7d")),
-                Duration.ofMillis(section.millis("drainTimeout", "6s", "100ms", "10m")),
-                Duration.ofMillis(section.millis("staleAfter", "2s", "1500ms", "10m")));
+                section.duration("firstRequestTimeout", "30s", "1s", "10m"),
+                section.duration("requestTimeout", "30s", "1s", "1h"),
+                section.duration("idleTimeout", "10m", "10s", "7d"),
+                section.duration("drainTimeout", "6s", "100ms", "10m"),
+                section.duration("staleAfter", "2s", "1500ms", "10m"));
     }
 
-    private static long megabytes(ConfigSection section, String key, long byDefault) throws InvalidConfigException {
+    private static long megabytes(ConfigSection section, String key, long byDefault) {
         int megabytes = section.integer(key, 0, 1, MAX_MEGABYTES);
         return megabytes == 0 ? byDefault : MEGABYTE * megabytes;
     }
 
-    static Upstream upstream(ConfigSection section, Set<Role> roles) throws InvalidConfigException {
+    static Upstream upstream(ConfigSection section, Set<Role> roles) {
         boolean needed = roles.contains(Role.GATEWAY) || section.has("bootstrapServers");
         List<String> servers = section.has("bootstrapServers") ? section.strings("bootstrapServers") : List.of();
         UpstreamProperties properties = UpstreamProperties.read(section, needed);
@@ -297,7 +298,7 @@ public final class ConfigFile {
         return upstream;
     }
 
-    private static Set<SharedRight> sharedRights(ConfigSection section) throws InvalidConfigException {
+    private static Set<SharedRight> sharedRights(ConfigSection section) {
         Set<SharedRight> shared = EnumSet.noneOf(SharedRight.class);
         if (section.flag("shareCertificate", false)) {
             shared.add(SharedRight.CERTIFICATE);
@@ -308,7 +309,7 @@ public final class ConfigFile {
         return shared;
     }
 
-    private static RaftConfig.Timing raft(ConfigSection section) throws InvalidConfigException {
+    private static RaftConfig.Timing raft(ConfigSection section) {
         int minMillis = section.millis("electionTimeoutMin", "1s", "100ms", "30s");
         int maxMillis = section.millis("electionTimeoutMax", "2s", "200ms", "60s");
         RaftConfig.Timing raft = new RaftConfig.Timing(

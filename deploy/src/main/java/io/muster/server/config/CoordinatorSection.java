@@ -6,13 +6,12 @@ import io.muster.core.value.CoordinatorConfig.StreamsDefaults;
 import io.muster.core.value.CoordinatorConfig.TypeDefaults;
 import io.muster.core.value.MigrationPolicy;
 import io.muster.server.config.yaml.ConfigSection;
-import io.muster.server.config.yaml.InvalidConfigException;
 
 /** Reads the defaults and limits of groups. They should be the same on all nodes. */
 final class CoordinatorSection {
     private CoordinatorSection() {}
 
-    static CoordinatorConfig read(ConfigSection section, String clusterName) throws InvalidConfigException {
+    static CoordinatorConfig read(ConfigSection section, String clusterName) {
         section.renamed("emptyGroupLook", "emptyGroupCheckInterval");
         section.renamed("patience", "brokerWaitTimeout");
         ConfigSection streams = section.section("streams");
@@ -50,7 +49,7 @@ final class CoordinatorSection {
         return config;
     }
 
-    private static TypeDefaults type(ConfigSection section) throws InvalidConfigException {
+    private static TypeDefaults type(ConfigSection section) {
         TypeDefaults kafka = TypeDefaults.KAFKA;
         TypeDefaults defaults = new TypeDefaults(
                 section.millis("sessionTimeout", "45s", "1s", "1h"),

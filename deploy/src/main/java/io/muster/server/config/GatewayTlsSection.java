@@ -29,8 +29,8 @@ final class GatewayTlsSection {
         Optional<TlsConfig.KeyFiles> key = key(section);
         Optional<Path> passwordFile = section.path("passwordFile");
         Optional<TlsConfig.ClientCertificates> clients = clients(section);
-        Duration handshake = Duration.ofMillis(section.millis("handshakeTimeout", "10s", "1s", "10m"));
-        Duration reload = Duration.ofMillis(section.millis("reloadInterval", "10s", "1s", "1d"));
+        Duration handshake = section.duration("handshakeTimeout", "10s", "1s", "10m");
+        Duration reload = section.duration("reloadInterval", "10s", "1s", "1d");
         section.requireNothingElse();
         Optional<TlsConfig> tls = key.map(files -> new TlsConfig(files, passwordFile, clients, handshake, reload));
         try {

@@ -1,7 +1,6 @@
 package io.muster.server.config;
 
 import io.muster.server.config.yaml.ConfigSection;
-import io.muster.server.config.yaml.InvalidConfigException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +15,7 @@ import java.util.Optional;
 public record MonitoringConfig(String listenHost, int port, boolean jsonLogs, ConsoleConfig console) {
     private static final int MAX_PORT = 65_535;
 
-    static MonitoringConfig read(ConfigSection section, ConsoleConfig console) throws InvalidConfigException {
+    static MonitoringConfig read(ConfigSection section, ConsoleConfig console) {
         String format =
                 section.choice("logFormat", "text", List.of("text", "json")).orElseThrow();
         int port = section.integer("port", 0, 1, MAX_PORT);

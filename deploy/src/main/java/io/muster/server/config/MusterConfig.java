@@ -4,10 +4,7 @@ import io.muster.capacity.DiskLimits;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.config.BrokerWatchConfig;
-import io.muster.gateway.config.ConnectionLimits;
-import io.muster.gateway.config.GatewayConfig.Advertise;
-import io.muster.gateway.config.GatewayLocation;
-import io.muster.gateway.config.TlsConfig;
+import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.config.UpstreamConfig.SharedRight;
 import io.muster.node.data.DataFormat;
@@ -30,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record MusterConfig(
         ConfiguredCluster cluster,
         OwnNode node,
-        ConfiguredGateway gateway,
+        GatewayConfig gateway,
         Upstream upstream,
         CoordinatorConfig coordinator,
         RaftConfig.Timing raft,
@@ -115,31 +112,6 @@ public record MusterConfig(
         @Override
         public String toString() {
             return host + ":" + port;
-        }
-    }
-
-    /**
-     * @param location the advertised host, the ports and the rack
-     * @param advertise which gateways clients are sent to
-     * @param retryTimeoutMillis how long commits are tried again, and requests wait for earlier ones
-     * @param permissionRefreshMillis how long a granted permission is cached before the broker is asked again
-     * @param limits resource limits for clients
-     * @param tls empty if clients connect in clear
-     */
-    public record ConfiguredGateway(
-            String listenHost,
-            GatewayLocation location,
-            Advertise advertise,
-            int retryTimeoutMillis,
-            int permissionRefreshMillis,
-            ConnectionLimits limits,
-            Optional<TlsConfig> tls) {
-        public String advertisedHost() {
-            return location.host();
-        }
-
-        public int basePort() {
-            return location.basePort();
         }
     }
 

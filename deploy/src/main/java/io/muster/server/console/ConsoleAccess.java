@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpsExchange;
 import io.muster.security.ClusterRole;
 import io.muster.security.ClusterTls;
 import io.muster.security.RefusedPeerLog;
+import io.muster.server.monitoring.TextResponse;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Objects;
@@ -26,14 +27,14 @@ final class ConsoleAccess {
     }
 
     /** The response to a request that must not be served; empty if it may be. */
-    Optional<ConsoleResponse> refusal(HttpExchange exchange) {
+    Optional<TextResponse> refusal(HttpExchange exchange) {
         Optional<String> reason = (tls.isPresent()
                         ? wrongRole(tls.get(), (HttpsExchange) exchange)
                         : wrongHost(exchange))
                 .or(() -> wrongSite(exchange));
         reason.ifPresent(
                 text -> refusals.add(exchange.getRemoteAddress().getAddress().getHostAddress(), text));
-        return reason.map(text -> ConsoleResponse.error(HttpURLConnection.HTTP_FORBIDDEN, text));
+        return reason.map(text -> TextResponse.error(HttpURLConnection.HTTP_FORBIDDEN, text));
     }
 
     private static Optional<String> wrongRole(ClusterTls tls, HttpsExchange exchange) {

@@ -1,5 +1,6 @@
 package io.muster.server.console;
 
+import io.muster.server.monitoring.TextResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
@@ -24,7 +25,7 @@ final class ConsoleFiles {
     private ConsoleFiles() {}
 
     /** The file at a URL's path; empty if there is none. */
-    static Optional<ConsoleResponse> find(String path) throws IOException {
+    static Optional<TextResponse> find(String path) throws IOException {
         Matcher own = OWN.matcher(path.equals("/") ? "/index.html" : path);
         if (own.matches()) {
             return reply(own.group(1), own.group(2));
@@ -43,8 +44,8 @@ final class ConsoleFiles {
         return "/META-INF/resources/webjars/" + library + "/" + pom.getProperty("version") + "/";
     }
 
-    private static Optional<ConsoleResponse> reply(String resource, String extension) throws IOException {
-        return read(resource).map(text -> ConsoleResponse.ok(MEDIA_TYPES.getOrDefault(extension, "text/plain"), text));
+    private static Optional<TextResponse> reply(String resource, String extension) throws IOException {
+        return read(resource).map(text -> TextResponse.ok(MEDIA_TYPES.getOrDefault(extension, "text/plain"), text));
     }
 
     private static Optional<String> read(String resource) throws IOException {

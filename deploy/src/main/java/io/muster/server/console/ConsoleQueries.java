@@ -12,6 +12,7 @@ import io.muster.rpc.proto.AdminWire.GroupRequest;
 import io.muster.rpc.proto.AdminWire.GroupType;
 import io.muster.rpc.proto.AdminWire.ListGroupsRequest;
 import io.muster.rpc.proto.AdminWire.ListNodesRequest;
+import io.muster.server.monitoring.TextResponse;
 import io.muster.support.Printable;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -50,15 +51,15 @@ final class ConsoleQueries {
     }
 
     /** Blocks for up to 20 s. Empty if the path names no query. */
-    Optional<ConsoleResponse> answer(URI uri) {
+    Optional<TextResponse> answer(URI uri) {
         AdminServiceBlockingStub admin =
                 AdminServiceGrpc.newBlockingStub(node).withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         try {
             return Optional.ofNullable(CALLS.get(uri.getPath()))
-                    .map(call -> ConsoleResponse.ok("application/json", json(call.apply(admin, parameters(uri)))));
+                    .map(call -> TextResponse.ok("application/json", json(call.apply(admin, parameters(uri)))));
         } catch (StatusRuntimeException e) {
             Status status = e.getStatus();
-            return Optional.of(ConsoleResponse.error(
+            return Optional.of(TextResponse.error(
                     httpStatus(status.getCode()),
                     Objects.requireNonNullElse(
                             status.getDescription(), status.getCode().name())));

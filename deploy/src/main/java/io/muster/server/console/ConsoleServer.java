@@ -13,6 +13,7 @@ import io.muster.security.ClusterTls;
 import io.muster.server.config.ConsoleConfig;
 import io.muster.server.config.MusterConfig.ConfiguredNode;
 import io.muster.server.monitoring.HttpLimits;
+import io.muster.server.monitoring.TextResponse;
 import io.muster.support.DaemonThreads;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -22,7 +23,6 @@ import java.security.GeneralSecurityException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -56,7 +56,7 @@ public final class ConsoleServer implements AutoCloseable {
             "Allow",
             "GET, HEAD");
 
-    private final ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("console"));
+    private final ExecutorService threads = DaemonThreads.cachedPool("console");
     private final Semaphore pages = new Semaphore(MAX_PAGES);
     private final HttpServer http;
     private final ConsoleAccess access;
@@ -131,11 +131,11 @@ public final class ConsoleServer implements AutoCloseable {
         try (exchange) {
             HEADERS.forEach(exchange.getResponseHeaders()::set);
             String method = exchange.getRequestMethod();
-            Optional<ConsoleResponse> refusal = access.refusal(exchange);
+            Optional<TextResponse> refusal = access.refusal(exchange);
             if (refusal.isPresent()) {
                 refusal.get().send(exchange);
             } else if (!method.equals("GET") && !method.equals("HEAD")) {
-                ConsoleResponse.error(HttpURLConnection.HTTP_BAD_METHOD, "The console is read-only.")
+                TextResponse.error(HttpURLConnection.HTTP_BAD_METHOD, "The console is read-only.")
                         .send(exchange);
             } else if (method.equals("GET")
                     && exchange.getRequestURI().getPath().equals("/api/events")) {
@@ -146,16 +146,15 @@ public final class ConsoleServer implements AutoCloseable {
         }
     }
 
-    private ConsoleResponse answer(URI uri) throws IOException {
+    private TextResponse answer(URI uri) throws IOException {
         return ConsoleFiles.find(uri.getPath())
                 .or(() -> new ConsoleQueries(node).answer(uri))
-                .orElseGet(
-                        () -> ConsoleResponse.error(HttpURLConnection.HTTP_NOT_FOUND, "The console has no such page."));
+                .orElseGet(() -> TextResponse.error(HttpURLConnection.HTTP_NOT_FOUND, "The console has no such page."));
     }
 
     private void stream(HttpExchange exchange) throws IOException {
         if (!pages.tryAcquire()) {
-            ConsoleResponse.error(
+            TextResponse.error(
                             HttpURLConnection.HTTP_UNAVAILABLE, "A node updates at most " + MAX_PAGES + " open pages.")
                     .send(exchange);
             return;

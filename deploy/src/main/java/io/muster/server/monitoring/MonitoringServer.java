@@ -17,25 +17,20 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /** Serves {@code /metrics}, {@code /livez} and {@code /readyz} on threads of its own. */
 public final class MonitoringServer implements AutoCloseable {
-    private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
-    private static final int NO_BODY = -1;
+    private static final String TEXT = "text/plain; version=0.0.4";
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final JvmGcMetrics collections = new JvmGcMetrics();
-    private final ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("monitoring"));
+    private final ExecutorService threads = DaemonThreads.cachedPool("monitoring");
     private final HttpServer http;
     private final Readiness readiness;
-
-    private record Page(int status, String text) {}
 
     private MonitoringServer(HttpServer http, Readiness readiness) {
         this.http = http;
@@ -78,27 +73,21 @@ public final class MonitoringServer implements AutoCloseable {
 
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
-            boolean head = exchange.getRequestMethod().equals("HEAD");
-            Page page = head || exchange.getRequestMethod().equals("GET")
-                    ? page(exchange.getRequestURI())
-                    : new Page(HttpURLConnection.HTTP_BAD_METHOD, "use GET\n");
-            byte[] body = page.text().getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().set("Content-Type", TEXT);
             exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-            exchange.sendResponseHeaders(page.status(), head ? NO_BODY : body.length);
-            if (!head) {
-                exchange.getResponseBody().write(body);
-            }
+            TextResponse response = List.of("GET", "HEAD").contains(exchange.getRequestMethod())
+                    ? page(exchange.getRequestURI())
+                    : new TextResponse(HttpURLConnection.HTTP_BAD_METHOD, TEXT, "use GET\n");
+            response.send(exchange);
         }
     }
 
-    private Page page(URI uri) {
+    private TextResponse page(URI uri) {
         return switch (uri.getPath()) {
-            case "/metrics" -> new Page(HttpURLConnection.HTTP_OK, scrape());
-            case "/livez" -> new Page(HttpURLConnection.HTTP_OK, "ok\n");
+            case "/metrics" -> TextResponse.ok(TEXT, scrape());
+            case "/livez" -> TextResponse.ok(TEXT, "ok\n");
             case "/readyz" ->
                 ready(List.of(Objects.requireNonNullElse(uri.getQuery(), "").split("&")));
-            default -> new Page(HttpURLConnection.HTTP_NOT_FOUND, "try /metrics, /livez or /readyz\n");
+            default -> new TextResponse(HttpURLConnection.HTTP_NOT_FOUND, TEXT, "try /metrics, /livez or /readyz\n");
         };
     }
 
@@ -108,7 +97,7 @@ public final class MonitoringServer implements AutoCloseable {
     }
 
     /** The format and {@code exclude} are those of Kubernetes' own probes. */
-    private Page ready(List<String> parameters) {
+    private TextResponse ready(List<String> parameters) {
         SortedMap<String, Boolean> results = readiness.run();
         results.keySet().removeIf(name -> parameters.contains("exclude=" + name));
         if (parameters.contains("exclude=quorum")) {
@@ -122,8 +111,9 @@ public final class MonitoringServer implements AutoCloseable {
         StringBuilder text = new StringBuilder();
         results.forEach((name, passed) -> text.append(
                 passed ? "[+]" + name + " ok\n" : "[-]" + name + " failed" + readiness.reason(name) + "\n"));
-        return new Page(
+        return new TextResponse(
                 results.containsValue(false) ? HttpURLConnection.HTTP_UNAVAILABLE : HttpURLConnection.HTTP_OK,
+                TEXT,
                 text.toString());
     }
 

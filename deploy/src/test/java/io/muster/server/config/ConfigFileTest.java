@@ -32,7 +32,7 @@ class ConfigFileTest {
         assertThat(config.coordinator()).isEqualTo(CoordinatorConfig.defaults("test"));
         assertThat(config.node().roles()).containsExactlyInAnyOrder(Role.COORDINATOR, Role.GATEWAY);
         assertThat(config.cluster().shards()).isEqualTo(1);
-        assertThat(config.gateway().basePort()).isEqualTo(19_092);
+        assertThat(config.gateway().location().basePort()).isEqualTo(19_092);
         assertThat(config.self().rpc()).hasToString("localhost:7070");
         assertThat(config.monitoring())
                 .isEqualTo(new MonitoringConfig("127.0.0.1", 0, false, new ConsoleConfig("127.0.0.1", 0, List.of())));

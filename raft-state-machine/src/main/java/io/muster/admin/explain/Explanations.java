@@ -46,8 +46,7 @@ public final class Explanations {
                 .setType(AdminGroupCodec.encode(facts.type()))
                 .setState(facts.state().name())
                 .setSummary(activity(facts) + lastRebalance(rebalances, facts.nowMillis()) + frozen(facts));
-        facts.group()
-                .freeze()
+        facts.freeze()
                 .terms()
                 .ifPresent(terms -> explanation
                         .getFreezeBuilder()
@@ -91,7 +90,7 @@ public final class Explanations {
 
     private static Optional<Finding.Builder> classicMembers(GroupFacts facts) {
         List<MemberOrigin> classic = facts.origins(member -> member.member().isClassic());
-        if (classic.isEmpty() || facts.group().typed().migration().isUnderWay()) {
+        if (classic.isEmpty() || facts.typed().migration().isUnderWay()) {
             return Optional.empty();
         }
         return Optional.of(FindingKind.CLASSIC_MEMBERS
@@ -112,7 +111,7 @@ public final class Explanations {
 
     private static String activity(GroupFacts facts) {
         int shares = facts.members().stream()
-                .mapToInt(member -> member.shares().target().active().size())
+                .mapToInt(member -> member.target().active().size())
                 .sum();
         String members = facts.type() == GroupType.STREAMS
                 ? count(facts.members().size(), "thread") + " in " + count(facts.processes(), "instance")
@@ -120,7 +119,7 @@ public final class Explanations {
         String work = count(shares, Phrases.unit(facts.type()));
         int waiting = facts.members().stream()
                 .mapToInt(member -> member.isAway()
-                        ? member.shares().target().active().size()
+                        ? member.target().active().size()
                         : member.awaited().size())
                 .sum();
         if (facts.state() == GroupState.RECONCILING && onlyWaitsForStaticMembers(facts)) {
@@ -146,7 +145,7 @@ public final class Explanations {
     }
 
     private static boolean onlyWaitsForStaticMembers(GroupFacts facts) {
-        int epoch = facts.group().typed().assignmentEpoch();
+        int epoch = facts.typed().assignmentEpoch();
         return facts.members().stream()
                 .allMatch(member -> member.isAway() || member.member().isReconciledTo(epoch));
     }
@@ -171,8 +170,7 @@ public final class Explanations {
     }
 
     private static String frozen(GroupFacts facts) {
-        return facts.group()
-                .freeze()
+        return facts.freeze()
                 .terms()
                 .map(terms -> " It is frozen for another "
                         + Durations.text(facts.remainingMillis(TimerKey.Kind.THAW, "")

@@ -1,5 +1,6 @@
 package io.muster.admin.explain;
 
+import io.muster.core.GroupSnapshot;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.GroupDescription;
 import io.muster.core.message.GroupInspection;
@@ -7,7 +8,9 @@ import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupMember;
+import io.muster.core.state.TypedGroup;
 import io.muster.core.value.Durations;
+import io.muster.core.value.FreezeState;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.MemberAssignments;
@@ -25,6 +28,19 @@ record GroupFacts(LeaderSnapshot leader, GroupInspection inspection, GroupType t
     static final int MAX_NAMED = 5;
 
     record MemberFacts(GroupMember member, MemberOrigin origin, MemberAssignments shares) {
+        String id() {
+            return origin.memberId();
+        }
+
+        TaskAssignment target() {
+            return shares.target();
+        }
+
+        /** What it is assigned, and what it has yet to give up. */
+        TaskAssignment held() {
+            return shares.assigned().plus(shares.pendingRevocation());
+        }
+
         boolean isAway() {
             return member.epoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH;
         }
@@ -53,6 +69,18 @@ record GroupFacts(LeaderSnapshot leader, GroupInspection inspection, GroupType t
         return leader.snapshot().group();
     }
 
+    TypedGroup typed() {
+        return group().typed();
+    }
+
+    FreezeState freeze() {
+        return group().freeze();
+    }
+
+    GroupSnapshot snapshot() {
+        return leader.snapshot();
+    }
+
     GroupState state() {
         return inspection.description().state();
     }
@@ -73,11 +101,11 @@ record GroupFacts(LeaderSnapshot leader, GroupInspection inspection, GroupType t
 
     /** The time since the member's last heartbeat. If this leader has had none, it follows from the session timer. */
     long silentMillis(MemberFacts member) {
-        Long heartbeatMillis = leader.lastHeartbeatMillis().get(member.origin().memberId());
+        Long heartbeatMillis = leader.lastHeartbeatMillis().get(member.id());
         int sessionMillis = sessionTimeoutMillis(member);
         return heartbeatMillis != null
                 ? nowMillis() - heartbeatMillis
-                : remainingMillis(TimerKey.Kind.SESSION, member.origin().memberId())
+                : remainingMillis(TimerKey.Kind.SESSION, member.id())
                         .map(left -> sessionMillis - left)
                         .orElse(0L);
     }
@@ -96,7 +124,7 @@ record GroupFacts(LeaderSnapshot leader, GroupInspection inspection, GroupType t
 
     /** As in {@code in 12 s}, or {@code soon} if the timer is not armed yet. */
     String when(TimerKey.Kind kind, MemberFacts member) {
-        return remainingMillis(kind, member.origin().memberId())
+        return remainingMillis(kind, member.id())
                 .map(left -> "in " + Durations.text(left))
                 .orElse("soon");
     }

@@ -50,8 +50,7 @@ record MemberFindings(GroupFacts facts) {
                     .addAllMemberIds(FindingKind.ids(facts.origins(facts::isSilent))));
         }
         return silent.stream().map(member -> {
-            TaskAssignment held =
-                    member.shares().assigned().plus(member.shares().pendingRevocation());
+            TaskAssignment held = member.held();
             return FindingKind.SILENT
                     .problem(Phrases.name(member.origin()) + " has sent no heartbeat for "
                             + Durations.text(facts.silentMillis(member)) + "."
@@ -59,8 +58,8 @@ record MemberFindings(GroupFacts facts) {
                             + facts.when(TimerKey.Kind.SESSION, member) + ".")
                     .setAdvice(
                             "The process has died, is paused or cannot reach a gateway. If it is gone, do not wait: muster members remove "
-                                    + facts.group().id() + " " + member.origin().memberId())
-                    .addMemberIds(member.origin().memberId())
+                                    + facts.group().id() + " " + member.id())
+                    .addMemberIds(member.id())
                     .setSinceMillis(facts.nowMillis() - facts.silentMillis(member));
         });
     }
@@ -91,10 +90,9 @@ record MemberFindings(GroupFacts facts) {
     }
 
     private Optional<Finding.Builder> idle() {
-        List<MemberOrigin> idle =
-                facts.origins(member -> member.shares().target().isEmpty());
+        List<MemberOrigin> idle = facts.origins(member -> member.target().isEmpty());
         if (facts.state() != GroupState.STABLE
-                || facts.group().freeze().isFrozen()
+                || facts.freeze().isFrozen()
                 || idle.isEmpty()
                 || idle.size() == facts.members().size()) {
             return Optional.empty();
@@ -119,8 +117,7 @@ record MemberFindings(GroupFacts facts) {
                 .filter(member -> member.topologyEpoch() < epoch)
                 .map(DescribedStreamsMember::memberId)
                 .collect(Collectors.toSet());
-        List<MemberOrigin> old =
-                facts.origins(member -> ids.contains(member.origin().memberId()));
+        List<MemberOrigin> old = facts.origins(member -> ids.contains(member.id()));
         return old.isEmpty()
                 ? Optional.empty()
                 : Optional.of(FindingKind.OLD_TOPOLOGY
@@ -146,8 +143,7 @@ record MemberFindings(GroupFacts facts) {
             return Optional.empty();
         }
         String effect = " They stand still until their state is restored.";
-        List<MemberOrigin> silent = facts.origins(member ->
-                !facts.group().typed().reportsTaskOffsets(member.origin().memberId()));
+        List<MemberOrigin> silent = facts.origins(member -> !facts.typed().reportsTaskOffsets(member.id()));
         if (!silent.isEmpty()) {
             return Optional.of(FindingKind.COLD_MOVES
                     .info("No task offsets come from " + Phrases.names(silent)
@@ -155,7 +151,7 @@ record MemberFindings(GroupFacts facts) {
                     .setAdvice("Kafka Streams reports task offsets from version 4.4.")
                     .addAllMemberIds(FindingKind.ids(silent)));
         }
-        return facts.leader().snapshot().config(GroupConfigs.STREAMS_NUM_WARMUP_REPLICAS) > 0
+        return facts.snapshot().config(GroupConfigs.STREAMS_NUM_WARMUP_REPLICAS) > 0
                 ? Optional.empty()
                 : Optional.of(FindingKind.COLD_MOVES
                         .info("The group allows no warm-ups, so tasks move cold to instances without a standby."
@@ -167,7 +163,7 @@ record MemberFindings(GroupFacts facts) {
         if (!isStateful() || facts.state() != GroupState.STABLE) {
             return Optional.empty();
         }
-        int standbys = facts.leader().snapshot().config(GroupConfigs.STREAMS_NUM_STANDBY_REPLICAS);
+        int standbys = facts.snapshot().config(GroupConfigs.STREAMS_NUM_STANDBY_REPLICAS);
         return standbys < facts.processes()
                 ? Optional.empty()
                 : Optional.of(FindingKind.TOO_FEW_INSTANCES

@@ -67,25 +67,19 @@ final class Rebalances {
                 .setMemberId(first.memberId())
                 .setCause(causes(first, entries))
                 .addAllEntries(AdminGroupCodec.encode(entries));
-        long tookMillis = Math.max(0, (ending.equals(Ending.OPEN) ? nowMillis : ending.atMillis()) - first.atMillis());
+        if (ending.kind() != Ending.Kind.NOT_RECORDED) {
+            long endMillis = ending.equals(Ending.OPEN) ? nowMillis : ending.atMillis();
+            rebalance.setDurationMillis(Math.max(0, endMillis - first.atMillis()));
+        }
+        return rebalance.setOutcome(outcome(ending)).build();
+    }
+
+    private static Rebalance.Outcome outcome(Ending ending) {
         return switch (ending.kind()) {
-            case NOT_RECORDED ->
-                rebalance.setOutcome(Rebalance.Outcome.OUTCOME_NOT_RECORDED).build();
-            case OPEN ->
-                rebalance
-                        .setOutcome(Rebalance.Outcome.OUTCOME_UNDER_WAY)
-                        .setDurationMillis(tookMillis)
-                        .build();
-            case STABLE ->
-                rebalance
-                        .setOutcome(Rebalance.Outcome.OUTCOME_STABLE)
-                        .setDurationMillis(tookMillis)
-                        .build();
-            case EMPTY ->
-                rebalance
-                        .setOutcome(Rebalance.Outcome.OUTCOME_EMPTY)
-                        .setDurationMillis(tookMillis)
-                        .build();
+            case NOT_RECORDED -> Rebalance.Outcome.OUTCOME_NOT_RECORDED;
+            case OPEN -> Rebalance.Outcome.OUTCOME_UNDER_WAY;
+            case STABLE -> Rebalance.Outcome.OUTCOME_STABLE;
+            case EMPTY -> Rebalance.Outcome.OUTCOME_EMPTY;
         };
     }
 

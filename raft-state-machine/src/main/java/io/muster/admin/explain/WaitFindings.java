@@ -37,7 +37,7 @@ record WaitFindings(GroupFacts facts) {
 
     /** Causes come before their effects. */
     List<Finding.Builder> all() {
-        if (facts.group().typed().migration().isUnderWay()) {
+        if (facts.typed().migration().isUnderWay()) {
             return Stream.concat(
                             facts.inspection().waiting().stream().map(FindingKind.MIGRATION::info), claim().stream())
                     .toList();
@@ -116,7 +116,7 @@ record WaitFindings(GroupFacts facts) {
     }
 
     private Optional<Finding.Builder> target() {
-        if (facts.group().typed().assignmentEpoch() == facts.group().typed().groupEpoch()) {
+        if (facts.typed().assignmentEpoch() == facts.typed().groupEpoch()) {
             return Optional.empty();
         }
         Optional<Long> delay = facts.remainingMillis(TimerKey.Kind.INITIAL_DELAY, "");
@@ -125,9 +125,8 @@ record WaitFindings(GroupFacts facts) {
                     + " for more members before its first assignment (" + GroupConfigs.STREAMS_INITIAL_REBALANCE_DELAY
                     + ")."));
         }
-        LeaderMemory.LargeTarget large =
-                facts.leader().snapshot().context().memory().largeTarget();
-        if (large.failedEpoch() == facts.group().typed().groupEpoch()) {
+        LeaderMemory.LargeTarget large = facts.snapshot().context().memory().largeTarget();
+        if (large.failedEpoch() == facts.typed().groupEpoch()) {
             return Optional.of(FindingKind.TARGET
                     .problem(
                             "The new assignment could not be computed or is too large to store. Members keep what they have until the group changes.")
@@ -160,7 +159,7 @@ record WaitFindings(GroupFacts facts) {
 
     /** How long ago the member was asked to give something up. A new leader counts from its own start. */
     private long askedMillis(MemberFacts member) {
-        return facts.remainingMillis(TimerKey.Kind.REBALANCE, member.origin().memberId())
+        return facts.remainingMillis(TimerKey.Kind.REBALANCE, member.id())
                 .map(left -> Math.max(0, member.member().profile().rebalanceTimeoutMillis() - left))
                 .orElse(0L);
     }
@@ -179,7 +178,7 @@ record WaitFindings(GroupFacts facts) {
                 ? overdue(member, text, askedMillis)
                 : FindingKind.REVOCATION.info(text);
         return finding.setText(finding.getText() + blocked)
-                .addMemberIds(member.origin().memberId())
+                .addMemberIds(member.id())
                 .setSinceMillis(facts.nowMillis() - askedMillis);
     }
 
@@ -198,11 +197,11 @@ record WaitFindings(GroupFacts facts) {
                         : FindingKind.REVOCATION.warning(text))
                 .setAdvice("Take a thread dump of that client and look for " + causes
                         + ". To go on without it: muster members remove "
-                        + facts.group().id() + " " + member.origin().memberId());
+                        + facts.group().id() + " " + member.id());
     }
 
     private Stream<Finding.Builder> away() {
-        String then = facts.group().freeze().isFrozen()
+        String then = facts.freeze().isFrozen()
                 ? "After that the freeze keeps its place."
                 : "After that the group rebalances.";
         return facts.members().stream()
@@ -215,8 +214,8 @@ record WaitFindings(GroupFacts facts) {
                         .setAdvice(
                                 "Start it again with the same group.instance.id. If it is gone for good: muster members remove "
                                         + facts.group().id() + " "
-                                        + member.origin().memberId())
-                        .addMemberIds(member.origin().memberId()));
+                                        + member.id())
+                        .addMemberIds(member.id()));
     }
 
     private String unattended(TaskAssignment share) {
@@ -225,14 +224,10 @@ record WaitFindings(GroupFacts facts) {
 
     /** The members that can take their next step without waiting for another member. */
     private Stream<Finding.Builder> nextHeartbeats() {
-        int epoch = facts.group().typed().assignmentEpoch();
+        int epoch = facts.typed().assignmentEpoch();
         Set<TaskId> held = new HashSet<>();
         facts.members()
-                .forEach(member -> member.shares()
-                        .assigned()
-                        .plus(member.shares().pendingRevocation())
-                        .active()
-                        .forEach((key, number) -> held.add(new TaskId(key, number))));
+                .forEach(member -> member.held().active().forEach((key, number) -> held.add(new TaskId(key, number))));
         Predicate<MemberFacts> mayStep =
                 member -> !member.isAway() && !member.member().current().isRevoking();
         Predicate<MemberFacts> awaitsFree = member -> !member.awaited()
@@ -250,7 +245,7 @@ record WaitFindings(GroupFacts facts) {
                         + " will get the new assignment with the next heartbeat. Members send one every "
                         + Durations.text(facts.heartbeatIntervalMillis()) + ".")
                 .addAllMemberIds(FindingKind.ids(behind));
-        boolean fencing = facts.leader().snapshot().context().memory().claim().isRunning(ClaimOperation.Fence.class);
+        boolean fencing = facts.snapshot().context().memory().claim().isRunning(ClaimOperation.Fence.class);
         return fencing && facts.members().stream().anyMatch(awaitsFree)
                 ? Stream.of(
                         FindingKind.HAND_OVER.info(
@@ -262,8 +257,8 @@ record WaitFindings(GroupFacts facts) {
 
     private Stream<Finding.Builder> warmUps() {
         long acceptable = GroupConfigs.acceptableRecoveryLag(
-                facts.group(), facts.leader().snapshot().context().config());
-        String then = facts.group().freeze().isFrozen()
+                facts.group(), facts.snapshot().context().config());
+        String then = facts.freeze().isFrozen()
                 ? " Nothing moves before the thaw."
                 : " A task moves there once its copy is within " + count(acceptable, "record") + " ("
                         + GroupConfigs.STREAMS_ACCEPTABLE_RECOVERY_LAG + ").";
@@ -272,8 +267,7 @@ record WaitFindings(GroupFacts facts) {
                 .filter(member -> !member.assignment().warmup().isEmpty())
                 .limit(GroupFacts.MAX_NAMED)
                 .map(member -> FindingKind.WARM_UP
-                        .info(Phrases.name(facts.group()
-                                        .typed()
+                        .info(Phrases.name(facts.typed()
                                         .find(member.memberId())
                                         .orElseThrow()
                                         .origin()) + " is restoring the state of "
@@ -303,7 +297,7 @@ record WaitFindings(GroupFacts facts) {
     }
 
     private Stream<Finding.Builder> vacancies() {
-        List<FreezeState.Vacancy> open = facts.group().freeze().vacancies().values().stream()
+        List<FreezeState.Vacancy> open = facts.freeze().vacancies().values().stream()
                 .filter(vacancy -> !vacancy.share().isEmpty())
                 .sorted(Comparator.comparingLong(FreezeState.Vacancy::sinceMillis))
                 .toList();
@@ -326,8 +320,8 @@ record WaitFindings(GroupFacts facts) {
     }
 
     private Optional<Finding.Builder> newcomers() {
-        List<MemberOrigin> waiting = facts.origins(member ->
-                facts.group().freeze().newcomers().containsKey(member.origin().stableId()));
+        List<MemberOrigin> waiting = facts.origins(
+                member -> facts.freeze().newcomers().containsKey(member.origin().stableId()));
         return waiting.isEmpty()
                 ? Optional.empty()
                 : Optional.of(FindingKind.NEWCOMER

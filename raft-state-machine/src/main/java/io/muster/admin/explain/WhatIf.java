@@ -42,7 +42,6 @@ public final class WhatIf {
 
     /** The request does not fit the group. */
     public static final class InvalidWhatIfException extends Exception {
-        private static final long serialVersionUID = 1;
 
         private final String field;
 
@@ -82,13 +81,13 @@ public final class WhatIf {
                 && hypothesis.removed().size() == facts.members().size()) {
             throw new InvalidWhatIfException("remove", "no member would be left");
         }
-        SortedMap<String, TaskAssignment> target = facts.leader().snapshot().targetIf(hypothesis);
+        SortedMap<String, TaskAssignment> target = facts.snapshot().targetIf(hypothesis);
         WhatIfResponse.Builder response = WhatIfResponse.newBuilder()
                 .setType(AdminGroupCodec.encode(facts.type()))
                 .setAssignor(hypothesis.assignor());
         for (MemberFacts member : facts.members()) {
-            String id = member.origin().memberId();
-            response.addMembers(row(id, member.shares().target(), target)
+            String id = member.id();
+            response.addMembers(row(id, member.target(), target)
                     .setClientId(member.origin().client().clientId())
                     .setRemoved(hypothesis.removed().contains(id)));
         }
@@ -125,8 +124,7 @@ public final class WhatIf {
     }
 
     private boolean isInUse(String prefix) {
-        return facts.members().stream()
-                .anyMatch(member -> member.origin().memberId().startsWith(prefix));
+        return facts.members().stream().anyMatch(member -> member.id().startsWith(prefix));
     }
 
     private long maxThreads() {
@@ -186,11 +184,9 @@ public final class WhatIf {
     private void countMoves(WhatIfResponse.Builder response, Map<String, TaskAssignment> target) {
         Map<TaskId, String> owners = new HashMap<>();
         facts.members()
-                .forEach(member -> member.shares()
-                        .target()
+                .forEach(member -> member.target()
                         .active()
-                        .forEach((key, number) -> owners.put(
-                                new TaskId(key, number), member.origin().memberId())));
+                        .forEach((key, number) -> owners.put(new TaskId(key, number), member.id())));
         target.forEach((id, share) -> share.active().forEach((key, number) -> {
             String owner = owners.get(new TaskId(key, number));
             response.setTotal(response.getTotal() + 1);
@@ -200,7 +196,7 @@ public final class WhatIf {
             if (owner != null
                     && !id.equals(owner)
                     && target.containsKey(owner)
-                    && facts.group().typed().find(id).isPresent()) {
+                    && facts.typed().find(id).isPresent()) {
                 response.setMovedBetweenStaying(response.getMovedBetweenStaying() + 1);
             }
         }));
@@ -209,7 +205,7 @@ public final class WhatIf {
     private int newCopies(HypotheticalChange hypothesis, Map<String, TaskAssignment> target) {
         Map<String, Set<TaskId>> byProcess = new HashMap<>();
         for (MemberFacts member : facts.members()) {
-            TaskAssignment share = member.shares().target();
+            TaskAssignment share = member.target();
             byProcess
                     .computeIfAbsent(member.origin().processId(), process -> new HashSet<>())
                     .addAll(TaskId.of(share.active().plus(spare(share))));
@@ -220,7 +216,7 @@ public final class WhatIf {
                 .sum();
         for (MemberFacts member : facts.members()) {
             Set<TaskId> has = byProcess.getOrDefault(member.origin().processId(), Set.of());
-            copies += spare(target.get(member.origin().memberId()))
+            copies += spare(target.get(member.id()))
                     .filter((key, number) -> !has.contains(new TaskId(key, number)))
                     .size();
         }
@@ -254,10 +250,10 @@ public final class WhatIf {
                     facts.type() == GroupType.STREAMS
                             ? "Added instances are assumed to join together, without local state or client tags."
                             : "Added members are assumed to join together, without a rack, and to subscribe as member "
-                                    + facts.members().get(0).origin().memberId() + " does.");
+                                    + facts.members().get(0).id() + " does.");
             notes.add("Their real member ids are random, so other " + facts.units() + " may move than those shown.");
         }
-        if (facts.group().freeze().isFrozen()) {
+        if (facts.freeze().isFrozen()) {
             notes.add("The group is frozen; this is what a thaw would bring.");
         }
         return notes;

@@ -230,8 +230,13 @@ public final class ConfigSection {
         return effective(key, given.orElse(byDefault));
     }
 
-    /** Milliseconds of a duration, in any form of {@link ConfigDurations}. */
+    /** As {@link #duration}, in milliseconds. */
     public int millis(String key, String byDefault, String lowest, String highest) {
+        return Math.toIntExact(duration(key, byDefault, lowest, highest).toMillis());
+    }
+
+    /** A duration in any form of {@link ConfigDurations}. */
+    public Duration duration(String key, String byDefault, String lowest, String highest) {
         declare(key, lowest + " to " + highest, byDefault);
         JsonNode value = find(key);
         Duration duration = required(byDefault);
@@ -252,7 +257,7 @@ public final class ConfigSection {
             }
         }
         reading.value(at(key), written(duration.toMillis()));
-        return Math.toIntExact(duration.toMillis());
+        return duration;
     }
 
     /** A bare number with the smallest unit that puts it in the range. Kafka counts in milliseconds. */

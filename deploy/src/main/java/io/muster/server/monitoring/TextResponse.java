@@ -1,4 +1,4 @@
-package io.muster.server.console;
+package io.muster.server.monitoring;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.muster.support.Printable;
@@ -7,19 +7,19 @@ import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 
 /** An HTTP response with a text body. */
-record ConsoleResponse(int status, String mediaType, String body) {
+public record TextResponse(int status, String mediaType, String body) {
     private static final int NO_BODY = -1;
 
-    static ConsoleResponse ok(String mediaType, String body) {
-        return new ConsoleResponse(HttpURLConnection.HTTP_OK, mediaType, body);
+    public static TextResponse ok(String mediaType, String body) {
+        return new TextResponse(HttpURLConnection.HTTP_OK, mediaType, body);
     }
 
     /** Plain text, so that a browser never interprets what the message quotes. */
-    static ConsoleResponse error(int status, String message) {
-        return new ConsoleResponse(status, "text/plain", Printable.line(message) + "\n");
+    public static TextResponse error(int status, String message) {
+        return new TextResponse(status, "text/plain", Printable.line(message) + "\n");
     }
 
-    void send(HttpExchange exchange) throws IOException {
+    public void send(HttpExchange exchange) throws IOException {
         boolean head = exchange.getRequestMethod().equals("HEAD");
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", mediaType + "; charset=utf-8");

@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** The messages are those of Ratis 3.3.0 after a follower was killed. */
-class DeadFollowerFilterTest {
+class FollowerWarningFilterTest {
     private static final String HANDLER = "a@group-2A06->c-AppendLogResponseHandler: ";
 
-    private final DeadFollowerFilter filter = new DeadFollowerFilter();
+    private final FollowerWarningFilter filter = new FollowerWarningFilter();
 
     @Test
     void warningAboutOneFollower_passesOnceAMinute() {
@@ -38,7 +38,7 @@ class DeadFollowerFilterTest {
         Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
 
         assertThat(root.getAppender("stdout").getCopyOfAttachedFiltersList())
-                .hasExactlyElementsOfTypes(DeadFollowerFilter.class);
+                .hasExactlyElementsOfTypes(FollowerWarningFilter.class);
     }
 
     private boolean passes(int second, String message) {
