@@ -101,7 +101,6 @@ final class CoordinatorNode implements AutoCloseable {
         NodeIdentity identity = membership.identity();
         AdminPeers peers = new AdminPeers(List.of(), config.cluster().credentials());
         identity.nodes().follow(directory -> peers.update(AdminPeers.of(directory)));
-
         NodeEnvironment environment = new NodeEnvironment(
                 config.cluster().sharedSettings(),
                 this::certificateExpiries,
@@ -145,15 +144,9 @@ final class CoordinatorNode implements AutoCloseable {
             probe.setReuseAddress(true);
             probe.bind(address);
         } catch (IOException e) {
-            throw new StartException(
-                    "nodes[%s].%s: %s:%s cannot be listened on: %s"
-                            .formatted(
-                                    config.node().id(),
-                                    key,
-                                    address.getHostString(),
-                                    address.getPort(),
-                                    e.getMessage()),
-                    e);
+            String where = "nodes[" + config.node().id() + "]." + key + ": " + address.getHostString() + ":"
+                    + address.getPort();
+            throw new StartException(where + " cannot be listened on: " + e.getMessage(), e);
         }
     }
 
@@ -279,11 +272,10 @@ final class CoordinatorNode implements AutoCloseable {
 
     /** The leaders of the shards in order, as this node knows them. */
     String quorum() {
-        List<String> leaders = IntStream.range(0, shards.count())
+        return IntStream.range(0, shards.count())
                 .mapToObj(shard ->
                         shards.hasLeader(shard) ? shards.leadership(shard).leaderId() : "nobody")
-                .toList();
-        return "led by " + String.join(",", leaders);
+                .collect(Collectors.joining(",", "led by ", ""));
     }
 
     /** For the gateway of this process. */

@@ -18,7 +18,6 @@ import io.muster.session.LocalCoordinator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -151,11 +150,6 @@ final class GatewayNode implements AutoCloseable {
         readiness.require("quorum", coordinator::hasAllLeaders);
     }
 
-    /** See {@link Gateway#certificateExpiry}. */
-    Optional<Instant> certificateExpiry() {
-        return gateway.certificateExpiry();
-    }
-
     /** The gateway's part of the summary line. */
     Map<String, String> summary(String advertisedHost) {
         SortedMap<Integer, Integer> brokers = gateway.brokerPorts();
@@ -170,14 +164,8 @@ final class GatewayNode implements AutoCloseable {
         return summary;
     }
 
-    /** See {@link Gateway#withdraw}. */
-    void withdraw() {
-        gateway.withdraw();
-    }
-
-    /** See {@link Gateway#warmUp}. */
-    void warmUp() {
-        gateway.warmUp();
+    Gateway gateway() {
+        return gateway;
     }
 
     @Override

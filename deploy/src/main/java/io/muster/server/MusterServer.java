@@ -1,6 +1,7 @@
 package io.muster.server;
 
 import io.muster.codec.NewerLevelException;
+import io.muster.gateway.Gateway;
 import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.metrics.Meters;
 import io.muster.node.WarmUp;
@@ -163,7 +164,7 @@ public final class MusterServer {
                         this::stopOnceStarted,
                         wallClock,
                         this::fatal,
-                        () -> gateway.flatMap(GatewayNode::certificateExpiry)));
+                        () -> gateway.map(GatewayNode::gateway).flatMap(Gateway::certificateExpiry)));
         coordinator = Optional.of(node);
         node.addChecks(readiness);
         if (node.endsStartWithin(GATEWAY_DELAY)) {
@@ -200,7 +201,7 @@ public final class MusterServer {
             if (config.node().has(Role.COORDINATOR)) {
                 WarmUp.run();
             }
-            gateway.ifPresent(GatewayNode::warmUp);
+            gateway.map(GatewayNode::gateway).ifPresent(Gateway::warmUp);
             LOG.info("the warm-up is done");
         } catch (RuntimeException e) {
             LOG.warn("the warm-up failed", e);
@@ -255,7 +256,7 @@ public final class MusterServer {
         try {
             expiryTimer.close();
             summary.ifPresent(StartSummary::close);
-            gateway.ifPresent(GatewayNode::withdraw);
+            gateway.map(GatewayNode::gateway).ifPresent(Gateway::withdraw);
             coordinator.ifPresent(handOver);
             gateway.ifPresent(GatewayNode::close);
             console.ifPresent(ConsoleServer::close);

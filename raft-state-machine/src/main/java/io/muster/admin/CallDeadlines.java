@@ -4,10 +4,12 @@ import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Deadline;
 import io.grpc.Status;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Keeps work within the deadline of the current call. Needs the call's gRPC context. */
 final class CallDeadlines {
@@ -45,5 +47,12 @@ final class CallDeadlines {
     /** Runs a later step in the current call's context, on whichever thread completes the step before. */
     static Executor sameCall() {
         return Context.current().fixedContextExecutor(Runnable::run);
+    }
+
+    /** The results of calls that run side by side, in their order. */
+    static <T> CompletableFuture<List<T>> all(Stream<CompletableFuture<T>> calls) {
+        List<CompletableFuture<T>> begun = calls.toList();
+        return CompletableFuture.allOf(begun.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> begun.stream().map(CompletableFuture::join).toList());
     }
 }

@@ -13,12 +13,12 @@ import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.session.ConnectedGateways;
 import io.muster.support.MusterVersion;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The admin calls behind {@code muster doctor}. They need no quorum and change nothing. */
 final class DoctorCalls {
@@ -57,14 +57,11 @@ final class DoctorCalls {
 
     private CompletableFuture<DiagnoseResponse> diagnose(ClusterStatusResponse status) {
         Map<String, Sample> samples = new ConcurrentHashMap<>();
-        List<CompletableFuture<NodeState>> nodes = status.getNodesList().stream()
-                .map(node -> node.getReachable() ? sample(node, samples) : CompletableFuture.completedFuture(node))
-                .toList();
-        return CompletableFuture.allOf(nodes.toArray(CompletableFuture<?>[]::new))
-                .thenApply(unused -> status.toBuilder()
-                        .clearNodes()
-                        .addAllNodes(nodes.stream().map(CompletableFuture::join).toList())
-                        .build())
+        Stream<CompletableFuture<NodeState>> nodes = status.getNodesList().stream()
+                .map(node -> node.getReachable() ? sample(node, samples) : CompletableFuture.completedFuture(node));
+        return CallDeadlines.all(nodes)
+                .thenApply(
+                        all -> status.toBuilder().clearNodes().addAllNodes(all).build())
                 .thenApply(checked -> Diagnosis.of(new ClusterReport(checked, samples)));
     }
 

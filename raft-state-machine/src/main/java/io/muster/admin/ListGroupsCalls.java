@@ -42,12 +42,9 @@ final class ListGroupsCalls {
         if (forwarded.isPresent()) {
             return ofShard(forwarded.getAsInt(), request, selection);
         }
-        List<CompletableFuture<ListGroupsResponse>> parts = IntStream.range(0, shards)
-                .mapToObj(shard -> orMissing(shard, ofShard(shard, request, selection)))
-                .toList();
-        return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
-                .thenApply(unused ->
-                        merge(parts.stream().map(CompletableFuture::join).toList(), request));
+        Stream<CompletableFuture<ListGroupsResponse>> parts =
+                IntStream.range(0, shards).mapToObj(shard -> orMissing(shard, ofShard(shard, request, selection)));
+        return CallDeadlines.all(parts).thenApply(all -> merge(all, request));
     }
 
     /** Up to one group more than a page holds, which shows whether another page follows. */

@@ -92,11 +92,7 @@ final class NodeStatusCalls {
     }
 
     private CompletableFuture<List<NodeState>> collect(Function<Peer, CompletableFuture<NodeState>> ask) {
-        List<CompletableFuture<NodeState>> states =
-                peers.all().stream().map(ask).toList();
-        return CompletableFuture.allOf(states.toArray(CompletableFuture<?>[]::new))
-                .thenApply(
-                        unused -> states.stream().map(CompletableFuture::join).toList());
+        return CallDeadlines.all(peers.all().stream().map(ask));
     }
 
     private CompletableFuture<NodeState> ofPeer(Peer peer, boolean digests, long timeoutMillis) {
@@ -142,20 +138,17 @@ final class NodeStatusCalls {
         return state.thenCompose(this::withClaims);
     }
 
-    /** A shard's own thread counts its claims. The status does not wait long for a busy one. */
     private CompletableFuture<NodeState> withClaims(NodeState state) {
-        List<CompletableFuture<AdminWire.ShardState>> shards = state.getShardsList().stream()
-                .map(shard -> node.countClaims(shard.getShard())
-                        .completeOnTimeout(Optional.empty(), CLAIMS_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-                        .thenApply(counts ->
-                                counts.map(some -> withCounts(shard, some)).orElse(shard)))
-                .toList();
-        return CompletableFuture.allOf(shards.toArray(CompletableFuture<?>[]::new))
-                .thenApply(unused -> state.toBuilder()
-                        .clearShards()
-                        .addAllShards(
-                                shards.stream().map(CompletableFuture::join).toList())
-                        .build());
+        return CallDeadlines.all(state.getShardsList().stream().map(this::withClaims))
+                .thenApply(shards ->
+                        state.toBuilder().clearShards().addAllShards(shards).build());
+    }
+
+    /** A shard's own thread counts its claims. The status does not wait long for a busy one. */
+    private CompletableFuture<AdminWire.ShardState> withClaims(AdminWire.ShardState shard) {
+        return node.countClaims(shard.getShard())
+                .completeOnTimeout(Optional.empty(), CLAIMS_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                .thenApply(counts -> counts.isEmpty() ? shard : withCounts(shard, counts.get()));
     }
 
     private static AdminWire.ShardState withCounts(AdminWire.ShardState shard, ClaimCounts counts) {

@@ -23,7 +23,6 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -57,7 +56,13 @@ final class AdminConnection implements ClientInterceptor, AutoCloseable {
     static Optional<String> probe(Address address, Duration timeout) {
         String message = address + " cannot be reached";
         int millis = (int) Math.min(timeout.toMillis(), Integer.MAX_VALUE);
-        for (InetAddress host : resolve(address)) {
+        InetAddress[] hosts;
+        try {
+            hosts = InetAddress.getAllByName(address.host());
+        } catch (UnknownHostException e) {
+            return Optional.of(message);
+        }
+        for (InetAddress host : hosts) {
             Socket socket = new Socket();
             try (socket) {
                 socket.connect(new InetSocketAddress(host, address.port()), millis);
@@ -74,14 +79,6 @@ final class AdminConnection implements ClientInterceptor, AutoCloseable {
             }
         }
         return Optional.of(message);
-    }
-
-    private static List<InetAddress> resolve(Address address) {
-        try {
-            return List.of(InetAddress.getAllByName(address.host()));
-        } catch (UnknownHostException e) {
-            return List.of();
-        }
     }
 
     AdminServiceBlockingStub stub() {

@@ -134,9 +134,8 @@ public final class AdminOptions {
         output.progress(line);
     }
 
-    /** The exception for wrong usage: its message is printed before the usage, and the exit code is 2. */
     public ParameterException usageError(String message) {
-        return new ParameterException(spec.commandLine(), message);
+        return output.usageError(message);
     }
 
     private int run(ToIntFunction<FailoverClient> command) {

@@ -8,6 +8,7 @@ import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The option {@code -o}, and the printing of answers and failures that goes with it. */
@@ -39,6 +40,11 @@ public final class OutputOptions {
         out.println(format == Format.json ? output.json() : output.text());
         out.flush();
         return output.exitCode();
+    }
+
+    /** The exception for wrong usage: its message is printed before the usage, and the exit code is 2. */
+    public ParameterException usageError(String message) {
+        return new ParameterException(spec.commandLine(), message);
     }
 
     /** Prints why the command failed; returns the exit code. */

@@ -22,11 +22,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code muster check-broker}. */
 @Command(
@@ -50,9 +47,6 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class CheckBrokerCommand implements Callable<Integer> {
     private static final String CLUSTER_NAME = "check";
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(
             paramLabel = "FILE",
@@ -90,13 +84,10 @@ public final class CheckBrokerCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (file == null && bootstrapServers.isEmpty() && properties == null) {
-            throw new ParameterException(
-                    spec.commandLine(), "Give a node's configuration file, or --bootstrap-server.");
+            throw output.usageError("Give a node's configuration file, or --bootstrap-server.");
         }
         if (!prefix.matches("[A-Za-z0-9._-]{0,200}")) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--prefix may hold letters, digits, '.', '_' and '-' only, at most 200 of them.");
+            throw output.usageError("--prefix may hold letters, digits, '.', '_' and '-' only, at most 200 of them.");
         }
         try {
             Upstream upstream = UpstreamSettings.read(file, bootstrapServers, properties);

@@ -18,11 +18,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code muster restore}. */
 @Command(
@@ -37,8 +34,6 @@ import picocli.CommandLine.Spec;
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class RestoreCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "FILE", description = "A file from muster backup.")
     private Path file;
@@ -55,7 +50,7 @@ public final class RestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (check == (configFile != null)) {
-            throw new ParameterException(spec.commandLine(), "give either --config FILE or --check");
+            throw output.usageError("give either --config FILE or --check");
         }
         try {
             return output.print(configFile == null ? checked() : restored(ConfigFile.read(configFile)));

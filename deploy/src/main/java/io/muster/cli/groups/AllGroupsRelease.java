@@ -9,6 +9,7 @@ import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.transport.ErrorDetails;
+import io.muster.support.DaemonThreads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /**
@@ -53,7 +53,7 @@ final class AllGroupsRelease {
                 .forEach(group ->
                         unfinished.put(group.getGroupId(), new GroupRelease(group.getGroupId(), awaitsMembers)));
         progress.accept("Releasing " + unfinished.size() + " group(s).");
-        ExecutorService callers = Executors.newFixedThreadPool(CONCURRENT_CALLS);
+        ExecutorService callers = DaemonThreads.pool("release", CONCURRENT_CALLS);
         try {
             if (!nodes.read(stub -> repeatRounds(stub, callers))) {
                 progress.accept("Stopped waiting: --timeout is over.");

@@ -95,8 +95,7 @@ final class GroupList {
     }
 
     Output fetch(AdminServiceBlockingStub stub, ListGroupsRequest first) {
-        Listing listing = read(stub, first, limit);
-        return show(listing.groups(), listing.missingShards(), listing.more());
+        return show(read(stub, first, limit));
     }
 
     /** Every group, without a filter. */
@@ -122,7 +121,9 @@ final class GroupList {
                 groups.subList(0, Math.min(limit, groups.size())), missing, !token.isEmpty() || groups.size() > limit);
     }
 
-    private static Output show(List<GroupListing> groups, Set<Integer> missing, boolean more) {
+    private static Output show(Listing listing) {
+        List<GroupListing> groups = listing.groups();
+        Set<Integer> missing = listing.missingShards();
         Table table = new Table("GROUP", "TYPE", "STATE", "EPOCH", "MEMBERS");
         groups.forEach(group -> table.row(
                 group.getGroupId(),
@@ -131,7 +132,7 @@ final class GroupList {
                 group.getGroupEpoch(),
                 group.getMembers()));
         String text = table.toString();
-        if (more) {
+        if (listing.more()) {
             text += System.lineSeparator() + "Not shown: the groups beyond --limit.";
         }
         if (!missing.isEmpty()) {
@@ -141,7 +142,7 @@ final class GroupList {
         Json json = new Json()
                 .putEach("groups", groups, GroupJson::listing)
                 .put("missingShards", missing)
-                .put("more", more);
+                .put("more", listing.more());
         return new Output(text, json, missing.isEmpty() ? 0 : INCOMPLETE_EXIT);
     }
 

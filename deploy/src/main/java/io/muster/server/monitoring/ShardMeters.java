@@ -1,8 +1,10 @@
 package io.muster.server.monitoring;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.micrometer.core.instrument.Timer;
 import io.muster.capacity.DiskReading;
 import io.muster.capacity.DiskState;
+import io.muster.capacity.ShardSizes;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
@@ -26,13 +28,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Publishes what the coordinator, Raft and the store know of one shard. A scrape asks nothing of the shard's thread. */
 public final class ShardMeters {
-    /** The gauges of one scrape share a census. */
-    private static final long CENSUS_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** The gauges of one scrape share one count of the groups. */
+    private static final long COUNT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final int shard;
     private final NodeShards shards;
     private final Meters meters;
-    private @Nullable GroupCounts census;
+
+    @GuardedBy("this")
+    private @Nullable GroupCounts counts;
+
+    @GuardedBy("this")
     private long countedNanos;
 
     private ShardMeters(int shard, NodeShards shards, Meters meters) {
@@ -129,10 +135,16 @@ public final class ShardMeters {
     private void registerGroups() {
         for (GroupType type : GroupType.values()) {
             Meters ofType = meters.with("protocol", type);
-            ofType.gauge("muster.coordinator.members", "Members of groups", () -> census().members(type));
+            ofType.gauge(
+                    "muster.coordinator.members",
+                    "Members of groups",
+                    () -> groupCounts().members(type));
             for (GroupState state : EnumSet.complementOf(EnumSet.of(GroupState.DEAD))) {
                 ofType.with("state", state)
-                        .gauge("muster.coordinator.groups", "Groups", () -> census().groups(type, state));
+                        .gauge(
+                                "muster.coordinator.groups",
+                                "Groups",
+                                () -> groupCounts().groups(type, state));
             }
         }
         registerClaims(ClaimStatus.HELD, ClaimCounts::held);
@@ -156,11 +168,12 @@ public final class ShardMeters {
                 .gauge(
                         "muster.coordinator.claims",
                         "Claims of groups on the brokers",
-                        () -> count.applyAsLong(census().claims()));
+                        () -> count.applyAsLong(groupCounts().claims()));
     }
 
     private void registerRaft(RatisNode raft) {
         Supplier<ShardStatus> status = () -> raft.status(shard);
+        Supplier<ShardSizes> sizes = () -> raft.sizes(shard);
         meters.flag("muster.raft.has.leader", "Whether this node knows a leader", () -> shards.hasLeader(shard));
         meters.flag(
                 "muster.raft.is.leader",
@@ -170,41 +183,31 @@ public final class ShardMeters {
                 "muster.raft.leader.changes",
                 "Elected leaders that this node has seen",
                 () -> status.get().leaderChanges());
-        meters.gauge("muster.raft.term", "The current term", () -> status.get().term());
-        meters.gauge(
-                "muster.raft.commit.index",
-                "The last committed entry",
-                () -> status.get().commitIndex());
-        meters.gauge(
-                "muster.raft.applied.index",
-                "The last entry in the store",
-                () -> status.get().appliedIndex());
-        meters.gauge(
-                "muster.raft.snapshot.index",
-                "The last entry in a snapshot",
-                () -> status.get().snapshotIndex());
-        meters.gauge(
-                "muster.raft.log.size.bytes",
-                "Size of the log's files",
-                () -> raft.sizes(shard).logBytes());
-        meters.gauge(
-                "muster.store.size.bytes",
-                "Size of the store's files",
-                () -> raft.sizes(shard).storeBytes());
-        meters.gauge(
+        gauge("muster.raft.term", "The current term", status, ShardStatus::term);
+        gauge("muster.raft.commit.index", "The last committed entry", status, ShardStatus::commitIndex);
+        gauge("muster.raft.applied.index", "The last entry in the store", status, ShardStatus::appliedIndex);
+        gauge("muster.raft.snapshot.index", "The last entry in a snapshot", status, ShardStatus::snapshotIndex);
+        gauge("muster.raft.log.size.bytes", "Size of the log's files", sizes, ShardSizes::logBytes);
+        gauge("muster.store.size.bytes", "Size of the store's files", sizes, ShardSizes::storeBytes);
+        gauge(
                 "muster.raft.snapshot.size.bytes",
                 "Size of the snapshots' files that the store does not share",
-                () -> raft.sizes(shard).snapshotBytes());
+                sizes,
+                ShardSizes::snapshotBytes);
         Timer commits =
                 meters.histogram("muster.raft.commit.duration", "Time from a proposal until the leader has applied it");
         raft.log(shard).observeCommits(nanos -> commits.record(nanos, TimeUnit.NANOSECONDS));
     }
 
-    private synchronized GroupCounts census() {
-        if (census == null || System.nanoTime() - countedNanos > CENSUS_NANOS) {
-            census = shards.leader(shard).groupCounts();
+    private <T> void gauge(String name, String help, Supplier<T> source, ToLongFunction<T> value) {
+        meters.gauge(name, help, () -> value.applyAsLong(source.get()));
+    }
+
+    private synchronized GroupCounts groupCounts() {
+        if (counts == null || System.nanoTime() - countedNanos > COUNT_INTERVAL_NANOS) {
+            counts = shards.leader(shard).groupCounts();
             countedNanos = System.nanoTime();
         }
-        return census;
+        return counts;
     }
 }

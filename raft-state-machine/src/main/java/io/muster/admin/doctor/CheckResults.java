@@ -45,12 +45,11 @@ final class CheckResults {
 
     /** For example {@code 45s on node1, node2; 30s on node3}. */
     static String byValue(Map<String, String> valuesByNode) {
-        Map<String, List<String>> nodes = new TreeMap<>();
+        Map<String, String> nodes = new TreeMap<>();
         new TreeMap<>(valuesByNode)
-                .forEach((node, value) -> nodes.computeIfAbsent(value, unused -> new ArrayList<>())
-                        .add(node));
+                .forEach((node, value) -> nodes.merge(value, node, (some, next) -> some + ", " + next));
         return nodes.entrySet().stream()
-                .map(each -> each.getKey() + " on " + String.join(", ", each.getValue()))
+                .map(each -> each.getKey() + " on " + each.getValue())
                 .collect(Collectors.joining("; "));
     }
 

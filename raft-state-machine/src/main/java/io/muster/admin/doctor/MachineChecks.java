@@ -1,8 +1,10 @@
 package io.muster.admin.doctor;
 
+import static io.muster.support.ByteSizes.MEGABYTE;
+
 import io.muster.admin.doctor.ClusterReport.Sample;
 import io.muster.core.collection.SafeCopies;
-import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
+import io.muster.rpc.proto.AdminWire.NodeFactsResponse.Certificate;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +19,7 @@ import java.util.TreeMap;
 
 /** Checks each node's machine and files. Nodes of an older release report nothing, and are left out. */
 final class MachineChecks {
-    private static final long MEGABYTE = 1024 * 1024;
+
     private static final Duration RENEW_SOON = Duration.ofDays(30);
     private static final Duration RENEW_NOW = Duration.ofDays(2);
     private static final long TOLERATED_SKEW_MILLIS = 2_000;
@@ -50,30 +52,31 @@ final class MachineChecks {
     }
 
     static void certificates(ClusterReport report, CheckResults results) {
-        report.facts()
-                .forEach((node, sample) -> sample.facts().getCertificatesList().forEach(certificate -> {
-                    Duration left = Duration.ofMillis(certificate.getExpiresAtMillis() - sample.sentAtMillis());
-                    String summary = "%s of %s %s at %s"
-                            .formatted(
-                                    nameOf(certificate.getKind()),
-                                    node,
-                                    left.isNegative() ? "expired" : "expires",
-                                    time(certificate.getExpiresAtMillis()));
-                    if (left.compareTo(RENEW_NOW) < 0) {
-                        results.problem(summary, renewalOf(certificate.getKind()));
-                    } else if (left.compareTo(RENEW_SOON) < 0) {
-                        results.warning(summary, renewalOf(certificate.getKind()));
-                    }
-                }));
+        report.facts().forEach((node, sample) -> {
+            for (Certificate certificate : sample.facts().getCertificatesList()) {
+                Duration left = Duration.ofMillis(certificate.getExpiresAtMillis() - sample.sentAtMillis());
+                String summary = "%s of %s %s at %s"
+                        .formatted(
+                                nameOf(certificate.getKind()),
+                                node,
+                                left.isNegative() ? "expired" : "expires",
+                                time(certificate.getExpiresAtMillis()));
+                if (left.compareTo(RENEW_NOW) < 0) {
+                    results.problem(summary, renewalOf(certificate.getKind()));
+                } else if (left.compareTo(RENEW_SOON) < 0) {
+                    results.warning(summary, renewalOf(certificate.getKind()));
+                }
+            }
+        });
         Optional<Long> first = report.facts().values().stream()
                 .flatMap(sample -> sample.facts().getCertificatesList().stream())
-                .map(NodeFactsResponse.Certificate::getExpiresAtMillis)
+                .map(Certificate::getExpiresAtMillis)
                 .min(Comparator.naturalOrder());
         results.okIfEmpty(first.map(millis -> "the first expires at " + time(millis))
                         .orElse("none in use") + " on " + checkedNodes(report));
     }
 
-    private static String nameOf(NodeFactsResponse.Certificate.Kind kind) {
+    private static String nameOf(Certificate.Kind kind) {
         return switch (kind) {
             case KIND_NODE -> "the cluster certificate";
             case KIND_AUTHORITY -> "the cluster's CA";
@@ -82,7 +85,7 @@ final class MachineChecks {
         };
     }
 
-    private static String renewalOf(NodeFactsResponse.Certificate.Kind kind) {
+    private static String renewalOf(Certificate.Kind kind) {
         return switch (kind) {
             case KIND_NODE ->
                 "Issue a new one with muster certs --ca, put it into cluster.tlsDirectory, and restart the node.";
@@ -120,11 +123,11 @@ final class MachineChecks {
     /** A note, because a change of the configuration is rolled like an upgrade. A key that only some releases have is compared among these. */
     static void configuration(ClusterReport report, CheckResults results) {
         Map<String, Map<String, String>> byKey = new TreeMap<>();
-        report.facts()
-                .forEach((node, sample) -> sample.facts()
-                        .getSettingsMap()
-                        .forEach((key, value) -> byKey.computeIfAbsent(key, unused -> new TreeMap<>())
-                                .put(node, value)));
+        report.facts().forEach((node, sample) -> {
+            Map<String, String> settings = sample.facts().getSettingsMap();
+            settings.forEach((key, value) ->
+                    byKey.computeIfAbsent(key, unused -> new TreeMap<>()).put(node, value));
+        });
         byKey.forEach((key, values) -> {
             if (SafeCopies.setOf(values.values()).size() > 1) {
                 results.note(
