@@ -281,7 +281,10 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
         if (opened == null) {
             throw new InvalidFrameException("the first frame must be a hello");
         }
-        frame.getRefusalsList().forEach(tally -> opened.refused(RefusalCodec.decode(tally)));
+        if (frame.getRefusalsCount() > 0) {
+            opened.refusals(
+                    frame.getRefusalsList().stream().map(RefusalCodec::decode).toList());
+        }
         if (frame.hasPresence() || frame.getPulse()) {
             silence.expectPings();
         }
@@ -326,7 +329,8 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
 
     /** A stream that ended meanwhile leaves no session behind. */
     private void open() {
-        CoordinatorSession opened = CoordinatorSession.open(this, gateways, shards);
+        CoordinatorSession opened = new CoordinatorSession(this, gateways, shards);
+        opened.open();
         node.nodes().follow(nodesListener);
         boolean ended;
         synchronized (this) {

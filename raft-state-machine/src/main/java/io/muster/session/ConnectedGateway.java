@@ -2,9 +2,7 @@ package io.muster.session;
 
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.value.ClaimMarks;
-import io.muster.support.MusterVersion;
 import java.util.List;
 import java.util.Set;
 
@@ -16,23 +14,17 @@ public interface ConnectedGateway {
     /** Unique over the life of the gateway's process. */
     String gatewayId();
 
-    /** The version of Muster that the gateway runs; empty if it is too old to say. A gateway in this process has this one's. */
-    default String version() {
-        return MusterVersion.current();
-    }
+    /** The version of Muster that the gateway runs; empty if it is too old to say. */
+    String version();
 
     /** The highest feature level that the gateway's version knows. */
-    default int supportedFeatureLevel() {
-        return FeatureLevel.SUPPORTED;
-    }
+    int supportedFeatureLevel();
 
     /** Whether the gateway can take more messages without queueing. */
     boolean isReady();
 
     /** Whether the gateway's ping is overdue, so that its process may have stopped. It gets work only if no other can take it. */
-    default boolean isIdle() {
-        return false;
-    }
+    boolean isIdle();
 
     /** Who leads a shard: for every shard at the start, then on each change. */
     void leadership(ShardLeadership leadership);

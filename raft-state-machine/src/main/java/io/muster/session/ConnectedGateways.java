@@ -107,12 +107,12 @@ public final class ConnectedGateways implements ShardAnnouncements {
 
     @Override
     public void owned(int shard, long term, String groupId) {
-        owned.change(shard, Set.of(groupId), Set.of(), connected);
+        owned.change(shard, groupId, true, connected);
     }
 
     @Override
     public void disowned(int shard, long term, String groupId) {
-        owned.change(shard, Set.of(), Set.of(groupId), connected);
+        owned.change(shard, groupId, false, connected);
     }
 
     /** The problems reported by connected gateways, each with the gateway's id. */
@@ -166,8 +166,10 @@ public final class ConnectedGateways implements ShardAnnouncements {
         return claims;
     }
 
-    GatewayDirectory directory() {
-        return directory;
+    void onPresence(ConnectedGateway gateway, GatewayPresence presence) {
+        if (connected.contains(gateway)) {
+            directory.onPresence(gateway, presence);
+        }
     }
 
     TopicLeases topics() {

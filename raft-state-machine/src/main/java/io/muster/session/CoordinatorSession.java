@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Handles one gateway's requests and reports, over gRPC or in process. While the session is open, the gateway receives leaderships,
  * owned groups and upstream work. Thread-safe and non-blocking.
  */
-public final class CoordinatorSession implements AutoCloseable {
+public final class CoordinatorSession implements GatewayReports, AutoCloseable {
     /** How many requests of one gateway may be unanswered. */
     public static final int MAX_IN_FLIGHT = 4_096;
 
@@ -30,18 +30,16 @@ public final class CoordinatorSession implements AutoCloseable {
     private final LocalShards shards;
     private final ShardRouter router;
 
-    private CoordinatorSession(ConnectedGateway gateway, ConnectedGateways gateways, LocalShards shards) {
+    public CoordinatorSession(ConnectedGateway gateway, ConnectedGateways gateways, LocalShards shards) {
         this.gateway = gateway;
         this.gateways = gateways;
         this.shards = shards;
         this.router = new ShardRouter(shards.count());
     }
 
-    /** Opens a session, and sends the gateway the current state before returning. */
-    public static CoordinatorSession open(ConnectedGateway gateway, ConnectedGateways gateways, LocalShards shards) {
-        CoordinatorSession session = new CoordinatorSession(gateway, gateways, shards);
+    /** Connects the gateway, and sends it the current state before returning. */
+    public void open() {
         gateways.add(gateway);
-        return session;
     }
 
     /** Submits a command. The answer comes once, on any thread, possibly before this returns. */
@@ -84,34 +82,34 @@ public final class CoordinatorSession implements AutoCloseable {
                 new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, "internal error: " + failure));
     }
 
-    /** The outcome of a claim operation that the gateway was given. */
+    @Override
     public void claimReported(long operationId, ClaimOutcome outcome) {
         gateways.claims().onReport(gateway, operationId, outcome);
     }
 
-    /** Receives the gateway's topic report under a lease. */
+    @Override
     public void topicsReported(int shard, long lease, TopicReport report) {
         gateways.topics().onReport(gateway, shard, lease, report);
     }
 
-    /** A CreateTopics, DeleteTopics or CreatePartitions went through the gateway. */
+    @Override
     public void topicsChanged(Set<String> names, Set<String> deleted) {
         gateways.topics().onTopicsChanged(names, deleted);
     }
 
-    /** Replaces the gateway's warnings for operators. */
+    @Override
     public void setWarnings(List<String> lines) {
         gateways.warnings(gateway, lines);
     }
 
-    /** Takes the gateway's latest count of some refusals. */
-    public void refused(RefusalTally tally) {
-        gateways.refusals().put(tally);
+    @Override
+    public void refusals(List<RefusalTally> tallies) {
+        tallies.forEach(gateways.refusals()::put);
     }
 
-    /** Notes where the gateway takes clients, and sends it the live gateways. */
+    @Override
     public void presence(GatewayPresence presence) {
-        gateways.directory().onPresence(gateway, presence);
+        gateways.onPresence(gateway, presence);
     }
 
     /** The gateway keeps up again, see {@link ConnectedGateway#isReady}. */

@@ -1,5 +1,6 @@
 package io.muster.session;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.session.ConnectedGateway.OwnedChange;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,7 +13,10 @@ import java.util.TreeSet;
 final class OwnedGroups {
     private static final int IDS_PER_FRAME = 2_000;
 
+    @GuardedBy("this")
     private final Map<Integer, Shard> shards = new HashMap<>();
+
+    @GuardedBy("this")
     private final Map<ConnectedGateway, Set<Integer>> behind = new HashMap<>();
 
     private record Shard(long term, TreeSet<String> groupIds) {}
@@ -22,23 +26,18 @@ final class OwnedGroups {
         gateways.forEach(gateway -> sendSnapshot(shard, gateway));
     }
 
-    synchronized void change(int shard, Set<String> added, Set<String> removed, List<ConnectedGateway> gateways) {
+    synchronized void change(int shard, String groupId, boolean exists, List<ConnectedGateway> gateways) {
         Shard known = shards.get(shard);
         if (known == null) {
             return;
         }
-        known.groupIds().removeAll(removed);
+        List<String> added = exists ? List.of(groupId) : List.of();
+        List<String> removed = exists ? List.of() : List.of(groupId);
+        removed.forEach(known.groupIds()::remove);
         known.groupIds().addAll(added);
-        OwnedChange change = new OwnedChange(
-                shard,
-                known.term(),
-                false,
-                false,
-                false,
-                List.copyOf(new TreeSet<>(added)),
-                List.copyOf(new TreeSet<>(removed)));
+        OwnedChange change = new OwnedChange(shard, known.term(), false, false, false, added, removed);
         for (ConnectedGateway gateway : gateways) {
-            if (gateway.isReady() && !isBehind(gateway, shard)) {
+            if (gateway.isReady() && !behind.getOrDefault(gateway, Set.of()).contains(shard)) {
                 gateway.ownedGroups(change);
             } else {
                 behind.computeIfAbsent(gateway, key -> new TreeSet<>()).add(shard);
@@ -66,12 +65,7 @@ final class OwnedGroups {
         behind.remove(gateway);
     }
 
-    private boolean isBehind(ConnectedGateway gateway, int shard) {
-        Set<Integer> missed = behind.get(gateway);
-        return missed != null && missed.contains(shard);
-    }
-
-    private void sendSnapshot(int shard, ConnectedGateway gateway) {
+    private synchronized void sendSnapshot(int shard, ConnectedGateway gateway) {
         Shard known = shards.get(shard);
         if (known == null) {
             return;

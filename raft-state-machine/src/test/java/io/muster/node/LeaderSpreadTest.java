@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.cluster.ClusterIdentity;
+import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.CoordinatorConfig;
@@ -18,6 +19,7 @@ import io.muster.session.ConnectedGateway;
 import io.muster.session.CoordinatorSession;
 import io.muster.session.GatewayPresence;
 import io.muster.session.ShardLeadership;
+import io.muster.support.MusterVersion;
 import io.muster.testing.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -168,7 +170,7 @@ final class LeaderSpreadTest {
     private void stopSecondNodeDuringATransferToIt() {
         NodeShards leader = nodes.get("n1").shards();
         SuccessorStopper gateway = new SuccessorStopper();
-        var unused = CoordinatorSession.open(gateway, leader.gateways(), leader);
+        new CoordinatorSession(gateway, leader.gateways(), leader).open();
         // A transfer to a lagging successor has no drain. The shard then returns, and is transferred again.
         await().atMost(TIMEOUT)
                 .pollInSameThread()
@@ -191,6 +193,21 @@ final class LeaderSpreadTest {
             if (!leadership.here() && Thread.currentThread().equals(test) && nodes.containsKey("n2")) {
                 assertThatCode(nodes.remove("n2")::stop).doesNotThrowAnyException();
             }
+        }
+
+        @Override
+        public String version() {
+            return MusterVersion.current();
+        }
+
+        @Override
+        public int supportedFeatureLevel() {
+            return FeatureLevel.SUPPORTED;
+        }
+
+        @Override
+        public boolean isIdle() {
+            return false;
         }
 
         @Override

@@ -3,13 +3,13 @@ package io.muster.gateway;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
-import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.coordinator.FakeCoordinator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** A coordinator without groups. */
-public class NoGroups implements Coordinator {
+public class NoGroups extends FakeCoordinator {
     @Override
     public CompletableFuture<Response> submit(Command command) {
         return CompletableFuture.completedFuture(

@@ -8,20 +8,26 @@ import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
+import io.muster.core.value.ShardTime;
 import io.muster.core.value.Topology.InternalTopic;
+import io.muster.gateway.coordinator.AdvertisedGateway;
+import io.muster.gateway.coordinator.ClientRefusal;
 import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.coordinator.ObservedGroups;
 import io.muster.runtime.query.GroupSummary;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.BooleanSupplier;
 
 /** A coordinator that owns one group, accepts every heartbeat of it and notes the topics it is told of. */
 final class ScriptedGroups implements Coordinator {
     static final String OWNED = "owned";
 
     final Set<String> touched = new ConcurrentSkipListSet<>();
+    private final ObservedGroups observed = new ObservedGroups(System::nanoTime);
 
     @Override
     public CompletableFuture<Response> submit(Command command) {
@@ -56,6 +62,38 @@ final class ScriptedGroups implements Coordinator {
     public void topicsChanged(Set<String> names, Set<String> deleted) {
         touched.addAll(names);
     }
+
+    @Override
+    public CompletableFuture<Response> submit(Command command, BooleanSupplier wanted) {
+        return wanted.getAsBoolean()
+                ? submit(command)
+                : CompletableFuture.completedFuture(new Response.Refused(
+                        GroupError.COORDINATOR_NOT_AVAILABLE, "The request has waited too long in the gateway."));
+    }
+
+    @Override
+    public boolean hasLeader(String groupId) {
+        return true;
+    }
+
+    @Override
+    public ObservedGroups observedGroups() {
+        return observed;
+    }
+
+    @Override
+    public List<ShardTime> shardTimes() {
+        return List.of();
+    }
+
+    @Override
+    public void setWarnings(List<String> lines) {}
+
+    @Override
+    public void recordRefusal(ClientRefusal refusal) {}
+
+    @Override
+    public void advertise(AdvertisedGateway gateway) {}
 
     /** Asks for an internal topic with the member's name. */
     private static Response askingForATopic(String memberId) {

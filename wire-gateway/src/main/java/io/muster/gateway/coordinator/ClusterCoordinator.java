@@ -6,6 +6,7 @@ import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
+import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.message.ObservedGroup;
@@ -22,12 +23,16 @@ import io.muster.session.CoordinatorAnswer;
 import io.muster.session.GatewayPresence;
 import io.muster.session.LocalCoordinator;
 import io.muster.session.ShardLeadership;
+import io.muster.support.MusterVersion;
 import io.muster.support.Timers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -40,10 +45,10 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     private final CoordinatorClientConfig config;
     private final ClaimExecutor claims;
     private final LeasedTopics topics;
-    private final ShardRouting routing = new ShardRouting();
+    private final ShardRouting routing;
     private final OwnedGroupIds owned = new OwnedGroupIds();
     private final ObservedGroups observed;
-    private final KnownShardTimes times = new KnownShardTimes();
+    private final Map<Integer, ShardTime> times = new ConcurrentHashMap<>();
     private final PresenceExchange presences;
     private final AtomicLong lastNumber = new AtomicLong();
     private final NodeTransport transport;
@@ -66,6 +71,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     ClusterCoordinator(
             CoordinatorClientConfig config, NodeTransport transport, ClaimExecutor claims, TopicWatcher topics) {
         this.config = config;
+        this.routing = new ShardRouting(config.cluster().shards());
         this.transport = transport;
         this.timer = transport.timers();
         this.claims = claims;
@@ -73,14 +79,9 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         this.observed = new ObservedGroups(timer::nanoTime);
         this.presences = new PresenceExchange(routing::hasAllLeaders, timer::nanoTime);
         this.refusals = new RefusalReports(config.gatewayId(), (step, delayMillis) -> timer.after(delayMillis, step));
-        transport.connect(new NodeEventListener());
+        transport.connect(NodeEventListener::new);
         timer.every(TICK_MILLIS, () -> routing.expire(timer.nanoTime()));
         timer.every(GatewayPresence.INTERVAL.toMillis(), presences::announce);
-    }
-
-    @Override
-    public CompletableFuture<Response> submit(Command command) {
-        return submit(command, () -> true);
     }
 
     @Override
@@ -106,7 +107,6 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     private Command forItsShard(Command command) {
         return command instanceof MemberRequest request
                         && request.connection().timesAtOpen().size() > 1
-                        && routing.shards() > 0
                 ? request.withConnection(request.connection().forShard(routing.shardOf(command.groupId())))
                 : command;
     }
@@ -144,14 +144,11 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
 
     @Override
     public boolean owns(String groupId) {
-        return routing.shards() > 0 && owned.contains(routing.shardOf(groupId), groupId);
+        return owned.contains(routing.shardOf(groupId), groupId);
     }
 
     @Override
     public boolean ownershipKnown(String groupId) {
-        if (routing.shards() == 0) {
-            return false;
-        }
         int shard = routing.shardOf(groupId);
         return owned.hasSnapshotSince(shard, routing.leaderTerm(shard));
     }
@@ -173,7 +170,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
 
     /** The announcement of the group may lag behind the leader's question, so the question itself begins the interception. */
     private ObservedGroup observe(String groupId, ClaimOperation.AskGateways asked) {
-        if (asked.intercepts() && routing.shards() > 0) {
+        if (asked.intercepts()) {
             owned.add(routing.shardOf(groupId), groupId);
         }
         return asked.intercepts() && !owns(groupId) ? ObservedGroup.UNKNOWN : observed.of(groupId);
@@ -181,12 +178,12 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
 
     @Override
     public List<ShardTime> shardTimes() {
-        return times.latest();
+        return List.copyOf(times.values());
     }
 
     @Override
     public CompletableFuture<GroupListings> listGroups() {
-        int shards = routing.shards();
+        int shards = routing.hasReachedANode() ? config.cluster().shards() : 0;
         CompletableFuture<GroupListings> all =
                 CompletableFuture.completedFuture(new GroupListings(List.of(), shards > 0));
         for (int shard = 0; shard < shards; shard++) {
@@ -202,13 +199,13 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
 
     @Override
     public void topicsChanged(Set<String> names, Set<String> deleted) {
-        transport.sessions().forEach(session -> session.topicsChanged(names, deleted));
+        transport.sessions().forEach(session -> session.reports().topicsChanged(names, deleted));
     }
 
     @Override
     public void setWarnings(List<String> lines) {
         warnings = List.copyOf(lines);
-        transport.sessions().forEach(session -> session.setWarnings(lines));
+        transport.sessions().forEach(session -> session.reports().setWarnings(lines));
     }
 
     @Override
@@ -232,9 +229,25 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         return transport.nodes();
     }
 
-    /** 0 if no leader is known. */
-    private long leaderTermOf(String groupId) {
-        return routing.shards() == 0 ? 0 : routing.leaderTerm(routing.shardOf(groupId));
+    private void startClaim(NodeSession session, RequestedClaim task) {
+        if (task.operation() instanceof ClaimOperation.AskGateways asked) {
+            session.reports()
+                    .claimReported(task.operationId(), new ClaimOutcome.Observed(observe(task.groupId(), asked)));
+            return;
+        }
+        long startedNanos = timer.nanoTime();
+        long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(task.timeoutMillis());
+        // A later leader knows nothing of this operation: a deferred join would leave a claim without an owner.
+        claims.start(
+                new ClaimExecutor.Task(task.groupId(), task.operation(), task.marks()),
+                () -> session.hasEnded()
+                        || timer.nanoTime() - startedNanos > timeoutNanos
+                        || routing.leaderTerm(routing.shardOf(task.groupId())) > task.term(),
+                outcome -> session.reports().claimReported(task.operationId(), outcome));
+    }
+
+    private void advance(ShardTime time) {
+        times.merge(time.shard(), time, (known, now) -> now.hasReached(known) ? now : known);
     }
 
     private void ask(Question question, long deadlineNanos, Consumer<CoordinatorAnswer> answer) {
@@ -268,81 +281,112 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         return new GroupListings(groups, sum.complete());
     }
 
-    /** Handles what the nodes send. */
-    private final class NodeEventListener implements NodeSession.Events {
+    /** Handles what one node sends. */
+    private final class NodeEventListener implements NodeSession.Listener {
+        private final NodeSession session;
+        private final Executor eventThread;
+
+        NodeEventListener(NodeSession session, Executor eventThread) {
+            this.session = session;
+            this.eventThread = eventThread;
+        }
+
         @Override
-        public void onOpened(NodeSession session, int shards, int maxInFlight) {
-            routing.onOpened(session, shards, maxInFlight);
-            session.setWarnings(warnings);
+        public String gatewayId() {
+            return config.gatewayId();
+        }
+
+        @Override
+        public String version() {
+            return MusterVersion.current();
+        }
+
+        @Override
+        public int supportedFeatureLevel() {
+            return FeatureLevel.SUPPORTED;
+        }
+
+        @Override
+        public boolean isIdle() {
+            return false;
+        }
+
+        /** Always ready, because a node sends few messages. */
+        @Override
+        public boolean isReady() {
+            return !session.hasEnded();
+        }
+
+        @Override
+        public void onOpened(int maxInFlight) {
+            routing.onOpened(session, maxInFlight);
+            session.reports().setWarnings(warnings);
             presences.onOpened(session);
             refusals.onOpened(session, System.currentTimeMillis());
         }
 
+        /** Redirects are deferred too: one that arrives while its request is being sent would cause endless resends. */
         @Override
-        public void onAnswer(NodeSession session, long number, CoordinatorAnswer answer) {
-            routing.onAnswer(session, number, answer);
+        public void onAnswer(long number, CoordinatorAnswer answer) {
+            if (answer.isCheapToDeliver()) {
+                routing.onAnswer(session, number, answer);
+            } else {
+                eventThread.execute(() -> routing.onAnswer(session, number, answer));
+            }
         }
 
         @Override
-        public void onLeadership(NodeSession session, ShardLeadership leadership) {
-            leadership.time().ifPresent(times::advance);
-            routing.onLeadership(session, leadership);
+        public void leadership(ShardLeadership leadership) {
+            eventThread.execute(() -> {
+                leadership.time().ifPresent(ClusterCoordinator.this::advance);
+                routing.onLeadership(session, leadership);
+            });
         }
 
         @Override
-        public void onOwnedGroups(NodeSession session, OwnedChange change) {
+        public void ownedGroups(OwnedChange change) {
             change.removed().forEach(observed::released);
             owned.accept(session, change);
         }
 
         @Override
-        public void onClaimRequest(NodeSession session, RequestedClaim task) {
-            if (task.operation() instanceof ClaimOperation.AskGateways asked) {
-                session.claimReported(task.operationId(), new ClaimOutcome.Observed(observe(task.groupId(), asked)));
-                return;
-            }
-            long startedNanos = timer.nanoTime();
-            long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(task.timeoutMillis());
-            // A later leader knows nothing of this operation: a deferred join would leave a claim without an owner.
-            claims.start(
-                    new ClaimExecutor.Task(task.groupId(), task.operation(), task.marks()),
-                    () -> session.hasEnded()
-                            || timer.nanoTime() - startedNanos > timeoutNanos
-                            || leaderTermOf(task.groupId()) > task.term(),
-                    outcome -> session.claimReported(task.operationId(), outcome));
+        public void claim(RequestedClaim task) {
+            eventThread.execute(() -> startClaim(session, task));
         }
 
         @Override
-        public void onTopicLease(NodeSession session, LeasedWatch watch) {
-            topics.onLease(session, watch);
+        public void topics(LeasedWatch watch) {
+            eventThread.execute(() -> topics.onLease(session, watch));
         }
 
         @Override
-        public void onTopicRefresh(NodeSession session, TopicRefresh refresh) {
-            topics.refresh(session, refresh);
+        public void refreshTopics(TopicRefresh refresh) {
+            eventThread.execute(() -> topics.refresh(session, refresh));
         }
 
         @Override
-        public void onLiveGateways(NodeSession session, List<GatewayPresence> gateways) {
-            presences.onLiveGateways(session, gateways);
+        public void liveGateways(List<GatewayPresence> gateways) {
+            eventThread.execute(() -> presences.onLiveGateways(session, gateways));
         }
 
         @Override
         public void onNodes(NodeDirectory directory) {
-            transport.nodes().offer(directory);
+            eventThread.execute(() -> transport.nodes().offer(directory));
         }
 
         @Override
-        public void onReady(NodeSession session) {
-            routing.onReady(session);
+        public void onReady() {
+            eventThread.execute(() -> routing.onReady(session));
         }
 
         @Override
-        public void onClosed(NodeSession session) {
-            routing.closed(session);
-            owned.onClosed(session);
-            topics.onClosed(session);
-            presences.onClosed(session);
+        public void onClosed() {
+            eventThread.execute(() -> {
+                routing.onClosed(session);
+                owned.onClosed(session);
+                topics.onClosed(session);
+                presences.onClosed(session);
+            });
         }
     }
 }

@@ -2,7 +2,6 @@ package io.muster.gateway.coordinator;
 
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
-import io.muster.core.value.GroupError;
 import io.muster.core.value.ShardTime;
 import io.muster.runtime.query.GroupSummary;
 import java.util.List;
@@ -17,19 +16,16 @@ public interface Coordinator {
      * when the outcome is unknown, it is answered {@link Response.Refused} with NOT_COORDINATOR or COORDINATOR_NOT_AVAILABLE. Completes
      * on any thread, maybe the shard's: what takes long is done elsewhere.
      */
-    CompletableFuture<Response> submit(Command command);
+    default CompletableFuture<Response> submit(Command command) {
+        return submit(command, () -> true);
+    }
 
     /**
      * The same for a client that may give the command up while it waits for a leader.
      *
      * @param wanted asked directly before the command is sent, on any thread; if not, the answer is COORDINATOR_NOT_AVAILABLE
      */
-    default CompletableFuture<Response> submit(Command command, BooleanSupplier wanted) {
-        return wanted.getAsBoolean()
-                ? submit(command)
-                : CompletableFuture.completedFuture(
-                        new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, PendingRequest.STALE));
-    }
+    CompletableFuture<Response> submit(Command command, BooleanSupplier wanted);
 
     /** Whether Muster owns the group, as its shard last announced. No network. */
     boolean owns(String groupId);
@@ -41,19 +37,13 @@ public interface Coordinator {
     boolean ownershipKnown(String groupId);
 
     /** Whether the group's shard is known to have a leader now, so that a command reaches it. No network. */
-    default boolean hasLeader(String groupId) {
-        return true;
-    }
+    boolean hasLeader(String groupId);
 
     /** Where the gateway notes what it sees of classic groups, so that shard leaders can ask for it. */
-    default ObservedGroups observedGroups() {
-        return new ObservedGroups(System::nanoTime);
-    }
+    ObservedGroups observedGroups();
 
     /** The latest logical times that leaders have sent to this gateway, at most one per shard. No network. */
-    default List<ShardTime> shardTimes() {
-        return List.of();
-    }
+    List<ShardTime> shardTimes();
 
     /** Muster's current groups over all shards; those of shards without a leader are missing. */
     CompletableFuture<GroupListings> listGroups();
@@ -66,13 +56,13 @@ public interface Coordinator {
     void topicsChanged(Set<String> names, Set<String> deleted);
 
     /** Replaces this gateway's warnings for operators on all nodes, one line each. */
-    default void setWarnings(List<String> lines) {}
+    void setWarnings(List<String> lines);
 
     /** Lets operators find a refusal that a client got. Returns at once. */
-    default void recordRefusal(ClientRefusal refusal) {}
+    void recordRefusal(ClientRefusal refusal);
 
     /** Announces this gateway to the others, now and periodically, and passes it their presences. Call it again to announce a change at once. */
-    default void advertise(AdvertisedGateway gateway) {}
+    void advertise(AdvertisedGateway gateway);
 
     /**
      * An answer to {@link #listGroups}.

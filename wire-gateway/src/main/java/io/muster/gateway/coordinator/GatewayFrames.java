@@ -54,8 +54,8 @@ final class GatewayFrames {
     }
 
     /** One frame, or several if the report is too large for one. */
-    static List<Wire.GatewayFrame> of(TopicLease lease, TopicReport report) {
-        Wire.GatewayFrame frame = frameOf(lease, report);
+    static List<Wire.GatewayFrame> of(int shard, long lease, TopicReport report) {
+        Wire.GatewayFrame frame = frameOf(shard, lease, report);
         if (frame.getSerializedSize() <= MessageSizeLimits.DEFAULT.messageBytes()
                 || report.present().size() < 2) {
             return List.of(frame);
@@ -63,16 +63,16 @@ final class GatewayFrames {
         int half = report.present().size() / 2;
         List<TopicInfo> present = report.present();
         List<Wire.GatewayFrame> frames = new ArrayList<>(
-                of(lease, new TopicReport(present.subList(0, half), report.absent(), report.deleted())));
-        frames.addAll(of(lease, new TopicReport(present.subList(half, present.size()), Set.of(), Set.of())));
+                of(shard, lease, new TopicReport(present.subList(0, half), report.absent(), report.deleted())));
+        frames.addAll(of(shard, lease, new TopicReport(present.subList(half, present.size()), Set.of(), Set.of())));
         return frames;
     }
 
-    private static Wire.GatewayFrame frameOf(TopicLease lease, TopicReport report) {
+    private static Wire.GatewayFrame frameOf(int shard, long lease, TopicReport report) {
         return Wire.GatewayFrame.newBuilder()
                 .setTopicReport(Wire.TopicReport.newBuilder()
-                        .setShard(lease.shard())
-                        .setLease(lease.number())
+                        .setShard(shard)
+                        .setLease(lease)
                         .addAllPresent(report.present().stream()
                                 .map(ValueCodec::encode)
                                 .toList())

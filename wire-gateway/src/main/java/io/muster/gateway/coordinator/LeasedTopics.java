@@ -1,5 +1,6 @@
 package io.muster.gateway.coordinator;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.core.collection.NameSet;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.TopicRefresh;
@@ -9,6 +10,8 @@ import java.util.Map;
 /** The topic watches that nodes leased to this gateway. They end with their session. */
 final class LeasedTopics {
     private final TopicWatcher watcher;
+
+    @GuardedBy("this")
     private final Map<Source, Watched> leases = new HashMap<>();
 
     private record Source(NodeSession session, int shard) {}
@@ -32,7 +35,8 @@ final class LeasedTopics {
         if (!watch.ended()) {
             NameSet names = kept.with(watch.added());
             leases.put(source, new Watched(lease, names));
-            watcher.watch(lease, names, report -> session.topicsReported(lease, report));
+            watcher.watch(
+                    lease, names, report -> session.reports().topicsReported(lease.shard(), lease.number(), report));
         }
     }
 

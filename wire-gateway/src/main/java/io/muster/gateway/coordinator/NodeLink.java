@@ -1,5 +1,6 @@
 package io.muster.gateway.coordinator;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -10,13 +11,11 @@ import io.muster.rpc.client.SecretClientInterceptor;
 import io.muster.rpc.proto.CoordinatorServiceGrpc;
 import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.RpcLoop;
-import io.muster.support.DaemonThreads;
 import io.muster.support.MusterVersion;
+import io.muster.support.RepeatFilter;
+import io.muster.support.Scheduler;
+import io.muster.support.Timers;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,30 +31,31 @@ final class NodeLink implements NodeStream.Lifecycle, AutoCloseable {
     private final String gatewayId;
     private final KnownCluster cluster;
     private final NodeSession.Events events;
-    private final ScheduledExecutorService timer;
+    private final Timers timer;
     private final RpcLoop loop;
-    private final ExecutorService eventThread =
-            Executors.newSingleThreadExecutor(DaemonThreads.named("coordinator-events"));
+    private final Scheduler eventThread = new Scheduler("coordinator-events");
     private final ManagedChannel channel;
-    private @Nullable NodeStream stream;
-    private String lastReason = "";
-    private boolean closed;
+    private final RepeatFilter reasons = new RepeatFilter();
 
-    /** What all links share. */
-    record Threads(ScheduledExecutorService timer, RpcLoop loop) {}
+    @GuardedBy("this")
+    private @Nullable NodeStream stream;
+
+    @GuardedBy("this")
+    private boolean closed;
 
     NodeLink(
             NodeAddress address,
             CoordinatorClientConfig config,
             KnownCluster cluster,
             NodeSession.Events events,
-            Threads threads) {
+            Timers timer,
+            RpcLoop loop) {
         this.address = address;
         this.gatewayId = config.gatewayId();
         this.cluster = cluster;
         this.events = events;
-        this.timer = threads.timer();
-        this.loop = threads.loop();
+        this.timer = timer;
+        this.loop = loop;
         this.channel = loop.channelTo(address.host(), address.port(), config.credentials())
                 .intercept(new SecretClientInterceptor(config.credentials()))
                 .maxInboundMessageSize(MessageSizeLimits.DEFAULT.responseBytes())
@@ -65,7 +65,7 @@ final class NodeLink implements NodeStream.Lifecycle, AutoCloseable {
     }
 
     void open() {
-        NodeStream next = new NodeStream(address.nodeId(), events, this, loop, this::later);
+        NodeStream next = new NodeStream(address.nodeId(), events, this, loop, task -> eventThread.after(0, task));
         synchronized (this) {
             if (closed) {
                 return;
@@ -112,14 +112,6 @@ final class NodeLink implements NodeStream.Lifecycle, AutoCloseable {
         eventThread.shutdown();
     }
 
-    private void later(Runnable task) {
-        try {
-            eventThread.execute(task);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("the gateway is closed", e);
-        }
-    }
-
     @Override
     public boolean onWelcome(NodeStream from, Wire.Welcome welcome) {
         Optional<String> mismatch = cluster.validate(address.nodeId(), welcome);
@@ -128,7 +120,7 @@ final class NodeLink implements NodeStream.Lifecycle, AutoCloseable {
             return false;
         }
         LOG.atInfo().addKeyValue("nodeId", address.nodeId()).log("connected to a node");
-        lastReason = "";
+        reasons.reset();
         return true;
     }
 
@@ -140,7 +132,7 @@ final class NodeLink implements NodeStream.Lifecycle, AutoCloseable {
             }
         }
         logEnd(status);
-        var unused = timer.schedule(this::open, REOPEN_MILLIS, TimeUnit.MILLISECONDS);
+        timer.after(REOPEN_MILLIS, this::open);
     }
 
     private void logEnd(Status status) {
@@ -148,8 +140,7 @@ final class NodeLink implements NodeStream.Lifecycle, AutoCloseable {
                 + (status.getCode() == Status.Code.UNAUTHENTICATED && status.getDescription() == null
                         ? "the node does not take this gateway's secret, see cluster.secretFile"
                         : status.getDescription());
-        if (!reason.equals(lastReason)) {
-            lastReason = reason;
+        if (reasons.isNew(reason)) {
             LOG.atWarn()
                     .addKeyValue("nodeId", address.nodeId())
                     .addKeyValue("reason", reason)

@@ -43,7 +43,7 @@ final class NodeLinks implements NodeTransport {
 
     @Override
     public void connect(NodeSession.Events events) {
-        local = own.map(node -> new LocalSession(config.gatewayId(), node, events));
+        local = own.map(node -> new LocalSession(node, events));
         local.ifPresent(LocalSession::open);
         follow(config.nodes(), events);
         nodes.follow(directory -> {
@@ -60,7 +60,7 @@ final class NodeLinks implements NodeTransport {
         String ownNodeId = own.map(node -> node.node().nodeId()).orElse("");
         for (NodeAddress node : wanted) {
             if (!timer.isShutdown() && !node.nodeId().equals(ownNodeId) && !links.containsKey(node)) {
-                NodeLink link = new NodeLink(node, config, cluster, events, new NodeLink.Threads(timer, loop));
+                NodeLink link = new NodeLink(node, config, cluster, events, timer, loop);
                 links.put(node, link);
                 link.open();
             }

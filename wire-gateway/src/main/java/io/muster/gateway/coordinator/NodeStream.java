@@ -3,7 +3,6 @@ package io.muster.gateway.coordinator;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
-import io.muster.cluster.NodeDirectory;
 import io.muster.core.limit.MessageSizeLimits;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.Response;
@@ -12,13 +11,10 @@ import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.SendQueue;
 import io.muster.runtime.port.TopicReport;
 import io.muster.security.RefusedPeerLog;
-import io.muster.session.ConnectedGateway.LeasedWatch;
-import io.muster.session.ConnectedGateway.RequestedClaim;
-import io.muster.session.ConnectedGateway.TopicRefresh;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.GatewayPresence;
+import io.muster.session.GatewayReports;
 import io.muster.session.RefusalTally;
-import io.muster.session.ShardLeadership;
 import io.muster.wire.ClaimCodec;
 import io.muster.wire.InvalidFrameException;
 import io.muster.wire.NodeFrames;
@@ -34,18 +30,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One stream to a remote node. Batches requests into frames and decodes the answers. Heartbeats and admissions are answered on the connection's
- * thread; other work may be slow and goes, in order, to a separate thread. Owned groups are updated before the next frame is read, so
- * no answer overtakes them.
+ * One stream to a remote node. Batches requests into frames and decodes the answers.
  */
-final class NodeStream implements NodeSession, ClientResponseObserver<Wire.GatewayFrame, Wire.NodeFrame> {
+final class NodeStream
+        implements NodeSession, GatewayReports, ClientResponseObserver<Wire.GatewayFrame, Wire.NodeFrame> {
     private static final Logger LOG = LoggerFactory.getLogger(NodeStream.class);
 
     /** A frame of requests is sent before it has more bytes, unless it is one request. */
     private static final int FULL_FRAME_BYTES = 256 * 1024;
 
     private final String nodeId;
-    private final Events events;
+    private final Listener listener;
     private final Lifecycle lifecycle;
     private final Executor eventThread;
     private final SendQueue<Wire.Request> requests;
@@ -69,7 +64,7 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
      */
     NodeStream(String nodeId, Events events, Lifecycle lifecycle, Executor sender, Executor eventThread) {
         this.nodeId = nodeId;
-        this.events = events;
+        this.listener = events.listenTo(this, eventThread);
         this.lifecycle = lifecycle;
         this.eventThread = eventThread;
         this.requests = new SendQueue<>(sender, this::sendRequests);
@@ -96,7 +91,7 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
         Wire.Request message = GatewayFrames.encode(request);
         int bytes = message.getSerializedSize();
         if (bytes > GatewayFrames.MAX_REQUEST_BYTES) {
-            events.onAnswer(this, request.number(), tooLarge(message));
+            listener.onAnswer(request.number(), tooLarge(message));
         } else {
             unsentBytes.addAndGet(bytes);
             requests.add(message);
@@ -113,7 +108,7 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
 
     private void haveSent(int bytes) {
         if (unsentBytes.getAndAdd(-bytes) >= FULL_FRAME_BYTES) {
-            eventThread.execute(() -> events.onReady(this));
+            listener.onReady();
         }
     }
 
@@ -146,17 +141,21 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
     }
 
     @Override
+    public GatewayReports reports() {
+        return this;
+    }
+
+    @Override
     public void claimReported(long operationId, ClaimOutcome outcome) {
         send(Wire.GatewayFrame.newBuilder()
                 .setClaimReport(Wire.ClaimReport.newBuilder()
                         .setOperationId(operationId)
-                        .setOutcome(ClaimCodec.encode(outcome)))
-                .build());
+                        .setOutcome(ClaimCodec.encode(outcome))));
     }
 
     @Override
-    public void topicsReported(TopicLease lease, TopicReport report) {
-        GatewayFrames.of(lease, report).forEach(this::send);
+    public void topicsReported(int shard, long lease, TopicReport report) {
+        GatewayFrames.of(shard, lease, report).forEach(frame -> send(frame.toBuilder()));
     }
 
     @Override
@@ -164,30 +163,25 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
         send(Wire.GatewayFrame.newBuilder()
                 .setTopicsTouched(Wire.TopicsTouched.newBuilder()
                         .addAllNames(new TreeSet<>(names))
-                        .addAllDeleted(new TreeSet<>(deleted)))
-                .build());
+                        .addAllDeleted(new TreeSet<>(deleted))));
     }
 
     @Override
     public void setWarnings(List<String> lines) {
         send(Wire.GatewayFrame.newBuilder()
-                .setTroubles(Wire.Troubles.newBuilder().addAllTroubles(lines))
-                .build());
+                .setTroubles(Wire.Troubles.newBuilder().addAllTroubles(lines)));
     }
 
     @Override
     public void refusals(List<RefusalTally> tallies) {
         send(Wire.GatewayFrame.newBuilder()
                 .setRequests(Wire.Requests.getDefaultInstance())
-                .addAllRefusals(tallies.stream().map(RefusalCodec::encode).toList())
-                .build());
+                .addAllRefusals(tallies.stream().map(RefusalCodec::encode).toList()));
     }
 
     @Override
     public void presence(GatewayPresence presence) {
-        send(Wire.GatewayFrame.newBuilder()
-                .setPresence(PresenceCodec.encode(presence))
-                .build());
+        send(Wire.GatewayFrame.newBuilder().setPresence(PresenceCodec.encode(presence)));
     }
 
     /** The empty batch makes it a kind of frame that older nodes accept. */
@@ -195,21 +189,20 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
     public void ping() {
         send(Wire.GatewayFrame.newBuilder()
                 .setRequests(Wire.Requests.getDefaultInstance())
-                .setPulse(true)
-                .build());
+                .setPulse(true));
     }
 
     /** Sends the stream's first frame. */
     void hello(Wire.Hello hello) {
-        send(Wire.GatewayFrame.newBuilder().setHello(hello).build());
+        send(Wire.GatewayFrame.newBuilder().setHello(hello));
     }
 
     /** Sends a frame after what was to be sent before; nothing happens if the stream has ended, or if the frame is so large that it would end it. */
-    private void send(Wire.GatewayFrame frame) {
+    private void send(Wire.GatewayFrame.Builder frame) {
         int sent;
         synchronized (this) {
             sent = writeRequests();
-            write(frame);
+            write(frame.build());
         }
         haveSent(sent);
     }
@@ -232,36 +225,24 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
     @Override
     public void beforeStart(ClientCallStreamObserver<Wire.GatewayFrame> call) {
         out = call;
-        call.setOnReadyHandler(() -> eventThread.execute(() -> events.onReady(this)));
+        call.setOnReadyHandler(listener::onReady);
     }
 
     @Override
     public void onNext(Wire.NodeFrame frame) {
+        if (ended) {
+            return; // it may be a node of another cluster
+        }
         switch (frame.getFrameCase()) {
             case WELCOME -> onWelcome(frame.getWelcome());
             case REPLIES -> frame.getReplies().getRepliesList().forEach(this::onReply);
-            case LEADERSHIP -> {
-                ShardLeadership leadership = NodeFrames.decode(frame.getLeadership());
-                eventThread.execute(() -> events.onLeadership(this, leadership));
-            }
-            case OWNED_GROUPS -> events.onOwnedGroups(this, NodeFrames.decode(frame.getOwnedGroups()));
+            case LEADERSHIP -> listener.leadership(NodeFrames.decode(frame.getLeadership()));
+            case OWNED_GROUPS -> listener.ownedGroups(NodeFrames.decode(frame.getOwnedGroups()));
             case CLAIM_REQUEST -> onClaimRequest(frame.getClaimRequest());
-            case TOPIC_LEASE -> {
-                LeasedWatch watch = NodeFrames.decode(frame.getTopicLease());
-                eventThread.execute(() -> events.onTopicLease(this, watch));
-            }
-            case TOPIC_LOOK -> {
-                TopicRefresh refresh = NodeFrames.decode(frame.getTopicLook());
-                eventThread.execute(() -> events.onTopicRefresh(this, refresh));
-            }
-            case NODES -> {
-                NodeDirectory directory = NodeFrames.decode(frame.getNodes());
-                eventThread.execute(() -> events.onNodes(directory));
-            }
-            case LIVE_GATEWAYS -> {
-                List<GatewayPresence> live = PresenceCodec.decode(frame.getLiveGateways());
-                eventThread.execute(() -> events.onLiveGateways(this, live));
-            }
+            case TOPIC_LEASE -> listener.topics(NodeFrames.decode(frame.getTopicLease()));
+            case TOPIC_LOOK -> listener.refreshTopics(NodeFrames.decode(frame.getTopicLook()));
+            case NODES -> listener.onNodes(NodeFrames.decode(frame.getNodes()));
+            case LIVE_GATEWAYS -> listener.liveGateways(PresenceCodec.decode(frame.getLiveGateways()));
             case FRAME_NOT_SET -> unknown.add(nodeId, "unknown kind of frame");
         }
     }
@@ -269,8 +250,7 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
     /** An unknown operation is reported as failed at once, so that the leader tries again without waiting for its timeout. */
     private void onClaimRequest(Wire.ClaimRequest request) {
         try {
-            RequestedClaim task = NodeFrames.decode(request);
-            eventThread.execute(() -> events.onClaimRequest(this, task));
+            listener.claim(NodeFrames.decode(request));
         } catch (InvalidFrameException e) {
             unknown.add(nodeId, String.valueOf(e.getMessage()));
             claimReported(
@@ -281,18 +261,12 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
 
     private void onWelcome(Wire.Welcome welcome) {
         if (lifecycle.onWelcome(this, welcome)) {
-            int shards = welcome.getCluster().getShards();
-            eventThread.execute(() -> events.onOpened(this, shards, welcome.getMaxInFlight()));
+            eventThread.execute(() -> listener.onOpened(welcome.getMaxInFlight()));
         }
     }
 
     private void onReply(Wire.Reply reply) {
-        CoordinatorAnswer answer = GatewayFrames.decode(reply);
-        if (answer.isCheapToDeliver()) {
-            events.onAnswer(this, reply.getCorrelationId(), answer);
-        } else {
-            eventThread.execute(() -> events.onAnswer(this, reply.getCorrelationId(), answer));
-        }
+        listener.onAnswer(reply.getCorrelationId(), GatewayFrames.decode(reply));
     }
 
     @Override
@@ -308,14 +282,9 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
     /** Ends the stream from this side, before anything of it counted. */
     void refuse(Status reason) {
         end(reason);
-        cancel(null);
-    }
-
-    /** Ends the stream from this side. */
-    void cancel(@Nullable Throwable cause) {
         ClientCallStreamObserver<Wire.GatewayFrame> call = out;
         if (call != null) {
-            call.cancel("ended by the gateway", cause);
+            call.cancel("ended by the gateway", null);
         }
     }
 
@@ -326,7 +295,7 @@ final class NodeStream implements NodeSession, ClientResponseObserver<Wire.Gatew
             }
             ended = true;
         }
-        eventThread.execute(() -> events.onClosed(this));
+        listener.onClosed();
         lifecycle.onEnd(this, status);
     }
 }

@@ -2,6 +2,8 @@ package io.muster.gateway.coordinator;
 
 import io.muster.core.message.Command;
 import io.muster.core.message.MemberRequest;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
 import io.muster.session.CoordinatorAnswer;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -27,6 +29,18 @@ record PendingRequest(
     /** Whether it may still be sent. */
     boolean isWanted() {
         return !(question instanceof Question.Decide decide) || decide.wanted().getAsBoolean();
+    }
+
+    /** Answers that the request was not carried out. Never under a lock, as {@link #abandon}. */
+    void refuse(String message) {
+        answer.accept(
+                new CoordinatorAnswer.Decided(new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, message)));
+    }
+
+    /** A request that was sent but not answered has an unknown outcome. */
+    void abandon() {
+        answer.accept(new CoordinatorAnswer.Decided(
+                new Response.Refused(GroupError.NOT_COORDINATOR, "The leader of the group's shard was lost.")));
     }
 
     /** What is asked. */

@@ -49,7 +49,7 @@ final class PresenceExchange {
             cutOffAtNanos = nowNanos + CUT_OFF_AFTER.toNanos();
         }
         GatewayPresence presence = own.presence(nowNanos - cutOffAtNanos >= 0);
-        answers.keySet().forEach(session -> session.presence(presence));
+        answers.keySet().forEach(session -> session.reports().presence(presence));
         publish();
     }
 

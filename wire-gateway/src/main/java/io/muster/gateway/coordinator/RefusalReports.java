@@ -66,7 +66,7 @@ final class RefusalReports {
         timer.accept(this::pauseEnded, PAUSE_MILLIS);
         sessions().forEach((session, table) -> {
             if (!table.isEmpty() && session.isReady()) {
-                session.refusals(table.take(MAX_PER_FRAME));
+                session.reports().refusals(table.take(MAX_PER_FRAME));
             }
         });
     }

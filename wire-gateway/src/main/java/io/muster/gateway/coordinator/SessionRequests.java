@@ -1,8 +1,10 @@
 package io.muster.gateway.coordinator;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What was sent by one session and is not answered, and how much more may be. Any thread; no lock. */
@@ -44,8 +46,10 @@ final class SessionRequests {
         return request;
     }
 
-    /** All that are in flight, in no order; may be removed meanwhile. */
-    Iterable<PendingRequest> all() {
-        return inFlight.values();
+    /** Removes and returns the requests that match, in no order. */
+    List<PendingRequest> removeIf(Predicate<PendingRequest> matches) {
+        return inFlight.values().stream()
+                .filter(request -> matches.test(request) && remove(request.number()) != null)
+                .toList();
     }
 }

@@ -1,6 +1,6 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.core.value.GroupError;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.session.ShardLeadership;
 import java.util.List;
 import java.util.SortedMap;
@@ -14,12 +14,17 @@ import org.jspecify.annotations.Nullable;
 final class ShardQueue {
     private static final int MAX_WAITING = 100_000;
 
+    @GuardedBy("this")
     private final SortedMap<Long, PendingRequest> waiting = new TreeMap<>();
     /** Whether a request waits or is just taken from those that wait, so that later ones must not go before it. */
     private volatile boolean anyWaits;
 
     private volatile @Nullable LeaderRoute route;
+
+    @GuardedBy("this")
     private boolean sending;
+
+    @GuardedBy("this")
     private boolean closed;
 
     private record LeaderRoute(long term, SessionRequests leader) {}
@@ -104,9 +109,7 @@ final class ShardQueue {
         if (request.isWanted()) {
             leader.session().send(request);
         } else if (leader.remove(request.number()) != null) {
-            DeferredRefusals answers = new DeferredRefusals();
-            answers.refuse(request, GroupError.COORDINATOR_NOT_AVAILABLE, PendingRequest.STALE);
-            answers.deliver();
+            request.refuse(PendingRequest.STALE);
         }
     }
 
@@ -154,26 +157,31 @@ final class ShardQueue {
         return null;
     }
 
-    synchronized void closed(SessionRequests traffic) {
+    synchronized void onClosed(SessionRequests traffic) {
         if (goesTo(traffic)) {
             route = null;
         }
     }
 
-    /** Refuses what has waited too long: for a leader, or for room at the leader. */
-    synchronized void expire(long nowNanos, DeferredRefusals answers) {
-        boolean led = route != null;
-        waiting.values().removeIf(request -> {
-            long until = led ? request.deadlineNanos() : request.failoverDeadlineNanos();
-            boolean over = nowNanos - until >= 0;
-            if (over) {
-                answers.refuse(
-                        request,
-                        GroupError.COORDINATOR_NOT_AVAILABLE,
-                        led ? "The node is too busy." : "The group's shard has no leader.");
+    /**
+     * Refuses what has waited too long: for a leader, or for room at the leader.
+     *
+     * @param noLeader the message if there is no leader
+     */
+    void expire(long nowNanos, String noLeader) {
+        boolean led;
+        List<PendingRequest> expired;
+        synchronized (this) {
+            led = route != null;
+            expired = waiting.values().stream()
+                    .filter(request ->
+                            nowNanos - (led ? request.deadlineNanos() : request.failoverDeadlineNanos()) >= 0)
+                    .toList();
+            for (PendingRequest request : expired) {
+                waiting.remove(request.number());
             }
-            return over;
-        });
-        anyWaits = sending || !waiting.isEmpty();
+            anyWaits = sending || !waiting.isEmpty();
+        }
+        expired.forEach(request -> request.refuse(led ? "The node is too busy." : noLeader));
     }
 }

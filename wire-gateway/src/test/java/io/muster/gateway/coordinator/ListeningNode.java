@@ -3,13 +3,14 @@ package io.muster.gateway.coordinator;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.runtime.port.TopicReport;
 import io.muster.session.GatewayPresence;
+import io.muster.session.GatewayReports;
 import io.muster.session.RefusalTally;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
 /** A node that keeps what a gateway reports to it. */
-final class ListeningNode implements NodeSession {
+final class ListeningNode implements NodeSession, GatewayReports {
     final List<GatewayPresence> heard = new ArrayList<>();
     final List<List<RefusalTally>> refusals = new ArrayList<>();
 
@@ -47,7 +48,7 @@ final class ListeningNode implements NodeSession {
     public void claimReported(long operationId, ClaimOutcome outcome) {}
 
     @Override
-    public void topicsReported(TopicLease lease, TopicReport report) {}
+    public void topicsReported(int shard, long lease, TopicReport report) {}
 
     @Override
     public void topicsChanged(Set<String> names, Set<String> deleted) {}
@@ -59,4 +60,9 @@ final class ListeningNode implements NodeSession {
 
     @Override
     public void setWarnings(List<String> lines) {}
+
+    @Override
+    public GatewayReports reports() {
+        return this;
+    }
 }

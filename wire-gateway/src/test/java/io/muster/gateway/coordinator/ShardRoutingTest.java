@@ -2,20 +2,16 @@ package io.muster.gateway.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.coordinator.PendingRequest.Question;
-import io.muster.runtime.port.TopicReport;
 import io.muster.session.CoordinatorAnswer;
-import io.muster.session.GatewayPresence;
-import io.muster.session.RefusalTally;
+import io.muster.session.GatewayReports;
 import io.muster.session.ShardLeadership;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -35,15 +31,15 @@ class ShardRoutingTest {
     private static final long ANSWER_NANOS = 1_000;
     private static final CoordinatorAnswer DONE = new CoordinatorAnswer.Decided(new Response.Done());
 
-    private final ShardRouting routing = new ShardRouting();
+    private ShardRouting routing = new ShardRouting(1);
     private final Node one = new Node("n1");
     private final Node two = new Node("n2");
     private final Map<Long, CompletableFuture<CoordinatorAnswer>> answers = new TreeMap<>();
 
     @BeforeEach
     void open() {
-        routing.onOpened(one, 1, ROOM);
-        routing.onOpened(two, 1, ROOM);
+        routing.onOpened(one, ROOM);
+        routing.onOpened(two, ROOM);
     }
 
     @Test
@@ -131,7 +127,7 @@ class ShardRoutingTest {
         submit(1, 2, 3, 4);
 
         // When
-        routing.closed(one);
+        routing.onClosed(one);
         routing.onLeadership(two, leads(6));
 
         // Then
@@ -218,7 +214,9 @@ class ShardRoutingTest {
     @Test
     void shards_haveLeadersOfTheirOwn() {
         // Given
-        routing.onOpened(one, 2, ROOM);
+        routing = new ShardRouting(2);
+        routing.onOpened(one, ROOM);
+        routing.onOpened(two, ROOM);
         routing.onLeadership(one, leads(5));
         routing.onLeadership(two, new ShardLeadership(1, 5, "", true));
 
@@ -362,21 +360,11 @@ class ShardRoutingTest {
         }
 
         @Override
-        public void claimReported(long operationId, ClaimOutcome outcome) {}
+        public GatewayReports reports() {
+            return new ListeningNode();
+        }
 
         @Override
-        public void topicsReported(TopicLease lease, TopicReport report) {}
-
-        @Override
-        public void topicsChanged(Set<String> names, Set<String> deleted) {}
-
-        @Override
-        public void refusals(List<RefusalTally> tallies) {}
-
-        @Override
-        public void setWarnings(List<String> lines) {}
-
-        @Override
-        public void presence(GatewayPresence presence) {}
+        public void ping() {}
     }
 }

@@ -1,12 +1,12 @@
 package io.muster.gateway.kafka.api;
 
-import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.coordinator.FakeCoordinator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** A coordinator that owns the group {@code g} only. */
-public abstract class GroupOwner implements Coordinator {
+public abstract class GroupOwner extends FakeCoordinator {
     @Override
     public boolean owns(String groupId) {
         return groupId.equals("g");

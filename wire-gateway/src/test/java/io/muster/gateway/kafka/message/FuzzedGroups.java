@@ -3,7 +3,7 @@ package io.muster.gateway.kafka.message;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
-import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.coordinator.FakeCoordinator;
 import io.muster.wire.CommandCodec;
 import java.util.EnumSet;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** A coordinator that owns one group, has each command go over the wire and back, and refuses it. */
-final class FuzzedGroups implements Coordinator {
+final class FuzzedGroups extends FakeCoordinator {
     static final String OWNED = "owned";
 
     /** All that have an answer. A superseded connection is closed instead, as {@code MemberRequestsTest} shows. */

@@ -1,0 +1,27 @@
+package io.muster.session;
+
+import io.muster.core.message.ClaimOutcome;
+import io.muster.runtime.port.TopicReport;
+import java.util.List;
+import java.util.Set;
+
+/** What a gateway reports to a node, unasked or later. Thread-safe and non-blocking. */
+public interface GatewayReports {
+    /** The outcome of a claim operation that the node asked for. */
+    void claimReported(long operationId, ClaimOutcome outcome);
+
+    /** What the gateway found out about the topics of a lease. */
+    void topicsReported(int shard, long lease, TopicReport report);
+
+    /** A CreateTopics, DeleteTopics or CreatePartitions went through the gateway. */
+    void topicsChanged(Set<String> names, Set<String> deleted);
+
+    /** Replaces the gateway's warnings for operators. */
+    void setWarnings(List<String> lines);
+
+    /** The gateway's latest counts of some refusals. */
+    void refusals(List<RefusalTally> tallies);
+
+    /** Where the gateway takes clients. The node answers with the live gateways. */
+    void presence(GatewayPresence presence);
+}

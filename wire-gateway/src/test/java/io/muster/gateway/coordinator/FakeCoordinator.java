@@ -1,0 +1,49 @@
+package io.muster.gateway.coordinator;
+
+import io.muster.core.message.Command;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.ShardTime;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+
+/** A coordinator that always has a leader, and ignores what the gateway reports. */
+public abstract class FakeCoordinator implements Coordinator {
+    private final ObservedGroups observed = new ObservedGroups(System::nanoTime);
+
+    @Override
+    public abstract CompletableFuture<Response> submit(Command command);
+
+    @Override
+    public CompletableFuture<Response> submit(Command command, BooleanSupplier wanted) {
+        return wanted.getAsBoolean()
+                ? submit(command)
+                : CompletableFuture.completedFuture(new Response.Refused(
+                        GroupError.COORDINATOR_NOT_AVAILABLE, "The request has waited too long in the gateway."));
+    }
+
+    @Override
+    public boolean hasLeader(String groupId) {
+        return true;
+    }
+
+    @Override
+    public ObservedGroups observedGroups() {
+        return observed;
+    }
+
+    @Override
+    public List<ShardTime> shardTimes() {
+        return List.of();
+    }
+
+    @Override
+    public void setWarnings(List<String> lines) {}
+
+    @Override
+    public void recordRefusal(ClientRefusal refusal) {}
+
+    @Override
+    public void advertise(AdvertisedGateway gateway) {}
+}
