@@ -1,8 +1,8 @@
 package io.muster.node;
 
-import io.muster.core.GroupEngine;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.codec.LogEntryCodec;
+import io.muster.core.GroupEngine;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.Command;
@@ -13,7 +13,7 @@ import io.muster.core.value.ShardTime;
 import io.muster.core.value.TopicInfo;
 import io.muster.raft.apply.EntryApplier;
 import io.muster.raft.apply.StoredGroups;
-import io.muster.runtime.LoadedGroups;
+import io.muster.runtime.SettledGroups;
 import io.muster.runtime.ShardLeader;
 import io.muster.runtime.log.LogEntry;
 import io.muster.runtime.log.ProposalOutcome;
@@ -23,9 +23,10 @@ import io.muster.runtime.port.ShardAnnouncements;
 import io.muster.runtime.port.ShardPorts;
 import io.muster.runtime.port.TopicReport;
 import io.muster.runtime.query.GroupSummary;
+import io.muster.runtime.query.ShardCounters.Count;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.ShardStore;
-import io.muster.support.DaemonThreads;
+import io.muster.support.Scheduler;
 import io.muster.wire.CommandCodec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,8 +37,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +44,7 @@ import org.slf4j.LoggerFactory;
 final class MeasuredShard implements ReplicatedLog, ShardAnnouncements, AutoCloseable {
     private static final int PARTITIONS = 6;
 
-    private final ScheduledExecutorService aside = Executors.newScheduledThreadPool(2, DaemonThreads.named("aside"));
+    private final Scheduler aside = new Scheduler("aside", 2);
     private final ShardThread thread =
             new ShardThread(0, aside, aside, LoggerFactory.getLogger(MeasuredShard.class)::error);
 
@@ -105,7 +104,7 @@ final class MeasuredShard implements ReplicatedLog, ShardAnnouncements, AutoClos
     }
 
     long reusedAnswers() {
-        return leader.counters().counts().reusedAnswers();
+        return leader.counters().get(Count.REUSED_ANSWERS);
     }
 
     int announced() {
@@ -113,8 +112,7 @@ final class MeasuredShard implements ReplicatedLog, ShardAnnouncements, AutoClos
     }
 
     boolean isLoaded(String groupId) {
-        return CompletableFuture.supplyAsync(
-                        () -> LoadedGroups.isSettled(leader, groupId), thread::execute)
+        return CompletableFuture.supplyAsync(() -> SettledGroups.isSettled(leader, groupId), thread::execute)
                 .join();
     }
 
@@ -164,14 +162,14 @@ final class MeasuredShard implements ReplicatedLog, ShardAnnouncements, AutoClos
     }
 
     @Override
-    public void owned(int shard, long ofTerm, String groupId) {
-        owned.add(groupId);
+    public void ownedChanged(int shard, String groupId, boolean exists) {
+        if (exists) {
+            owned.add(groupId);
+        } else {
+            owned.remove(groupId);
+        }
     }
 
-    @Override
-    public void disowned(int shard, long ofTerm, String groupId) {
-        owned.remove(groupId);
-    }
 
     @Override
     public void connectionRecorded(ShardTime time) {}

@@ -12,7 +12,7 @@ import io.muster.runtime.port.Clock;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.storage.RocksShardStore;
 import io.muster.storage.ShardStore;
-import io.muster.wire.ListingCodec;
+import io.muster.wire.NodeFrames;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -139,7 +139,7 @@ public final class Sizing {
         CompletableFuture<Integer> bytes = CompletableFuture.supplyAsync(() -> {
             List<GroupSummary> listed = shard.list();
             assertThat(listed.size()).isEqualTo(groups);
-            return ListingCodec.encode(listed).toByteArray().length;
+            return NodeFrames.encode(listed).toByteArray().length;
         });
         time(what, bytes::isDone);
         System.out.printf("  %,d bytes%n", bytes.join());

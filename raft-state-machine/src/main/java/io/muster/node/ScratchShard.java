@@ -100,10 +100,7 @@ final class ScratchShard implements ReplicatedLog, ShardAnnouncements {
     public void ownedAtStart(int shard, long term, SortedSet<String> groupIds) {}
 
     @Override
-    public void owned(int shard, long term, String groupId) {}
-
-    @Override
-    public void disowned(int shard, long term, String groupId) {}
+    public void ownedChanged(int shard, String groupId, boolean exists) {}
 
     @Override
     public void connectionRecorded(ShardTime time) {}

@@ -2,12 +2,10 @@ package io.muster.node;
 
 import io.muster.raft.apply.FatalHandler;
 import io.muster.runtime.port.TimerService;
-import io.muster.support.DaemonThreads;
-import java.util.concurrent.ExecutorService;
+import io.muster.support.Scheduler;
+import io.muster.support.Timers;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,18 +16,17 @@ import org.slf4j.LoggerFactory;
 final class ShardThread implements TimerService, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ShardThread.class);
 
-    private final ScheduledThreadPoolExecutor thread;
-    private final ExecutorService background;
-    private final ScheduledExecutorService ticker;
+    private final Scheduler thread;
+    private final Executor background;
+    private final Timers ticker;
     private final FatalHandler fatalHandler;
 
     /**
      * @param background for scans; shared by the shards
      * @param ticker for what is short and must not be late; shared by the shards
      */
-    ShardThread(int shard, ExecutorService background, ScheduledExecutorService ticker, FatalHandler fatalHandler) {
-        this.thread = new ScheduledThreadPoolExecutor(1, DaemonThreads.named("shard-" + shard));
-        this.thread.setRemoveOnCancelPolicy(true);
+    ShardThread(int shard, Executor background, Timers ticker, FatalHandler fatalHandler) {
+        this.thread = new Scheduler("shard-" + shard);
         this.background = background;
         this.ticker = ticker;
         this.fatalHandler = fatalHandler;
@@ -37,31 +34,23 @@ final class ShardThread implements TimerService, AutoCloseable {
 
     @Override
     public void execute(Runnable task) {
-        unlessStopped(() -> thread.execute(guarded(task)));
+        schedule(task, 0);
     }
 
     @Override
     public void schedule(Runnable task, long delayMillis) {
-        unlessStopped(() -> {
-            var unused = thread.schedule(guarded(task), delayMillis, TimeUnit.MILLISECONDS);
-        });
+        thread.after(delayMillis, guarded(task));
     }
 
     @Override
     public void scheduleOnTicker(Runnable task, long delayMillis) {
-        unlessStopped(() -> {
-            var unused = ticker.schedule(guarded(task), delayMillis, TimeUnit.MILLISECONDS);
-        });
+        ticker.after(delayMillis, guarded(task));
     }
 
     @Override
     public void executeInBackground(Runnable task) {
-        unlessStopped(() -> background.execute(guarded(task)));
-    }
-
-    private static void unlessStopped(Runnable handOver) {
         try {
-            handOver.run();
+            background.execute(guarded(task));
         } catch (RejectedExecutionException e) {
             LOG.debug("the node has stopped", e);
         }
@@ -69,7 +58,7 @@ final class ShardThread implements TimerService, AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        thread.close();
     }
 
     private Runnable guarded(Runnable task) {

@@ -3,14 +3,10 @@ package io.muster.node;
 import io.muster.raft.RatisNode;
 import io.muster.raft.election.LeaderTransfers;
 import io.muster.runtime.timer.StuckThreadDetector;
-import io.muster.support.DaemonThreads;
+import io.muster.support.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,8 +25,7 @@ public final class StuckShards implements AutoCloseable {
     private final boolean[] announced;
 
     /** Two threads, because a transfer blocks for seconds and must not delay the ticks. */
-    private final ScheduledExecutorService threads =
-            Executors.newScheduledThreadPool(2, DaemonThreads.named("shard-watch"));
+    private final Scheduler threads = new Scheduler("shard-watch", 2);
 
     public StuckShards(RatisNode raft, NodeShards shards) {
         this.raft = raft;
@@ -46,10 +41,8 @@ public final class StuckShards implements AutoCloseable {
         for (int shard = 0; shard < shards.count(); shard++) {
             raft.avoidLeading(shard, shards.leader(shard).stuckDetector()::wasStuckLately);
         }
-        for (IntConsumer step : List.<IntConsumer>of(this::tick, this::check)) {
-            var unused =
-                    threads.scheduleWithFixedDelay(() -> forEachShard(step), 0, tick.toMillis(), TimeUnit.MILLISECONDS);
-        }
+        threads.every(0, tick.toMillis(), () -> forEachShard(this::tick));
+        threads.every(0, tick.toMillis(), () -> forEachShard(this::check));
     }
 
     private void forEachShard(IntConsumer step) {

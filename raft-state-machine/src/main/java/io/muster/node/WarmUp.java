@@ -7,12 +7,10 @@ import io.muster.core.message.Response;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.value.ClientInfo;
 import io.muster.core.value.Topology;
-import io.muster.support.DaemonThreads;
+import io.muster.support.Scheduler;
 import io.muster.wire.CommandCodec;
 import io.muster.wire.ResponseCodec;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,8 +35,7 @@ public final class WarmUp {
      * @throws RuntimeException if a heartbeat is refused or not answered
      */
     public static void run() {
-        ScheduledExecutorService background =
-                Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("warm-up-aside"));
+        Scheduler background = new Scheduler("warm-up-aside");
         try (ShardThread thread = new ShardThread(ScratchShard.NUMBER, background, background, LOG::warn)) {
             ScratchShard shard = new ScratchShard(thread);
             int consumerEpoch = MemberHeartbeat.JOIN_EPOCH;

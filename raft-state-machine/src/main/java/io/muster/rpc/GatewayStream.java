@@ -28,7 +28,6 @@ import io.muster.session.ShardLeadership;
 import io.muster.wire.ClaimCodec;
 import io.muster.wire.CommandCodec;
 import io.muster.wire.InvalidFrameException;
-import io.muster.wire.ListingCodec;
 import io.muster.wire.NodeFrames;
 import io.muster.wire.PresenceCodec;
 import io.muster.wire.RefusalCodec;
@@ -139,9 +138,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
 
     @Override
     public void leadership(ShardLeadership leadership) {
-        send(Wire.NodeFrame.newBuilder()
-                .setLeadership(NodeFrames.encode(leadership))
-                .build());
+        send(Wire.NodeFrame.newBuilder().setLeadership(NodeFrames.encode(leadership)));
     }
 
     @Override
@@ -150,39 +147,33 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
             newGroups.add(change);
             return;
         }
-        send(Wire.NodeFrame.newBuilder()
-                .setOwnedGroups(NodeFrames.encode(change))
-                .build());
+        send(Wire.NodeFrame.newBuilder().setOwnedGroups(NodeFrames.encode(change)));
     }
 
     @Override
     public void claim(RequestedClaim task) {
-        send(Wire.NodeFrame.newBuilder()
-                .setClaimRequest(NodeFrames.encode(task))
-                .build());
+        send(Wire.NodeFrame.newBuilder().setClaimRequest(NodeFrames.encode(task)));
     }
 
     @Override
     public void topics(LeasedWatch watch) {
-        send(Wire.NodeFrame.newBuilder().setTopicLease(NodeFrames.encode(watch)).build());
+        send(Wire.NodeFrame.newBuilder().setTopicLease(NodeFrames.encode(watch)));
     }
 
     @Override
     public void refreshTopics(TopicRefresh check) {
-        send(Wire.NodeFrame.newBuilder().setTopicLook(NodeFrames.encode(check)).build());
+        send(Wire.NodeFrame.newBuilder().setTopicLook(NodeFrames.encode(check)));
     }
 
     @Override
     public void liveGateways(List<GatewayPresence> live) {
-        send(Wire.NodeFrame.newBuilder()
-                .setLiveGateways(PresenceCodec.encode(live))
-                .build());
+        send(Wire.NodeFrame.newBuilder().setLiveGateways(PresenceCodec.encode(live)));
     }
 
     /** Sends pending replies first, to keep the order. */
-    private synchronized void send(Wire.NodeFrame frame) {
+    private synchronized void send(Wire.NodeFrame.Builder frame) {
         writeReplies();
-        write(frame);
+        write(frame.build());
     }
 
     /** No frame overtakes the announcement of a new group. */
@@ -322,8 +313,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
                 .setWelcome(Wire.Welcome.newBuilder()
                         .setCluster(ValueCodec.encode(node.cluster()))
                         .setNodeId(node.nodeId())
-                        .setMaxInFlight(CoordinatorSession.MAX_IN_FLIGHT))
-                .build());
+                        .setMaxInFlight(CoordinatorSession.MAX_IN_FLIGHT)));
         open();
     }
 
@@ -345,7 +335,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
 
     private void onNodesChanged(NodeDirectory nodes) {
         if (nodes.isStored()) {
-            send(Wire.NodeFrame.newBuilder().setNodes(NodeFrames.encode(nodes)).build());
+            send(Wire.NodeFrame.newBuilder().setNodes(NodeFrames.encode(nodes)));
         }
     }
 
@@ -469,7 +459,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
         if (answer instanceof CoordinatorAnswer.NotLeader other) {
             return reply.setNotLeader(NodeFrames.encode(other.leadership()));
         }
-        return reply.setListings(ListingCodec.encode(((CoordinatorAnswer.Listed) answer).groups()));
+        return reply.setListings(NodeFrames.encode(((CoordinatorAnswer.Listed) answer).groups()));
     }
 
     private void readNext() {

@@ -16,6 +16,7 @@ import io.muster.runtime.mailbox.GroupMailboxes;
 import io.muster.runtime.mailbox.PendingCommand;
 import io.muster.runtime.mailbox.PendingReplies;
 import io.muster.runtime.query.ShardCounters;
+import io.muster.runtime.query.ShardCounters.Count;
 import io.muster.runtime.timer.GroupTimers;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +57,7 @@ final class DecisionOutcomes {
     void conclude(Proposed proposed, ProposalOutcome outcome, Token entry, int position) {
         GroupMailbox mailbox = proposed.mailbox();
         if (outcome instanceof ProposalOutcome.Unknown) {
-            counters.unknownOutcome();
+            counters.add(Count.UNKNOWN_OUTCOMES, 1);
             groups.unload(mailbox);
             proposed.replies().refuse();
             return;
@@ -89,7 +90,7 @@ final class DecisionOutcomes {
             DecisionLog.applied(term.inbox().shard(), replies.decision());
             release(replies);
         } else {
-            counters.conflict();
+            counters.add(Count.CONFLICTS, 1);
             groups.unload(mailbox);
             mailbox.putBack(replies.open());
         }

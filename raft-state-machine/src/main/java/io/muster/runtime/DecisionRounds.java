@@ -10,6 +10,7 @@ import io.muster.runtime.mailbox.PendingCommand;
 import io.muster.runtime.mailbox.PendingReplies;
 import io.muster.runtime.port.Clock;
 import io.muster.runtime.query.ShardCounters;
+import io.muster.runtime.query.ShardCounters.Count;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -130,16 +131,16 @@ final class DecisionRounds {
     /** Adds the decision to the round last, because the round proposes or confirms it even if a later step fails. */
     private void follow(GroupMailbox mailbox, PendingReplies replies, Round round) {
         Decision decision = replies.decision();
-        boolean changes = !decision.records().isEmpty();
-        counters.decided(replies.commands().size(), !changes);
+        counters.add(Count.COMMANDS, replies.commands().size());
         mailbox.leaveWaiting(
                 decision.waiting().stream().map(replies.commands()::get).toList(), decision.topicsNeeded());
-        if (changes) {
+        if (!decision.records().isEmpty()) {
             GroupBatch batch = new GroupBatch(mailbox.groupId(), mailbox.token(), decision.records());
             groups.beginProposal(mailbox);
             round.changing().add(new Proposed(mailbox, replies, batch));
             return;
         }
+        counters.add(Count.QUIET_DECISIONS, 1);
         groups.applyQuiet(mailbox, replies);
         keepAlives.remember(mailbox, replies);
         groups.settle(mailbox);

@@ -3,6 +3,7 @@ package io.muster.runtime;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.runtime.port.Clock;
 import io.muster.runtime.query.ShardCounters;
+import io.muster.runtime.query.ShardCounters.Count;
 import io.muster.runtime.query.ShardHealth;
 import io.muster.support.LogThrottle;
 import java.time.Duration;
@@ -58,7 +59,7 @@ final class FailingGroups {
     }
 
     synchronized void add(String groupId, Throwable cause) {
-        counters.failed();
+        counters.add(Count.FAILURES, 1);
         long now = clock.monotonicMillis();
         forgetRecovered(now);
         Failures failures = byGroup.getOrDefault(groupId, new Failures(now));

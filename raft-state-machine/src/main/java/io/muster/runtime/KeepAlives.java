@@ -10,6 +10,7 @@ import io.muster.runtime.mailbox.PendingCommand;
 import io.muster.runtime.mailbox.PendingReplies;
 import io.muster.runtime.port.Clock;
 import io.muster.runtime.query.ShardCounters;
+import io.muster.runtime.query.ShardCounters.Count;
 import io.muster.runtime.timer.GroupTimers;
 import io.muster.runtime.timer.TimerQueue;
 import java.util.ArrayList;
@@ -84,7 +85,8 @@ final class KeepAlives {
         }
         List<Unconfirmed> batch = unconfirmed;
         unconfirmed = new ArrayList<>();
-        counters.reused(batch.size());
+        counters.add(Count.REUSED_ANSWERS, batch.size());
+        counters.add(Count.ACCEPTED_HEARTBEATS, batch.size());
         CompletableFuture<Void> unused = proposals
                 .confirmLeadership()
                 .thenAccept(leads -> batch.forEach(

@@ -52,10 +52,6 @@ final class OwnedGroupsAnnouncer {
         if (!started) {
             changedMeanwhile.put(groupId, exists);
         }
-        if (exists) {
-            listener.owned(shard, term, groupId);
-        } else {
-            listener.disowned(shard, term, groupId);
-        }
+        listener.ownedChanged(shard, groupId, exists);
     }
 }

@@ -12,6 +12,7 @@ import io.muster.runtime.log.ShardChange;
 import io.muster.runtime.mailbox.GroupMailbox;
 import io.muster.runtime.mailbox.PendingReplies;
 import io.muster.runtime.query.ShardCounters;
+import io.muster.runtime.query.ShardCounters.Count;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -87,7 +88,7 @@ final class Proposals {
 
     private LogEntry nextEntry(List<GroupBatch> batches, ShardChange change) {
         assert !term.hasEnded();
-        counters.proposed();
+        counters.add(Count.ENTRIES, 1);
         return new LogEntry(term.number(), logicalClock.nextSequence(), batches, change);
     }
 

@@ -2,6 +2,7 @@ package io.muster.runtime;
 
 import io.muster.runtime.port.TimerService;
 import io.muster.runtime.query.ShardCounters;
+import io.muster.runtime.query.ShardCounters.Count;
 import io.muster.runtime.timer.StuckThreadDetector;
 import io.muster.support.ThreadOwner;
 import java.util.Queue;
@@ -86,7 +87,7 @@ final class ShardInbox {
         try {
             task.run();
         } catch (RuntimeException | StackOverflowError e) {
-            counters.failed();
+            counters.add(Count.FAILURES, 1);
             LOG.atError().addKeyValue("shard", shard).setCause(e).log("a task of the shard's leader failed");
         }
     }

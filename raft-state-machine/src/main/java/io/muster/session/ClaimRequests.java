@@ -1,5 +1,6 @@
 package io.muster.session;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.cluster.ShardRouter;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
@@ -42,8 +43,14 @@ final class ClaimRequests implements UpstreamClaims {
     private final List<ConnectedGateway> gateways;
     private final Timers timer;
     private final LocalShards shards;
+
+    @GuardedBy("this")
     private final Map<ConnectedGateway, Operations> pending = new HashMap<>();
+
+    @GuardedBy("this")
     private long lastOperationId;
+
+    @GuardedBy("this")
     private long conclusiveFromNanos;
 
     ClaimRequests(List<ConnectedGateway> gateways, Timers timer, LocalShards shards) {
@@ -159,7 +166,7 @@ final class ClaimRequests implements UpstreamClaims {
         return all;
     }
 
-    private void send(
+    private synchronized void send(
             ConnectedGateway gateway, String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
         long operationId = ++lastOperationId;
         long timeoutMillis = timeoutMillis(operation);
@@ -199,20 +206,12 @@ final class ClaimRequests implements UpstreamClaims {
         return gateways.stream()
                 .filter(ConnectedGateway::isReady)
                 .min(Comparator.comparing(ConnectedGateway::isIdle)
-                        .thenComparing(this::isSlow)
-                        .thenComparing(this::load)
+                        .thenComparing(gateway -> operationsOf(gateway).isSlow(timer.nanoTime()))
+                        .thenComparing(gateway -> operationsOf(gateway).all.size())
                         .thenComparing(ConnectedGateway::gatewayId));
     }
 
-    private boolean isSlow(ConnectedGateway gateway) {
-        return operationsOf(gateway).isSlow(timer.nanoTime());
-    }
-
-    private int load(ConnectedGateway gateway) {
-        return operationsOf(gateway).all.size();
-    }
-
-    private Operations operationsOf(ConnectedGateway gateway) {
+    private synchronized Operations operationsOf(ConnectedGateway gateway) {
         return Objects.requireNonNullElseGet(pending.get(gateway), Operations::new);
     }
 }

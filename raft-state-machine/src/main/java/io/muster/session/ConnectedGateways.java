@@ -106,13 +106,8 @@ public final class ConnectedGateways implements ShardAnnouncements {
     }
 
     @Override
-    public void owned(int shard, long term, String groupId) {
-        owned.change(shard, groupId, true, connected);
-    }
-
-    @Override
-    public void disowned(int shard, long term, String groupId) {
-        owned.change(shard, groupId, false, connected);
+    public void ownedChanged(int shard, String groupId, boolean exists) {
+        owned.change(shard, groupId, exists, connected);
     }
 
     /** The problems reported by connected gateways, each with the gateway's id. */

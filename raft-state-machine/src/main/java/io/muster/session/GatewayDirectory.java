@@ -1,5 +1,6 @@
 package io.muster.session;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,8 @@ import java.util.function.LongSupplier;
 /** Sends the list of live gateways to each gateway that announces its presence. Needs no leader. Thread-safe. */
 final class GatewayDirectory {
     private final LongSupplier nanoClock;
+
+    @GuardedBy("this")
     private final Map<ConnectedGateway, Announced> live = new LinkedHashMap<>();
 
     private record Announced(GatewayPresence presence, long atNanos) {}
@@ -20,7 +23,7 @@ final class GatewayDirectory {
     synchronized void onPresence(ConnectedGateway gateway, GatewayPresence presence) {
         List<GatewayPresence> before = presences();
         live.put(gateway, new Announced(presence, nanoClock.getAsLong()));
-        expire();
+        live.values().removeIf(last -> !isFresh(last));
         if (presences().equals(before)) {
             gateway.liveGateways(before);
         } else {
@@ -30,31 +33,29 @@ final class GatewayDirectory {
 
     synchronized void onDisconnect(ConnectedGateway gateway) {
         if (live.remove(gateway) != null) {
-            expire();
+            live.values().removeIf(last -> !isFresh(last));
             sendToAll();
         }
     }
 
     /** The gateways that have announced themselves lately. */
     synchronized List<GatewayPresence> current() {
-        long nowNanos = nanoClock.getAsLong();
         return live.values().stream()
-                .filter(last -> nowNanos - last.atNanos() <= GatewayPresence.LIFETIME.toNanos())
+                .filter(this::isFresh)
                 .map(Announced::presence)
                 .toList();
     }
 
-    private void expire() {
-        long nowNanos = nanoClock.getAsLong();
-        live.values().removeIf(last -> nowNanos - last.atNanos() > GatewayPresence.LIFETIME.toNanos());
+    private boolean isFresh(Announced last) {
+        return nanoClock.getAsLong() - last.atNanos() <= GatewayPresence.LIFETIME.toNanos();
     }
 
-    private void sendToAll() {
+    private synchronized void sendToAll() {
         List<GatewayPresence> presences = presences();
         live.keySet().forEach(gateway -> gateway.liveGateways(presences));
     }
 
-    private List<GatewayPresence> presences() {
+    private synchronized List<GatewayPresence> presences() {
         return live.values().stream().map(Announced::presence).toList();
     }
 }

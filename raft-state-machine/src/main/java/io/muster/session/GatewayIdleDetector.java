@@ -1,5 +1,6 @@
 package io.muster.session;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.support.Timers;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,7 +22,11 @@ public final class GatewayIdleDetector implements AutoCloseable {
     private final Timers timer;
     private final Runnable whenLost;
     private final AtomicInteger ticks = new AtomicInteger();
+
+    @GuardedBy("this")
     private @Nullable Future<?> ticking;
+
+    @GuardedBy("this")
     private boolean closed;
 
     GatewayIdleDetector(Timers timer, Runnable whenLost) {

@@ -1,5 +1,6 @@
 package io.muster.session;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.session.RefusalTally.Pool;
 import java.time.Duration;
 import java.util.Comparator;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Holds tallies of refusals until a day after their last refusal. A full pool drops the tally that changed longest ago. Thread-safe. */
 public final class RefusalTable {
@@ -18,11 +18,15 @@ public final class RefusalTable {
 
     private static final long RETENTION_MILLIS = Duration.ofDays(1).toMillis();
 
+    @GuardedBy("this")
     private final Map<Pool, Map<RefusalTally.Key, RefusalTally>> pools = new EnumMap<>(Pool.class);
+
     private volatile Runnable changed = () -> {};
 
     public RefusalTable() {
-        Stream.of(Pool.values()).forEach(pool -> pools.put(pool, new LinkedHashMap<>()));
+        for (Pool pool : Pool.values()) {
+            pools.put(pool, new LinkedHashMap<>());
+        }
     }
 
     /** Replaces the listener. It runs after every change, and must return at once. */
@@ -80,7 +84,7 @@ public final class RefusalTable {
         return pools.values().stream().allMatch(Map::isEmpty);
     }
 
-    private Optional<RefusalTally> remove(RefusalTally.Key key) {
+    private synchronized Optional<RefusalTally> remove(RefusalTally.Key key) {
         for (Map<RefusalTally.Key, RefusalTally> pool : pools.values()) {
             RefusalTally removed = pool.remove(key);
             if (removed != null) {
@@ -90,7 +94,7 @@ public final class RefusalTable {
         return Optional.empty();
     }
 
-    private void insert(RefusalTally tally) {
+    private synchronized void insert(RefusalTally tally) {
         Map<RefusalTally.Key, RefusalTally> pool = Objects.requireNonNull(pools.get(tally.pool()));
         pool.put(tally.key(), tally);
         if (pool.size() > POOL_SIZE) {

@@ -1,5 +1,6 @@
 package io.muster.session;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.core.collection.NameSet;
 import io.muster.core.collection.SafeCopies;
 import io.muster.runtime.port.TopicReport;
@@ -17,7 +18,11 @@ import org.jspecify.annotations.Nullable;
 final class TopicLeases {
     private final List<ConnectedGateway> gateways;
     private final LocalShards shards;
+
+    @GuardedBy("this")
     private final Map<Integer, Lease> leases = new HashMap<>();
+
+    @GuardedBy("this")
     private long lastLease;
 
     TopicLeases(List<ConnectedGateway> gateways, LocalShards shards) {
@@ -115,7 +120,7 @@ final class TopicLeases {
         shards.topicsReported(shard, report);
     }
 
-    private void send(int shard, Lease lease) {
+    private synchronized void send(int shard, Lease lease) {
         if (lease.holder == null) {
             lease.holder = gateways.stream()
                     .min(Comparator.comparing((ConnectedGateway gateway) -> !gateway.isReady())

@@ -153,6 +153,10 @@ public final class AdminGroupCodec {
     private static GroupDetails.Assignment assignment(Partitions<UUID> partitions, Map<UUID, String> names) {
         Map<String, SortedSet<Integer>> byName = new TreeMap<>();
         partitions.byKey().forEach((id, numbers) -> byName.put(names.getOrDefault(id, id.toString()), numbers));
+        return assignment(byName);
+    }
+
+    private static GroupDetails.Assignment assignment(Map<String, SortedSet<Integer>> byName) {
         GroupDetails.Assignment.Builder assignment = GroupDetails.Assignment.newBuilder();
         byName.forEach((topic, numbers) ->
                 assignment.addPartitionsBuilder().setTopic(topic).addAllPartitions(numbers));
@@ -161,15 +165,9 @@ public final class AdminGroupCodec {
 
     /** Encodes an assignment that has the form of {@link io.muster.core.value.MemberAssignments}. */
     public static GroupDetails.Assignment encode(GroupType type, TaskAssignment share) {
-        if (type == GroupType.STREAMS) {
-            return assignment(share);
-        }
-        GroupDetails.Assignment.Builder assignment = GroupDetails.Assignment.newBuilder();
-        share.active()
-                .byKey()
-                .forEach((topic, numbers) ->
-                        assignment.addPartitionsBuilder().setTopic(topic).addAllPartitions(numbers));
-        return assignment.build();
+        return type == GroupType.STREAMS
+                ? assignment(share)
+                : assignment(share.active().byKey());
     }
 
     private static GroupDetails.Assignment assignment(TaskAssignment tasks) {

@@ -77,7 +77,11 @@ public final class CommandCodec {
             case DESCRIBE_CONFIGS -> new GroupCommand.DescribeConfigs(groupId);
             case UPDATE_TOPOLOGY_DESCRIPTION -> updateTopology(groupId, message.getUpdateTopologyDescription());
             case ADMIT_COMMIT -> admit(groupId, message.getAdmitCommit());
-            case COMMIT_SETTLED -> settled(groupId, message.getCommitSettled());
+            case COMMIT_SETTLED ->
+                new CommitCommand.Settled(
+                        groupId,
+                        message.getCommitSettled().getAdmissionId(),
+                        message.getCommitSettled().getClaimRefused());
             case ADMIT_FETCH ->
                 new CommitCommand.AdmitFetch(
                         groupId,
@@ -150,10 +154,6 @@ public final class CommandCodec {
                 kind,
                 message.getApiVersion(),
                 partitions);
-    }
-
-    private static CommitCommand settled(String groupId, Wire.CommitSettled message) {
-        return new CommitCommand.Settled(groupId, message.getAdmissionId(), message.getClaimRefused());
     }
 
     private static ConsumerCommand decode(String groupId, Wire.PatternsResolved message) {

@@ -17,27 +17,32 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Encodes the fields of a command other than its group id. */
-record CommandEncoder(Wire.Command.Builder message) implements Command.Handler<Wire.Command.Builder> {
+record CommandEncoder(Wire.Command.Builder message)
+        implements Command.Handler<Wire.Command.Builder>,
+                ConsumerCommand.Handler<Wire.Command.Builder>,
+                StreamsCommand.Handler<Wire.Command.Builder>,
+                GroupCommand.Handler<Wire.Command.Builder>,
+                CommitCommand.Handler<Wire.Command.Builder> {
     private static final Wire.Nothing NOTHING = Wire.Nothing.getDefaultInstance();
 
     @Override
     public Wire.Command.Builder on(ConsumerCommand command) {
-        return command.accept(new OfConsumers());
+        return command.accept((ConsumerCommand.Handler<Wire.Command.Builder>) this);
     }
 
     @Override
     public Wire.Command.Builder on(StreamsCommand command) {
-        return command.accept(new OfStreams());
+        return command.accept((StreamsCommand.Handler<Wire.Command.Builder>) this);
     }
 
     @Override
     public Wire.Command.Builder on(GroupCommand command) {
-        return command.accept(new OfGroups());
+        return command.accept((GroupCommand.Handler<Wire.Command.Builder>) this);
     }
 
     @Override
     public Wire.Command.Builder on(CommitCommand command) {
-        return command.accept(new OfCommits());
+        return command.accept((CommitCommand.Handler<Wire.Command.Builder>) this);
     }
 
     @Override
@@ -45,139 +50,131 @@ record CommandEncoder(Wire.Command.Builder message) implements Command.Handler<W
         throw new IllegalArgumentException("does not travel: " + command);
     }
 
-    private final class OfConsumers implements ConsumerCommand.Handler<Wire.Command.Builder> {
-        @Override
-        public Wire.Command.Builder on(ConsumerHeartbeat command) {
-            return message.setConsumerHeartbeat(HeartbeatCodec.encode(command));
-        }
-
-        @Override
-        public Wire.Command.Builder on(ClassicCommand command) {
-            return message.setClassic(ClassicCodec.encode(command));
-        }
-
-        @Override
-        public Wire.Command.Builder on(ConsumerCommand.PatternsResolved command) {
-            return message.setPatternsResolved(encode(command));
-        }
+    @Override
+    public Wire.Command.Builder on(ConsumerHeartbeat command) {
+        return message.setConsumerHeartbeat(HeartbeatCodec.encode(command));
     }
 
-    private final class OfStreams implements StreamsCommand.Handler<Wire.Command.Builder> {
-        @Override
-        public Wire.Command.Builder on(StreamsHeartbeat command) {
-            return message.setStreamsHeartbeat(HeartbeatCodec.encode(command));
-        }
-
-        @Override
-        public Wire.Command.Builder on(StreamsCommand.ResetTopology command) {
-            return message.setResetTopology(NOTHING);
-        }
-
-        @Override
-        public Wire.Command.Builder on(StreamsCommand.UpdateTopologyDescription command) {
-            return message.setUpdateTopologyDescription(Wire.UpdateTopologyDescription.newBuilder()
-                    .setMemberId(command.memberId())
-                    .setTopologyEpoch(command.topologyEpoch())
-                    .setDescription(ValueCodec.encode(command.description())));
-        }
-
-        @Override
-        public Wire.Command.Builder on(StreamsCommand.InternalTopicsReported command) {
-            return message.setInternalTopicsReported(Wire.InternalTopicsReported.newBuilder()
-                    .addAllFailures(ValueCodec.encodeEntries(command.failures())));
-        }
-
-        @Override
-        public Wire.Command.Builder on(StreamsCommand.EndOffsetsRead command) {
-            return message.setEndOffsetsRead(encode(command));
-        }
+    @Override
+    public Wire.Command.Builder on(ClassicCommand command) {
+        return message.setClassic(ClassicCodec.encode(command));
     }
 
-    private final class OfGroups implements GroupCommand.Handler<Wire.Command.Builder> {
-        @Override
-        public Wire.Command.Builder on(GroupCommand.Describe command) {
-            return message.setDescribe(NameCodec.encode(command.type()));
-        }
-
-        @Override
-        public Wire.Command.Builder on(GroupCommand.Inspect command) {
-            return message.setInspect(NOTHING);
-        }
-
-        @Override
-        public Wire.Command.Builder on(GroupCommand.History command) {
-            return message.setHistory(NOTHING);
-        }
-
-        @Override
-        public Wire.Command.Builder on(GroupCommand.Delete command) {
-            return message.setDelete(NOTHING);
-        }
-
-        @Override
-        public Wire.Command.Builder on(GroupCommand.Release command) {
-            return message.setRelease(NOTHING);
-        }
-
-        @Override
-        public Wire.Command.Builder on(GroupCommand.RemoveMembers command) {
-            return message.setRemoveMembers(encode(command));
-        }
-
-        @Override
-        public Wire.Command.Builder on(GroupCommand.ShortenSession command) {
-            return message.setShortenSession(command.memberId());
-        }
-
-        @Override
-        public Wire.Command.Builder on(GroupCommand.AlterConfigs command) {
-            return message.setAlterConfigs(encode(command));
-        }
-
-        @Override
-        public Wire.Command.Builder on(GroupCommand.DescribeConfigs command) {
-            return message.setDescribeConfigs(NOTHING);
-        }
-
-        @Override
-        public Wire.Command.Builder on(GroupCommand.Freeze command) {
-            return message.setFreeze(Wire.Freeze.newBuilder()
-                    .setDurationMillis(command.durationMillis())
-                    .setKeepsLost(command.keepsLost())
-                    .setNote(command.note()));
-        }
-
-        @Override
-        public Wire.Command.Builder on(GroupCommand.Thaw command) {
-            return message.setThaw(NOTHING);
-        }
+    @Override
+    public Wire.Command.Builder on(ConsumerCommand.PatternsResolved command) {
+        return message.setPatternsResolved(encode(command));
     }
 
-    private final class OfCommits implements CommitCommand.Handler<Wire.Command.Builder> {
-        @Override
-        public Wire.Command.Builder on(CommitCommand.Admit command) {
-            return message.setAdmitCommit(encode(command));
-        }
+    @Override
+    public Wire.Command.Builder on(StreamsHeartbeat command) {
+        return message.setStreamsHeartbeat(HeartbeatCodec.encode(command));
+    }
 
-        @Override
-        public Wire.Command.Builder on(CommitCommand.Settled command) {
-            return message.setCommitSettled(Wire.CommitSettled.newBuilder()
-                    .setAdmissionId(command.admissionId())
-                    .setClaimRefused(command.claimRefused()));
-        }
+    @Override
+    public Wire.Command.Builder on(StreamsCommand.ResetTopology command) {
+        return message.setResetTopology(NOTHING);
+    }
 
-        @Override
-        public Wire.Command.Builder on(CommitCommand.AdmitFetch command) {
-            return message.setAdmitFetch(
-                    Wire.AdmitFetch.newBuilder().setMemberId(command.memberId()).setMemberEpoch(command.memberEpoch()));
-        }
+    @Override
+    public Wire.Command.Builder on(StreamsCommand.UpdateTopologyDescription command) {
+        return message.setUpdateTopologyDescription(Wire.UpdateTopologyDescription.newBuilder()
+                .setMemberId(command.memberId())
+                .setTopologyEpoch(command.topologyEpoch())
+                .setDescription(ValueCodec.encode(command.description())));
+    }
 
-        @Override
-        public Wire.Command.Builder on(CommitCommand.AdmitDelete command) {
-            return message.setAdmitDelete(Wire.AdmitDelete.newBuilder()
-                    .setAdmissionId(command.admissionId())
-                    .addAllTopics(new TreeSet<>(command.topics())));
-        }
+    @Override
+    public Wire.Command.Builder on(StreamsCommand.InternalTopicsReported command) {
+        return message.setInternalTopicsReported(
+                Wire.InternalTopicsReported.newBuilder().addAllFailures(ValueCodec.encodeEntries(command.failures())));
+    }
+
+    @Override
+    public Wire.Command.Builder on(StreamsCommand.EndOffsetsRead command) {
+        return message.setEndOffsetsRead(encode(command));
+    }
+
+    @Override
+    public Wire.Command.Builder on(GroupCommand.Describe command) {
+        return message.setDescribe(NameCodec.encode(command.type()));
+    }
+
+    @Override
+    public Wire.Command.Builder on(GroupCommand.Inspect command) {
+        return message.setInspect(NOTHING);
+    }
+
+    @Override
+    public Wire.Command.Builder on(GroupCommand.History command) {
+        return message.setHistory(NOTHING);
+    }
+
+    @Override
+    public Wire.Command.Builder on(GroupCommand.Delete command) {
+        return message.setDelete(NOTHING);
+    }
+
+    @Override
+    public Wire.Command.Builder on(GroupCommand.Release command) {
+        return message.setRelease(NOTHING);
+    }
+
+    @Override
+    public Wire.Command.Builder on(GroupCommand.RemoveMembers command) {
+        return message.setRemoveMembers(encode(command));
+    }
+
+    @Override
+    public Wire.Command.Builder on(GroupCommand.ShortenSession command) {
+        return message.setShortenSession(command.memberId());
+    }
+
+    @Override
+    public Wire.Command.Builder on(GroupCommand.AlterConfigs command) {
+        return message.setAlterConfigs(encode(command));
+    }
+
+    @Override
+    public Wire.Command.Builder on(GroupCommand.DescribeConfigs command) {
+        return message.setDescribeConfigs(NOTHING);
+    }
+
+    @Override
+    public Wire.Command.Builder on(GroupCommand.Freeze command) {
+        return message.setFreeze(Wire.Freeze.newBuilder()
+                .setDurationMillis(command.durationMillis())
+                .setKeepsLost(command.keepsLost())
+                .setNote(command.note()));
+    }
+
+    @Override
+    public Wire.Command.Builder on(GroupCommand.Thaw command) {
+        return message.setThaw(NOTHING);
+    }
+
+    @Override
+    public Wire.Command.Builder on(CommitCommand.Admit command) {
+        return message.setAdmitCommit(encode(command));
+    }
+
+    @Override
+    public Wire.Command.Builder on(CommitCommand.Settled command) {
+        return message.setCommitSettled(Wire.CommitSettled.newBuilder()
+                .setAdmissionId(command.admissionId())
+                .setClaimRefused(command.claimRefused()));
+    }
+
+    @Override
+    public Wire.Command.Builder on(CommitCommand.AdmitFetch command) {
+        return message.setAdmitFetch(
+                Wire.AdmitFetch.newBuilder().setMemberId(command.memberId()).setMemberEpoch(command.memberEpoch()));
+    }
+
+    @Override
+    public Wire.Command.Builder on(CommitCommand.AdmitDelete command) {
+        return message.setAdmitDelete(Wire.AdmitDelete.newBuilder()
+                .setAdmissionId(command.admissionId())
+                .addAllTopics(new TreeSet<>(command.topics())));
     }
 
     private static Wire.RemoveMembers encode(GroupCommand.RemoveMembers remove) {

@@ -12,6 +12,7 @@ import io.muster.core.message.Response;
 import io.muster.core.value.HistoryEntry;
 import io.muster.rpc.proto.Wire;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -61,12 +62,8 @@ public final class DescriptionCodec {
                 .setAssignment(ValueCodec.encodeIds(member.assignment()))
                 .setTargetAssignment(ValueCodec.encodeIds(member.targetAssignment()))
                 .setClassic(member.classic());
-        if (member.instanceId() != null) {
-            message.setInstanceId(member.instanceId());
-        }
-        if (member.rackId() != null) {
-            message.setRackId(member.rackId());
-        }
+        Optional.ofNullable(member.instanceId()).ifPresent(message::setInstanceId);
+        Optional.ofNullable(member.rackId()).ifPresent(message::setRackId);
         return message.build();
     }
 
@@ -93,9 +90,7 @@ public final class DescriptionCodec {
                 .setAssignmentEpoch(description.assignmentEpoch())
                 .setAssignorName(description.assignorName())
                 .setTopologyDescription(ValueCodec.encode(description.topologyDescription()));
-        if (description.topology() != null) {
-            message.setTopology(TopologyCodec.encode(description.topology()));
-        }
+        Optional.ofNullable(description.topology()).map(TopologyCodec::encode).ifPresent(message::setTopology);
         description.members().forEach(member -> message.addMembers(encode(member)));
         return message.build();
     }
@@ -124,15 +119,9 @@ public final class DescriptionCodec {
                 .addAllTaskEndOffsets(ValueCodec.encodeOffsets(member.reported().endOffsets()))
                 .setAssignment(ValueCodec.encode(member.assignment()))
                 .setTargetAssignment(ValueCodec.encode(member.targetAssignment()));
-        if (member.instanceId() != null) {
-            message.setInstanceId(member.instanceId());
-        }
-        if (member.rackId() != null) {
-            message.setRackId(member.rackId());
-        }
-        if (member.userEndpoint() != null) {
-            message.setUserEndpoint(ValueCodec.encode(member.userEndpoint()));
-        }
+        Optional.ofNullable(member.instanceId()).ifPresent(message::setInstanceId);
+        Optional.ofNullable(member.rackId()).ifPresent(message::setRackId);
+        Optional.ofNullable(member.userEndpoint()).map(ValueCodec::encode).ifPresent(message::setUserEndpoint);
         return message.build();
     }
 

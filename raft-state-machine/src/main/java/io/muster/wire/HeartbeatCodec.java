@@ -10,6 +10,7 @@ import io.muster.core.message.MemberRequest.Connection;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.message.StreamsHeartbeat.OwnedTasks;
 import io.muster.rpc.proto.Wire;
+import java.util.Optional;
 
 /** Translates heartbeats; a field that a client left out stays left out. */
 final class HeartbeatCodec {
@@ -23,24 +24,16 @@ final class HeartbeatCodec {
                 .setClient(ValueCodec.encode(heartbeat.client()))
                 .setRepeated(heartbeat.repeated())
                 .setApiVersion(heartbeat.apiVersion());
-        if (heartbeat.instanceId() != null) {
-            message.setInstanceId(heartbeat.instanceId());
-        }
-        if (heartbeat.rackId() != null) {
-            message.setRackId(heartbeat.rackId());
-        }
+        Optional.ofNullable(heartbeat.instanceId()).ifPresent(message::setInstanceId);
+        Optional.ofNullable(heartbeat.rackId()).ifPresent(message::setRackId);
         if (heartbeat.subscribedTopicNames() != null) {
             message.setSubscribedTopicNames(Values.Strings.newBuilder().addAllValues(heartbeat.subscribedTopicNames()));
         }
-        if (heartbeat.subscribedTopicRegex() != null) {
-            message.setSubscribedTopicRegex(heartbeat.subscribedTopicRegex());
-        }
-        if (heartbeat.serverAssignor() != null) {
-            message.setServerAssignor(heartbeat.serverAssignor());
-        }
-        if (heartbeat.ownedPartitions() != null) {
-            message.setOwnedPartitions(ValueCodec.encodeIds(heartbeat.ownedPartitions()));
-        }
+        Optional.ofNullable(heartbeat.subscribedTopicRegex()).ifPresent(message::setSubscribedTopicRegex);
+        Optional.ofNullable(heartbeat.serverAssignor()).ifPresent(message::setServerAssignor);
+        Optional.ofNullable(heartbeat.ownedPartitions())
+                .map(ValueCodec::encodeIds)
+                .ifPresent(message::setOwnedPartitions);
         return message.build();
     }
 
@@ -74,11 +67,26 @@ final class HeartbeatCodec {
                 .setClient(ValueCodec.encode(heartbeat.client()))
                 .setRepeated(heartbeat.repeated())
                 .setApiVersion(heartbeat.apiVersion());
-        encodeIdentity(heartbeat, message);
-        encodeTasks(heartbeat.tasks(), message);
-        if (heartbeat.topology() != null) {
-            message.setTopology(TopologyCodec.encode(heartbeat.topology()));
+        Optional.ofNullable(heartbeat.instanceId()).ifPresent(message::setInstanceId);
+        Optional.ofNullable(heartbeat.rackId()).ifPresent(message::setRackId);
+        Optional.ofNullable(heartbeat.process().processId()).ifPresent(message::setProcessId);
+        Optional.ofNullable(heartbeat.process().userEndpoint())
+                .map(ValueCodec::encode)
+                .ifPresent(message::setUserEndpoint);
+        if (heartbeat.process().clientTags() != null) {
+            message.setClientTags(Values.StringEntries.newBuilder()
+                    .addAllEntries(ValueCodec.encodeEntries(heartbeat.process().clientTags())));
         }
+        Optional.ofNullable(heartbeat.tasks().active())
+                .map(ValueCodec::encodeNames)
+                .ifPresent(message::setActiveTasks);
+        Optional.ofNullable(heartbeat.tasks().standby())
+                .map(ValueCodec::encodeNames)
+                .ifPresent(message::setStandbyTasks);
+        Optional.ofNullable(heartbeat.tasks().warmup())
+                .map(ValueCodec::encodeNames)
+                .ifPresent(message::setWarmupTasks);
+        Optional.ofNullable(heartbeat.topology()).map(TopologyCodec::encode).ifPresent(message::setTopology);
         if (heartbeat.offsets().offsets() != null) {
             message.setTaskOffsets(Values.TaskOffsets.newBuilder()
                     .addAllValues(ValueCodec.encodeOffsets(heartbeat.offsets().offsets())));
@@ -88,37 +96,6 @@ final class HeartbeatCodec {
                     .addAllValues(ValueCodec.encodeOffsets(heartbeat.offsets().endOffsets())));
         }
         return message.build();
-    }
-
-    private static void encodeIdentity(StreamsHeartbeat heartbeat, Wire.StreamsHeartbeat.Builder message) {
-        if (heartbeat.instanceId() != null) {
-            message.setInstanceId(heartbeat.instanceId());
-        }
-        if (heartbeat.rackId() != null) {
-            message.setRackId(heartbeat.rackId());
-        }
-        if (heartbeat.process().processId() != null) {
-            message.setProcessId(heartbeat.process().processId());
-        }
-        if (heartbeat.process().userEndpoint() != null) {
-            message.setUserEndpoint(ValueCodec.encode(heartbeat.process().userEndpoint()));
-        }
-        if (heartbeat.process().clientTags() != null) {
-            message.setClientTags(Values.StringEntries.newBuilder()
-                    .addAllEntries(ValueCodec.encodeEntries(heartbeat.process().clientTags())));
-        }
-    }
-
-    private static void encodeTasks(OwnedTasks tasks, Wire.StreamsHeartbeat.Builder message) {
-        if (tasks.active() != null) {
-            message.setActiveTasks(ValueCodec.encodeNames(tasks.active()));
-        }
-        if (tasks.standby() != null) {
-            message.setStandbyTasks(ValueCodec.encodeNames(tasks.standby()));
-        }
-        if (tasks.warmup() != null) {
-            message.setWarmupTasks(ValueCodec.encodeNames(tasks.warmup()));
-        }
     }
 
     static StreamsHeartbeat decode(String groupId, Wire.StreamsHeartbeat message) {

@@ -4,6 +4,8 @@ import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
 import io.muster.rpc.proto.Wire;
+import java.util.EnumSet;
+import java.util.Optional;
 
 /** Translates enum values. */
 final class NameCodec {
@@ -28,20 +30,17 @@ final class NameCodec {
 
     /** Decodes an error by name. An unknown error from a newer node becomes the retriable COORDINATOR_NOT_AVAILABLE. */
     static GroupError decodeError(String name) {
-        for (GroupError error : GroupError.values()) {
-            if (error.name().equals(name)) {
-                return error;
-            }
-        }
-        return GroupError.COORDINATOR_NOT_AVAILABLE;
+        return constant(GroupError.class, name).orElse(GroupError.COORDINATOR_NOT_AVAILABLE);
     }
 
     static GroupState decodeState(String name) {
-        for (GroupState state : GroupState.values()) {
-            if (state.name().equals(name)) {
-                return state;
-            }
-        }
-        throw new InvalidFrameException("unknown group state " + name);
+        return constant(GroupState.class, name)
+                .orElseThrow(() -> new InvalidFrameException("unknown group state " + name));
+    }
+
+    static <E extends Enum<E>> Optional<E> constant(Class<E> type, String name) {
+        return EnumSet.allOf(type).stream()
+                .filter(each -> each.name().equals(name))
+                .findAny();
     }
 }

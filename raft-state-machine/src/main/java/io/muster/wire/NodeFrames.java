@@ -7,12 +7,14 @@ import io.muster.codec.ValueCodec;
 import io.muster.codec.proto.Values;
 import io.muster.core.collection.SafeCopies;
 import io.muster.rpc.proto.Wire;
+import io.muster.runtime.query.GroupSummary;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.OwnedChange;
 import io.muster.session.ConnectedGateway.RequestedClaim;
 import io.muster.session.ConnectedGateway.TopicRefresh;
 import io.muster.session.NodeIdentity;
 import io.muster.session.ShardLeadership;
+import java.util.List;
 import java.util.TreeSet;
 
 /** Translates the messages from a node to a gateway. */
@@ -145,5 +147,29 @@ public final class NodeFrames {
                 .setCluster(ValueCodec.encode(node.cluster()))
                 .setEmpty(node.empty())
                 .build();
+    }
+
+    /** Encodes a list of groups. */
+    public static Wire.GroupListings encode(List<GroupSummary> groups) {
+        Wire.GroupListings.Builder message = Wire.GroupListings.newBuilder();
+        groups.forEach(group -> message.addGroups(Wire.GroupListing.newBuilder()
+                .setGroupId(group.groupId())
+                .setType(NameCodec.encode(group.type()))
+                .setState(group.state().name())
+                .setGroupEpoch(group.groupEpoch())
+                .setMembers(group.members())));
+        return message.build();
+    }
+
+    /** Decodes a list of groups; throws {@link InvalidFrameException} for unknown content. */
+    public static List<GroupSummary> decode(List<Wire.GroupListing> messages) {
+        return messages.stream()
+                .map(message -> new GroupSummary(
+                        message.getGroupId(),
+                        NameCodec.decode(message.getType()),
+                        NameCodec.decodeState(message.getState()),
+                        message.getGroupEpoch(),
+                        message.getMembers()))
+                .toList();
     }
 }

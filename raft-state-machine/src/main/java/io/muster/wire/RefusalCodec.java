@@ -6,7 +6,6 @@ import io.muster.rpc.proto.Wire;
 import io.muster.session.RefusalTally;
 import io.muster.session.RefusalTally.Pool;
 import io.muster.session.RefusalTally.RefusedClient;
-import java.util.stream.Stream;
 
 /** Translates tallies of refusals for the coordinator stream, a node's file and the admin API. */
 public final class RefusalCodec {
@@ -37,10 +36,7 @@ public final class RefusalCodec {
         return new RefusalTally(
                 new RefusalTally.Key(
                         message.getGroupId(), message.getRequest(), message.getError(), message.getGatewayId()),
-                Stream.of(Pool.values())
-                        .filter(pool -> pool.name().equals(message.getPool()))
-                        .findAny()
-                        .orElse(Pool.UNKNOWN_GROUP),
+                NameCodec.constant(Pool.class, message.getPool()).orElse(Pool.UNKNOWN_GROUP),
                 message.getCount(),
                 message.getFirstAtMillis(),
                 message.getLastAtMillis(),

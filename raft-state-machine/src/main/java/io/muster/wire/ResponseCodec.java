@@ -12,6 +12,7 @@ import io.muster.core.message.Response.MemberResult;
 import io.muster.core.message.Response.StreamsStatus;
 import io.muster.rpc.proto.Wire;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -121,9 +122,7 @@ public final class ResponseCodec {
                 .setMemberId(answer.memberId())
                 .setMemberEpoch(answer.memberEpoch())
                 .setHeartbeatIntervalMillis(answer.heartbeatIntervalMillis());
-        if (answer.assignment() != null) {
-            message.setAssignment(ValueCodec.encodeIds(answer.assignment()));
-        }
+        Optional.ofNullable(answer.assignment()).map(ValueCodec::encodeIds).ifPresent(message::setAssignment);
         return message.addAllPatternsToResolve(answer.patternsToResolve()).build();
     }
 
@@ -152,9 +151,7 @@ public final class ResponseCodec {
                 .forEach(status -> message.addStatus(Wire.StreamsHeartbeatAnswer.StreamsStatus.newBuilder()
                         .setCode(status.code().name())
                         .setDetail(status.detail())));
-        if (answer.assignment() != null) {
-            message.setAssignment(ValueCodec.encode(answer.assignment()));
-        }
+        Optional.ofNullable(answer.assignment()).map(ValueCodec::encode).ifPresent(message::setAssignment);
         if (answer.endpointInformation().endpoints() != null) {
             message.setEndpoints(encode(answer.endpointInformation().endpoints()));
         }
@@ -191,12 +188,9 @@ public final class ResponseCodec {
     }
 
     private static StreamsStatus decode(Wire.StreamsHeartbeatAnswer.StreamsStatus message) {
-        for (StreamsStatus.Code code : StreamsStatus.Code.values()) {
-            if (code.name().equals(message.getCode())) {
-                return new StreamsStatus(code, message.getDetail());
-            }
-        }
-        throw new InvalidFrameException("unknown status " + message.getCode());
+        return NameCodec.constant(StreamsStatus.Code.class, message.getCode())
+                .map(code -> new StreamsStatus(code, message.getDetail()))
+                .orElseThrow(() -> new InvalidFrameException("unknown status " + message.getCode()));
     }
 
     private static @Nullable List<EndpointPartitions> endpoints(Wire.StreamsHeartbeatAnswer message) {

@@ -16,6 +16,7 @@ import io.muster.core.message.Response.Refused;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.TimerKey;
+import io.muster.runtime.query.ShardCounters.Count;
 import io.muster.runtime.query.ShardHealth;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -179,7 +180,7 @@ final class FailingDecisionsTest {
     }
 
     private long failures() {
-        return shard.leader().counters().counts().failures();
+        return shard.leader().counters().get(Count.FAILURES);
     }
 
     private List<String> failingGroups() {

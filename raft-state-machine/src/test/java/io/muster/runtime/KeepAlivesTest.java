@@ -13,6 +13,7 @@ import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.TopicInfo;
 import io.muster.runtime.port.TopicReport;
+import io.muster.runtime.query.ShardCounters.Count;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -38,14 +39,14 @@ final class KeepAlivesTest {
 
     @Test
     void keepAlives_renewTheSession_withoutADecision() {
-        long decided = shard.leader().counters().counts().commands();
+        long decided = shard.leader().counters().get(Count.COMMANDS);
 
         for (int i = 0; i < 15; i++) {
             shard.run(SESSION_MILLIS / 3 - 100);
             keepAlive();
         }
 
-        assertThat(shard.leader().counters().counts().commands()).isEqualTo(decided);
+        assertThat(shard.leader().counters().get(Count.COMMANDS)).isEqualTo(decided);
         shard.run(SESSION_MILLIS - 100);
         assertThat(shard.members("g")).containsExactly("m");
         shard.run(200);
@@ -188,7 +189,7 @@ final class KeepAlivesTest {
     }
 
     private long reused() {
-        return shard.leader().counters().counts().reusedAnswers();
+        return shard.leader().counters().get(Count.REUSED_ANSWERS);
     }
 
     private void assertRefused(CompletableFuture<Response> answer, GroupError error) {

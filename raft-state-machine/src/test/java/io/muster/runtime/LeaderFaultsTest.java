@@ -9,6 +9,7 @@ import io.muster.core.message.Response.Refused;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
 import io.muster.runtime.log.ProposalOutcome.Unknown;
+import io.muster.runtime.query.ShardCounters.Count;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -101,13 +102,13 @@ final class LeaderFaultsTest {
         shard.breakStoreFor("g");
         assertThat(shard.ask(join("g", "n"))).isInstanceOf(Refused.class);
         shard.run(10_000);
-        long failures = shard.leader().counters().counts().failures();
+        long failures = shard.leader().counters().get(Count.FAILURES);
         assertThat(failures).isBetween(3L, 6L);
 
         shard.repairStore();
         shard.run(8_000 + SESSION_MILLIS);
 
-        assertThat(shard.leader().counters().counts().failures()).isEqualTo(failures);
+        assertThat(shard.leader().counters().get(Count.FAILURES)).isEqualTo(failures);
         assertThat(shard.members("g")).isEmpty();
     }
 

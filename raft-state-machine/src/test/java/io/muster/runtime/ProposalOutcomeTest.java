@@ -12,6 +12,7 @@ import io.muster.core.message.Response.Refused;
 import io.muster.core.value.GroupError;
 import io.muster.runtime.log.ProposalOutcome.Unknown;
 import io.muster.runtime.log.ProposalOutcome.Verdict;
+import io.muster.runtime.query.ShardCounters.Count;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,7 @@ final class ProposalOutcomeTest {
         assertThat(answer).matches(ProposalOutcomeTest::isNotCoordinator);
         assertThat(shard.members("g")).containsExactly("m", "n");
         assertThat(shard.joined("g", "n").memberEpoch()).isPositive();
-        assertThat(shard.leader().counters().counts().unknownOutcomes()).isEqualTo(1);
+        assertThat(shard.leader().counters().get(Count.UNKNOWN_OUTCOMES)).isEqualTo(1);
     }
 
     @Test
@@ -52,7 +53,7 @@ final class ProposalOutcomeTest {
 
         assertThat(next).isCompletedWithValueMatching(answer -> answer instanceof ConsumerHeartbeatResponse);
         assertThat(shard.members("g")).containsExactly("m", "n", "o");
-        assertThat(shard.leader().counters().counts().conflicts()).isZero();
+        assertThat(shard.leader().counters().get(Count.CONFLICTS)).isZero();
     }
 
     @Test
@@ -98,7 +99,7 @@ final class ProposalOutcomeTest {
         Response answer = shard.ask(join("g", "n"));
 
         assertThat(answer).isInstanceOf(ConsumerHeartbeatResponse.class);
-        assertThat(shard.leader().counters().counts().conflicts()).isPositive();
+        assertThat(shard.leader().counters().get(Count.CONFLICTS)).isPositive();
     }
 
     private static boolean isNotCoordinator(Response response) {

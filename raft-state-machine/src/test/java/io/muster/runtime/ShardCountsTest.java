@@ -7,6 +7,7 @@ import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.HistoryEntry;
 import io.muster.runtime.query.ClaimCounts;
+import io.muster.runtime.query.ShardCounters.Count;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -65,7 +66,7 @@ final class ShardCountsTest {
     void heartbeats_areCountedOnce_withOrWithoutADecision() {
         // Given
         int epoch = shard.joined("g", "m").memberEpoch();
-        long before = leader.counters().acceptedHeartbeats();
+        long before = leader.counters().get(Count.ACCEPTED_HEARTBEATS);
 
         // When
         for (int i = 0; i < 5; i++) {
@@ -74,7 +75,7 @@ final class ShardCountsTest {
         shard.ask(SampleHeartbeats.beat("g", "unknown", epoch));
 
         // Then
-        assertThat(leader.counters().acceptedHeartbeats()).isEqualTo(before + 5);
-        assertThat(leader.counters().refusedHeartbeats()).isOne();
+        assertThat(leader.counters().get(Count.ACCEPTED_HEARTBEATS)).isEqualTo(before + 5);
+        assertThat(leader.counters().get(Count.REFUSED_HEARTBEATS)).isOne();
     }
 }

@@ -515,16 +515,15 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
     }
 
     @Override
-    public void owned(int shard, long ofTerm, String groupId) {
+    public void ownedChanged(int shard, String groupId, boolean exists) {
+        if (!exists) {
+            owned.remove(groupId);
+            return;
+        }
         if (groupId.equals(UNANNOUNCED)) {
             throw new IllegalStateException("made to fail");
         }
         owned.add(groupId);
-    }
-
-    @Override
-    public void disowned(int shard, long ofTerm, String groupId) {
-        owned.remove(groupId);
     }
 
     /** The times of connections as they were announced. */

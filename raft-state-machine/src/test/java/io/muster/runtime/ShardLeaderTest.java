@@ -33,6 +33,7 @@ import io.muster.core.value.Topology;
 import io.muster.runtime.log.ProposalOutcome;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.runtime.query.ShardCounters;
+import io.muster.runtime.query.ShardCounters.Count;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -60,7 +61,7 @@ final class ShardLeaderTest {
 
         assertThat(joined.memberEpoch()).isPositive();
         assertThat(shard.entries() - before).isLessThanOrEqualTo(2);
-        assertThat(shard.leader().counters().counts().entries()).isEqualTo(shard.entries());
+        assertThat(shard.leader().counters().get(Count.ENTRIES)).isEqualTo(shard.entries());
     }
 
     @Test
@@ -154,8 +155,9 @@ final class ShardLeaderTest {
         }
 
         assertThat(shard.entries()).isEqualTo(entries);
-        ShardCounters.Totals counts = shard.leader().counters().counts();
-        assertThat(counts.quietDecisions() + counts.reusedAnswers()).isGreaterThanOrEqualTo(10_000);
+        ShardCounters counts = shard.leader().counters();
+        assertThat(counts.get(Count.QUIET_DECISIONS) + counts.get(Count.REUSED_ANSWERS))
+                .isGreaterThanOrEqualTo(10_000);
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.muster.core.state.GroupWeight;
 import io.muster.core.streams.StreamsGroupLogic;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.runtime.InspectedLeader;
+import io.muster.runtime.query.ShardCounters.Count;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -234,7 +235,7 @@ final class SimulatedCluster {
         List<String> digests = new ArrayList<>();
         for (SimulatedNode node : nodes) {
             ShardProcess process = node.process().orElseThrow();
-            long failures = process.shard().counters().counts().failures();
+            long failures = process.shard().counters().get(Count.FAILURES);
             if (failures > 0) {
                 throw new AssertionError(node + " had " + failures + " exceptions");
             }

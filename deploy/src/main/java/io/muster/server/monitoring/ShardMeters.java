@@ -17,11 +17,11 @@ import io.muster.runtime.budget.StateBudget;
 import io.muster.runtime.query.ClaimCounts;
 import io.muster.runtime.query.GroupCounts;
 import io.muster.runtime.query.ShardCounters;
+import io.muster.runtime.query.ShardCounters.Count;
 import io.muster.runtime.query.ShardHealth.OverdueTopics;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -94,15 +94,18 @@ public final class ShardMeters {
     }
 
     private void registerDecisions(ShardCounters counters) {
-        Map.<String, LongSupplier>of("accepted", counters::acceptedHeartbeats, "refused", counters::refusedHeartbeats)
+        Map.of("accepted", Count.ACCEPTED_HEARTBEATS, "refused", Count.REFUSED_HEARTBEATS)
                 .forEach((outcome, count) -> meters.with("outcome", outcome)
-                        .counter("muster.coordinator.heartbeats", "Heartbeats that the leader checked", count));
-        Map.<String, LongSupplier>of("granted", counters::grantedAdmissions, "refused", counters::refusedAdmissions)
+                        .counter(
+                                "muster.coordinator.heartbeats",
+                                "Heartbeats that the leader checked",
+                                () -> counters.get(count)));
+        Map.of("granted", Count.GRANTED_ADMISSIONS, "refused", Count.REFUSED_ADMISSIONS)
                 .forEach((outcome, count) -> meters.with("outcome", outcome)
                         .counter(
                                 "muster.coordinator.admissions",
                                 "Checks of offset commits, each for one or more",
-                                count));
+                                () -> counters.get(count)));
         for (HistoryEntry.Reason reason : EnumSet.complementOf(EnumSet.of(
                 HistoryEntry.Reason.DELETED,
                 HistoryEntry.Reason.TASKS_ORPHANED,
@@ -114,7 +117,7 @@ public final class ShardMeters {
         meters.counter(
                 "muster.coordinator.failures",
                 "Decisions that ended in an exception",
-                () -> counters.counts().failures());
+                () -> counters.get(Count.FAILURES));
     }
 
     private void registerHealth() {

@@ -1,5 +1,6 @@
 package io.muster.runtime.budget;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
 import io.muster.core.message.MemberHeartbeat;
@@ -66,7 +67,11 @@ public final class QueuedCommands {
 
     private static final class Part {
         final long limitBytes;
+
+        @GuardedBy("this")
         private final Map<String, Long> byGroup = new HashMap<>();
+
+        @GuardedBy("this")
         private long usedBytes;
 
         Part(long limitBytes) {

@@ -8,11 +8,8 @@ public interface ShardAnnouncements {
     /** All groups of the shard, when this node begins to lead it. */
     void ownedAtStart(int shard, long term, SortedSet<String> groupIds);
 
-    /** A group was created. */
-    void owned(int shard, long term, String groupId);
-
-    /** A group is gone. */
-    void disowned(int shard, long term, String groupId);
+    /** A group was created or deleted. */
+    void ownedChanged(int shard, String groupId, boolean exists);
 
     /** A connection by which a member commits is recorded with this time: connections that are opened from now on are newer. */
     void connectionRecorded(ShardTime time);

@@ -9,76 +9,51 @@ import io.muster.core.message.Response;
 import io.muster.core.state.Decision;
 import io.muster.core.state.Group;
 import io.muster.core.value.HistoryEntry;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts what a shard's leader does, from the start of the process. Any thread may read. */
 public final class ShardCounters {
-    private final LongAdder commands = new LongAdder();
-    private final LongAdder reusedAnswers = new LongAdder();
-    private final LongAdder quietDecisions = new LongAdder();
-    private final LongAdder changingDecisions = new LongAdder();
-    private final LongAdder entries = new LongAdder();
-    private final LongAdder conflicts = new LongAdder();
-    private final LongAdder unknownOutcomes = new LongAdder();
-    private final LongAdder failures = new LongAdder();
-    private final LongAdder acceptedHeartbeats = new LongAdder();
-    private final LongAdder refusedHeartbeats = new LongAdder();
-    private final LongAdder grantedAdmissions = new LongAdder();
-    private final LongAdder refusedAdmissions = new LongAdder();
+    private final Map<Count, LongAdder> counts = new EnumMap<>(Count.class);
     private final Map<HistoryEntry.Reason, Long> rebalances = new ConcurrentHashMap<>();
 
-    /**
-     * What was counted so far.
-     *
-     * @param commands commands decided on
-     * @param reusedAnswers keep-alives answered without a decision
-     * @param quietDecisions decisions that changed nothing
-     * @param changingDecisions decisions with records
-     * @param entries log entries proposed
-     * @param conflicts decisions that the guard refused
-     * @param unknownOutcomes decisions whose outcome is unknown
-     * @param failures decisions that ended in an exception
-     */
-    public record Totals(
-            long commands,
-            long reusedAnswers,
-            long quietDecisions,
-            long changingDecisions,
-            long entries,
-            long conflicts,
-            long unknownOutcomes,
-            long failures) {}
-
-    public Totals counts() {
-        return new Totals(
-                commands.sum(),
-                reusedAnswers.sum(),
-                quietDecisions.sum(),
-                changingDecisions.sum(),
-                entries.sum(),
-                conflicts.sum(),
-                unknownOutcomes.sum(),
-                failures.sum());
+    /** What is counted. */
+    public enum Count {
+        /** Commands that were decided on. */
+        COMMANDS,
+        /** Keep-alives that were answered without a decision. */
+        REUSED_ANSWERS,
+        /** Decisions without records. */
+        QUIET_DECISIONS,
+        /** Log entries that were proposed. */
+        ENTRIES,
+        /** Decisions that the guard refused. */
+        CONFLICTS,
+        UNKNOWN_OUTCOMES,
+        /** Decisions and tasks that ended in an exception. */
+        FAILURES,
+        /** Includes the reused answers. */
+        ACCEPTED_HEARTBEATS,
+        REFUSED_HEARTBEATS,
+        /** One admission may cover many commits (ADR 4). */
+        GRANTED_ADMISSIONS,
+        REFUSED_ADMISSIONS
     }
 
-    /** Includes the keep-alives that needed no decision. */
-    public long acceptedHeartbeats() {
-        return acceptedHeartbeats.sum() + reusedAnswers.sum();
+    public ShardCounters() {
+        EnumSet.allOf(Count.class).forEach(count -> counts.put(count, new LongAdder()));
     }
 
-    public long refusedHeartbeats() {
-        return refusedHeartbeats.sum();
+    public long get(Count count) {
+        return Objects.requireNonNull(counts.get(count)).sum();
     }
 
-    /** One admission may cover many commits (ADR 4). */
-    public long grantedAdmissions() {
-        return grantedAdmissions.sum();
-    }
-
-    public long refusedAdmissions() {
-        return refusedAdmissions.sum();
+    public void add(Count count, int amount) {
+        Objects.requireNonNull(counts.get(count)).add(amount);
     }
 
     /** How often a group's epoch rose for this reason. */
@@ -88,9 +63,9 @@ public final class ShardCounters {
 
     public void replied(Command command, Response response) {
         if (command instanceof MemberHeartbeat) {
-            (response instanceof Response.Refused ? refusedHeartbeats : acceptedHeartbeats).increment();
+            add(response instanceof Response.Refused ? Count.REFUSED_HEARTBEATS : Count.ACCEPTED_HEARTBEATS, 1);
         } else if (command instanceof CommitCommand.Admit) {
-            (response instanceof Response.CommitAdmitted ? grantedAdmissions : refusedAdmissions).increment();
+            add(response instanceof Response.CommitAdmitted ? Count.GRANTED_ADMISSIONS : Count.REFUSED_ADMISSIONS, 1);
         }
     }
 
@@ -106,30 +81,5 @@ public final class ShardCounters {
                 epoch = entry.groupEpoch();
             }
         }
-    }
-
-    public void decided(int commandsDecided, boolean quiet) {
-        commands.add(commandsDecided);
-        (quiet ? quietDecisions : changingDecisions).increment();
-    }
-
-    public void reused(int answers) {
-        reusedAnswers.add(answers);
-    }
-
-    public void proposed() {
-        entries.increment();
-    }
-
-    public void conflict() {
-        conflicts.increment();
-    }
-
-    public void unknownOutcome() {
-        unknownOutcomes.increment();
-    }
-
-    public void failed() {
-        failures.increment();
     }
 }

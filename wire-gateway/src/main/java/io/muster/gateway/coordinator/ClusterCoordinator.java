@@ -336,6 +336,11 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         }
 
         @Override
+        public void onUnsendable(long number, Response.Refused refusal) {
+            routing.onAnswer(session, number, new CoordinatorAnswer.Decided(refusal));
+        }
+
+        @Override
         public void leadership(ShardLeadership leadership) {
             eventThread.execute(() -> {
                 leadership.time().ifPresent(ClusterCoordinator.this::advance);

@@ -11,7 +11,6 @@ import io.muster.runtime.port.TopicReport;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.wire.CommandCodec;
 import io.muster.wire.InvalidFrameException;
-import io.muster.wire.ListingCodec;
 import io.muster.wire.NodeFrames;
 import io.muster.wire.ResponseCodec;
 import java.util.ArrayList;
@@ -43,7 +42,7 @@ final class GatewayFrames {
                 case NOT_LEADER -> new CoordinatorAnswer.NotLeader(NodeFrames.decode(reply.getNotLeader()));
                 case LISTINGS ->
                     new CoordinatorAnswer.Listed(
-                            ListingCodec.decode(reply.getListings().getGroupsList()));
+                            NodeFrames.decode(reply.getListings().getGroupsList()));
                 case RESPONSE, ANSWER_NOT_SET ->
                     new CoordinatorAnswer.Decided(ResponseCodec.decode(reply.getResponse()));
             };

@@ -1,5 +1,6 @@
 package io.muster.gateway.coordinator;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.codec.ValueCodec;
 import io.muster.codec.proto.Values;
@@ -13,6 +14,8 @@ import java.util.function.Supplier;
  */
 final class KnownCluster {
     private final Supplier<String> ownIncarnation;
+
+    @GuardedBy("this")
     private ClusterIdentity cluster;
 
     /** @param ownIncarnation that of the node of this process; empty while it knows none, or if there is no such node */
@@ -30,7 +33,7 @@ final class KnownCluster {
         return known().incarnation();
     }
 
-    private ClusterIdentity known() {
+    private synchronized ClusterIdentity known() {
         if (cluster.incarnation().isEmpty()) {
             cluster = cluster.of(ownIncarnation.get());
         }

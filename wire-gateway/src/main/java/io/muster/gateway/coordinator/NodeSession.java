@@ -1,6 +1,7 @@
 package io.muster.gateway.coordinator;
 
 import io.muster.cluster.NodeDirectory;
+import io.muster.core.message.Response;
 import io.muster.session.ConnectedGateway;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.GatewayReports;
@@ -38,6 +39,9 @@ interface NodeSession {
         void onOpened(int maxInFlight);
 
         void onAnswer(long number, CoordinatorAnswer answer);
+
+        /** Refuses a request that cannot be sent, on the calling thread. */
+        void onUnsendable(long number, Response.Refused refusal);
 
         void onNodes(NodeDirectory directory);
 

@@ -11,7 +11,6 @@ import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.SendQueue;
 import io.muster.runtime.port.TopicReport;
 import io.muster.security.RefusedPeerLog;
-import io.muster.session.CoordinatorAnswer;
 import io.muster.session.GatewayPresence;
 import io.muster.session.GatewayReports;
 import io.muster.session.RefusalTally;
@@ -91,7 +90,7 @@ final class NodeStream
         Wire.Request message = GatewayFrames.encode(request);
         int bytes = message.getSerializedSize();
         if (bytes > GatewayFrames.MAX_REQUEST_BYTES) {
-            listener.onAnswer(request.number(), tooLarge(message));
+            listener.onUnsendable(request.number(), tooLarge(message));
         } else {
             unsentBytes.addAndGet(bytes);
             requests.add(message);
@@ -134,10 +133,10 @@ final class NodeStream
     }
 
     /** All clients share the stream, so a request that the node would reject as too large is never sent. */
-    private static CoordinatorAnswer tooLarge(Wire.Request message) {
+    private static Response.Refused tooLarge(Wire.Request message) {
         String reason = "The request has " + message.getSerializedSize() + " bytes, and the most is "
                 + MessageSizeLimits.DEFAULT.messageBytes() + ".";
-        return new CoordinatorAnswer.Decided(new Response.Refused(GroupError.INVALID_REQUEST, reason));
+        return new Response.Refused(GroupError.INVALID_REQUEST, reason);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.muster.gateway.coordinator;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.ObservedGroup;
 import io.muster.core.value.ClassicSubscription;
@@ -44,17 +45,27 @@ public final class ObservedGroups {
     private static final long MAX_JOIN_NANOS = TimeUnit.MINUTES.toNanos(30);
 
     private final LongSupplier nanoClock;
+
+    @GuardedBy("this")
     private final Map<String, Map<String, Seen>> byGroup = new HashMap<>();
+
+    @GuardedBy("this")
     private final LinkedHashSet<Seen> oldestFirst = new LinkedHashSet<>();
+
     private final long limitBytes;
 
     // By the hash of the group's id, which may be 32 kB long. A collision can only make an error retriable.
+    @GuardedBy("this")
     private final LinkedHashMap<Integer, Joins> joining = new LinkedHashMap<>();
+
+    @GuardedBy("this")
     private final LinkedHashMap<Integer, Long> releasedAtNanos = new LinkedHashMap<>();
 
     /** Until when something that was not kept would have counted. */
+    @GuardedBy("this")
     private final long[] gapsUntilNanos = new long[GAP_SLOTS];
 
+    @GuardedBy("this")
     private long weight;
 
     private record Joins(int unanswered, long untilNanos) {}
@@ -172,7 +183,7 @@ public final class ObservedGroups {
     }
 
     /** A client chooses its timeouts, so a gap lasts no longer than a join can. */
-    private void noteGap(int groupHash, long untilNanos) {
+    private synchronized void noteGap(int groupHash, long untilNanos) {
         long now = nanoClock.getAsLong();
         int slot = slotOf(groupHash);
         gapsUntilNanos[slot] = now + Math.max(gapsUntilNanos[slot] - now, Math.min(untilNanos - now, MAX_JOIN_NANOS));
@@ -182,7 +193,7 @@ public final class ObservedGroups {
         return Math.floorMod(groupHash, GAP_SLOTS);
     }
 
-    private void trim() {
+    private synchronized void trim() {
         while (!oldestFirst.isEmpty()) {
             Seen oldest = oldestFirst.iterator().next();
             if (weight <= limitBytes && !isExpired(oldest)) {
@@ -193,7 +204,7 @@ public final class ObservedGroups {
         }
     }
 
-    private void remove(Seen seen) {
+    private synchronized void remove(Seen seen) {
         oldestFirst.remove(seen);
         weight -= seen.weight;
         byGroup.computeIfPresent(seen.groupId, (id, members) -> {

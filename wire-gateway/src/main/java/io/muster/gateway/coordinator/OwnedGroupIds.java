@@ -1,5 +1,6 @@
 package io.muster.gateway.coordinator;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.session.ConnectedGateway.OwnedChange;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,6 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The groups that Muster owns, as announced by the shards' leaders. A leader's set stays valid until its successor announces one. */
 final class OwnedGroupIds {
     private final Map<Integer, Shard> shards = new ConcurrentHashMap<>();
+
+    @GuardedBy("this")
     private final Map<Source, Set<String>> incomplete = new HashMap<>();
 
     /** @param presumed groups that were not announced yet when an answer or a question showed them; they may be gone already */

@@ -1,5 +1,6 @@
 package io.muster.gateway.coordinator;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.session.GatewayPresence;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -20,9 +21,17 @@ final class PresenceExchange {
 
     private final BooleanSupplier hasAllLeaders;
     private final LongSupplier nanoClock;
+
+    @GuardedBy("this")
     private final Map<NodeSession, NodeAnswer> answers = new LinkedHashMap<>();
+
+    @GuardedBy("this")
     private List<GatewayPresence> published = List.of();
+
+    @GuardedBy("this")
     private @Nullable AdvertisedGateway own;
+
+    @GuardedBy("this")
     private long cutOffAtNanos;
 
     private record NodeAnswer(List<GatewayPresence> gateways, long atNanos) {}
@@ -67,7 +76,7 @@ final class PresenceExchange {
         publish();
     }
 
-    private void publish() {
+    private synchronized void publish() {
         long nowNanos = nanoClock.getAsLong();
         Map<String, GatewayPresence> byAddress = new TreeMap<>();
         answers.values().stream()

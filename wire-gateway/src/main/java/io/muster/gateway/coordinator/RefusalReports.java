@@ -1,5 +1,6 @@
 package io.muster.gateway.coordinator;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.core.collection.SafeCopies;
 import io.muster.session.RefusalTable;
 import io.muster.session.RefusalTally;
@@ -18,7 +19,11 @@ final class RefusalReports {
     private final String gatewayId;
     private final ObjLongConsumer<Runnable> timer;
     private final RefusalTable all = new RefusalTable();
+
+    @GuardedBy("this")
     private final Map<NodeSession, RefusalTable> unsent = new HashMap<>();
+
+    @GuardedBy("this")
     private boolean sending;
 
     /** @param timer runs a step after so many milliseconds, one step at a time */
@@ -51,14 +56,14 @@ final class RefusalReports {
         startSending();
     }
 
-    private void startSending() {
+    private synchronized void startSending() {
         if (!sending && hasUnsent()) {
             sending = true;
             timer.accept(this::send, 0);
         }
     }
 
-    private boolean hasUnsent() {
+    private synchronized boolean hasUnsent() {
         return !unsent.values().stream().allMatch(RefusalTable::isEmpty);
     }
 

@@ -247,8 +247,8 @@ abstract class ClusterCoordinatorContract {
         await().atMost(TIMEOUT).until(() -> coordinator.ownershipKnown("a"));
         assertThat(coordinator.owns("a")).isTrue();
 
-        one.gateways.owned(0, 1, "c");
-        one.gateways.disowned(0, 1, "a");
+        one.gateways.ownedChanged(0, "c", true);
+        one.gateways.ownedChanged(0, "a", false);
 
         await().atMost(TIMEOUT).until(() -> coordinator.owns("c") && !coordinator.owns("a") && coordinator.owns("b"));
     }

@@ -1,8 +1,8 @@
 package io.muster.runtime;
 
 /** Looks into a leader's memory, on its thread. */
-public final class LoadedGroups {
-    private LoadedGroups() {}
+public final class SettledGroups {
+    private SettledGroups() {}
 
     /** Whether the leader has the group in memory, and no change of it is on its way. */
     public static boolean isSettled(ShardLeader leader, String groupId) {
