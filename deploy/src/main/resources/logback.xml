@@ -20,7 +20,7 @@
   <logger name="org.apache.kafka.clients.admin.internals.ListConsumerGroupOffsetsHandler" level="ERROR"/>
   <logger name="io.grpc" level="WARN"/>
   <logger name="io.netty" level="WARN"/>
-  <logger name="io.muster.gateway.ConnectionLog" level="${muster.loglevel.connections:-INHERITED}"/>
+  <logger name="io.muster.gateway.netty.ConnectionLog" level="${muster.loglevel.connections:-INHERITED}"/>
   <root level="${muster.loglevel:-INFO}">
     <appender-ref ref="stdout"/>
   </root>

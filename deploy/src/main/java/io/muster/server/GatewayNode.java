@@ -45,7 +45,8 @@ final class GatewayNode implements AutoCloseable {
     private final Gateway gateway;
     private final Duration drainTimeout;
 
-    private GatewayNode(MusterConfig config, BrokerClient brokers, Optional<LocalCoordinator> own) {
+    private GatewayNode(
+            MusterConfig config, BrokerClient brokers, Optional<LocalCoordinator> own, Optional<Meters> meters) {
         brokers.logIn();
         this.claims = new BrokerClaimExecutor(brokers, config.upstream().claimConnections());
         this.drainTimeout = config.gateway().limits().timeouts().drain();
@@ -64,7 +65,7 @@ final class GatewayNode implements AutoCloseable {
         if (own.isEmpty()) {
             coordinator.nodes().follow(nodes -> save(config, nodes));
         }
-        this.gateway = new Gateway(config.gateway(), brokers, coordinator, config.coordinator());
+        this.gateway = new Gateway(config.gateway(), brokers, coordinator, config.coordinator(), meters);
     }
 
     /**
@@ -79,7 +80,7 @@ final class GatewayNode implements AutoCloseable {
             throws StartException {
         GatewayNode node;
         try {
-            node = new GatewayNode(config, brokers, own);
+            node = new GatewayNode(config, brokers, own, meters);
         } catch (IllegalArgumentException e) {
             throw new StartException(String.valueOf(e.getMessage()), e);
         }
@@ -136,7 +137,7 @@ final class GatewayNode implements AutoCloseable {
     }
 
     private void measure(Meters meters) {
-        gateway.measure(meters);
+
         meters.flag(
                 "muster.gateway.leaders.reachable",
                 "Whether the gateway reaches the leader of every shard",

@@ -1,8 +1,10 @@
 package io.muster.gateway;
 
 import io.muster.gateway.channel.CloseReason;
+import io.muster.support.LogThrottle;
 import io.netty.channel.Channel;
 import java.net.SocketAddress;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -11,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
@@ -21,12 +22,14 @@ import org.slf4j.spi.LoggingEventBuilder;
 public final class ConnectionLog {
     static final int LINES_PER_MINUTE = 20;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ConnectionLog.class);
-    private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    /** Operators filter by this name, so it does not follow the class. */
+    static final String LOGGER_NAME = "io.muster.gateway.netty.ConnectionLog";
+
+    private static final Logger LOG = LoggerFactory.getLogger(LOGGER_NAME);
     private static final int MAX_DETAIL_CHARS = 300;
 
     private final LongSupplier nanoClock;
-    private final Map<CloseReason, Allowance> allowances = new ConcurrentHashMap<>();
+    private final Map<CloseReason, LogThrottle> throttles = new ConcurrentHashMap<>();
 
     public ConnectionLog(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
@@ -43,14 +46,14 @@ public final class ConnectionLog {
         if (!LOG.isEnabledForLevel(reason.level())) {
             return;
         }
-        long now = nanoClock.getAsLong();
-        LoggingEventBuilder line = allowances
-                .computeIfAbsent(reason, first -> new Allowance(now))
-                .line(reason.level(), now)
+
+        LoggingEventBuilder line = throttles
+                .computeIfAbsent(reason, first -> new LogThrottle(LINES_PER_MINUTE, Duration.ofMinutes(1), nanoClock))
+                .at(LOG, reason.level())
                 .addKeyValue("reason", reason.name().toLowerCase(Locale.ROOT))
                 .addKeyValue("client", opened.client())
                 .addKeyValue("listener", opened.listener())
-                .addKeyValue("ageMillis", TimeUnit.NANOSECONDS.toMillis(now - opened.atNanos()));
+                .addKeyValue("ageMillis", TimeUnit.NANOSECONDS.toMillis(nanoClock.getAsLong() - opened.atNanos()));
         Throwable cause = noted.cause();
         if (cause != null) {
             line = reason == CloseReason.INTERNAL_ERROR
@@ -68,30 +71,4 @@ public final class ConnectionLog {
     }
 
     private record Opened(SocketAddress client, SocketAddress listener, long atNanos) {}
-
-    /** The lines of one reason in the current minute. */
-    private static final class Allowance {
-        private long sinceNanos;
-        private int lines;
-        private long suppressed;
-
-        Allowance(long sinceNanos) {
-            this.sinceNanos = sinceNanos;
-        }
-
-        synchronized LoggingEventBuilder line(Level level, long nowNanos) {
-            if (nowNanos - sinceNanos >= MINUTE_NANOS) {
-                sinceNanos = nowNanos;
-                lines = 0;
-            }
-            if (lines == LINES_PER_MINUTE) {
-                suppressed++;
-                return LOG.atDebug();
-            }
-            lines++;
-            long before = suppressed;
-            suppressed = 0;
-            return before == 0 ? LOG.atLevel(level) : LOG.atLevel(level).addKeyValue("suppressed", before);
-        }
-    }
 }

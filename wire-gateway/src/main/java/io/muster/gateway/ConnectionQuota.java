@@ -1,5 +1,6 @@
 package io.muster.gateway;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.gateway.channel.CloseReason;
 import io.muster.gateway.config.ConnectionLimits;
 import io.netty.channel.socket.SocketChannel;
@@ -11,7 +12,11 @@ import java.util.Optional;
 /** Counts the open client connections, and closes new ones beyond the limits. Thread-safe. */
 final class ConnectionQuota {
     private final ConnectionLimits.OpenConnections limits;
+
+    @GuardedBy("this")
     private final Map<InetAddress, Integer> byAddress = new HashMap<>();
+
+    @GuardedBy("this")
     private int total;
 
     ConnectionQuota(ConnectionLimits.OpenConnections limits) {

@@ -9,7 +9,6 @@ import io.muster.gateway.broker.metadata.EndOffsetReader;
 import io.muster.gateway.channel.CloseReason;
 import io.muster.gateway.channel.HostNames;
 import io.muster.gateway.channel.NettyTransport;
-import io.muster.gateway.channel.ReadGate;
 import io.muster.gateway.config.EffectiveTimeouts;
 import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.config.IdentityRules;
@@ -17,7 +16,6 @@ import io.muster.gateway.config.TlsConfig;
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.connection.BrokerConnectors;
 import io.muster.gateway.connection.ClientConnection;
-import io.muster.gateway.connection.ConnectionTimeoutHandler;
 import io.muster.gateway.connection.FreshnessGuard;
 import io.muster.gateway.connection.GatewayMeters;
 import io.muster.gateway.connection.GatewayServices;
@@ -25,7 +23,6 @@ import io.muster.gateway.connection.UpstreamBrokers;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.frame.ClientMemory;
 import io.muster.gateway.frame.DecodedRequestMemory;
-import io.muster.gateway.frame.KafkaFrameDecoder;
 import io.muster.gateway.frame.ReplyMemory;
 import io.muster.gateway.frame.RequestMemory;
 import io.muster.gateway.kafka.LiveBrokers;
@@ -41,11 +38,9 @@ import io.muster.gateway.tls.ClientTls;
 import io.muster.gateway.tls.ScramLogin;
 import io.muster.gateway.tls.UpstreamTls;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
@@ -69,8 +64,6 @@ import org.slf4j.LoggerFactory;
 /** A gateway: it listens on a bootstrap port and a port for each broker of the upstream cluster, or on one for all. */
 public final class Gateway implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
-    /** Replies to requests that arrived together are sent together, this many at a time. */
-    private static final int FLUSH_AFTER = 64;
 
     private static final long CLOSE_SECONDS = 5;
     private static final Duration DRAIN_STEP = Duration.ofMillis(10);
@@ -90,16 +83,22 @@ public final class Gateway implements AutoCloseable {
     private final ConnectionLog connectionLog = new ConnectionLog(System::nanoTime);
     private final Set<ClientConnection> unfinished = ConcurrentHashMap.newKeySet();
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
-    private volatile Optional<GatewayMeters> meters = Optional.empty();
+    private final Optional<GatewayMeters> meters;
 
     /**
      * Makes a gateway; it does nothing before {@link #start}.
      *
      * @param client is closed with the gateway, which keeps its known brokers current
      * @param defaults the cluster's defaults, which describe answers show
+     * @param meters where to publish metrics; if empty, nothing is measured
      */
-    public Gateway(GatewayConfig config, BrokerClient client, Coordinator coordinator, CoordinatorConfig defaults) {
-        this(config, client, coordinator, defaults, System::nanoTime);
+    public Gateway(
+            GatewayConfig config,
+            BrokerClient client,
+            Coordinator coordinator,
+            CoordinatorConfig defaults,
+            Optional<Meters> meters) {
+        this(config, client, coordinator, defaults, meters, System::nanoTime);
     }
 
     /** @param loopClock measures pauses and the age of requests, in nanoseconds */
@@ -108,6 +107,7 @@ public final class Gateway implements AutoCloseable {
             BrokerClient client,
             Coordinator coordinator,
             CoordinatorConfig defaults,
+            Optional<Meters> meters,
             LongSupplier loopClock) {
         UpstreamConfig upstream = client.config();
         IdentityRules.check(config.tls(), upstream);
@@ -150,6 +150,9 @@ public final class Gateway implements AutoCloseable {
                 new LongAdder());
         this.advertisement = new Advertisement(config, ports, brokers, coordinator);
         this.watch = new BrokerWatch(client, brokers, versions, warnings);
+        this.meters = meters.map(
+                target -> new GatewayMeters(target, services.timeouts().request()));
+        meters.ifPresent(this::publishGauges);
     }
 
     /** Starts; completes when the ports of the first brokers are open, exceptionally if none or a required one cannot be. */
@@ -169,9 +172,7 @@ public final class Gateway implements AutoCloseable {
         return watch.start();
     }
 
-    /** Publishes the gateway's metrics. Call it once, before {@link #start}; without it nothing is measured. */
-    public void measure(Meters target) {
-        meters = Optional.of(new GatewayMeters(target, services.timeouts().request()));
+    private void publishGauges(Meters target) {
         target.flag(
                 "muster.gateway.upstream.reachable",
                 "Whether a broker answered the last check",
@@ -312,21 +313,9 @@ public final class Gateway implements AutoCloseable {
     }
 
     private void serve(Channel channel, int brokerId, Optional<ScramLogin> login, FreshnessGuard freshness) {
-        ClientConnection connection = new ClientConnection(channel, brokerId, services, freshness);
-        login.ifPresent(connection::logInBy);
+        ClientConnection connection = ClientConnection.serve(channel, brokerId, login, services, freshness);
         unfinished.add(connection);
         var unused = connection.finished().thenRun(() -> unfinished.remove(connection));
-        channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true); // the decoder closes it
-        KafkaFrameDecoder requests = services.memory().requestsOf(channel, connection::isLoggedIn);
-        ConnectionTimeoutHandler times = ConnectionTimeoutHandler.of(
-                config.limits(), requests, ReadGate.of(channel), connection::awaitsResponses);
-        channel.pipeline()
-                .addLast(
-                        new FlushConsolidationHandler(FLUSH_AFTER, false),
-                        requests,
-                        times,
-                        connection.unreadReplies(),
-                        connection);
     }
 
     private final class BrokerListeners implements VirtualBrokers.Listeners {

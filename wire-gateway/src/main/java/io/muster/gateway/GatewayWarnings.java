@@ -1,5 +1,6 @@
 package io.muster.gateway;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.gateway.broker.metadata.BrokerWatch;
 import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.session.ConnectedGateways;
@@ -11,8 +12,13 @@ import java.util.function.Consumer;
 /** Collects a gateway's problems and reports all of them whenever one changes. Thread-safe. */
 final class GatewayWarnings implements BrokerWatch.Listener {
     private final Consumer<List<String>> report;
+
+    @GuardedBy("this")
     private List<String> leftOut = List.of();
+
+    @GuardedBy("this")
     private List<String> unreachable = List.of();
+
     private volatile boolean upstreamReachable;
 
     /** The brokers count as unreachable until one has answered. */
@@ -56,6 +62,7 @@ final class GatewayWarnings implements BrokerWatch.Listener {
         return upstreamReachable;
     }
 
+    @GuardedBy("this")
     private void reportAll() {
         List<String> lines = new ArrayList<>(leftOut);
         lines.addAll(unreachable);

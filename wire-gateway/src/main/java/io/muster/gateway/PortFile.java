@@ -1,12 +1,12 @@
 package io.muster.gateway;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.muster.support.AtomicFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -21,6 +21,8 @@ final class PortFile {
 
     private final Path file;
     private final int basePort;
+
+    @GuardedBy("this")
     private Map<Integer, Integer> written = Map.of();
 
     /** @param basePort a file that was written for another is ignored */
@@ -51,16 +53,9 @@ final class PortFile {
         if (ports.equals(written)) {
             return;
         }
-        Path unfinished = file.resolveSibling(file.getFileName() + ".new");
+
         try {
-            Files.writeString(
-                    unfinished,
-                    encode(ports),
-                    StandardCharsets.ISO_8859_1,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.SYNC);
-            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.write(file, encode(ports).getBytes(StandardCharsets.ISO_8859_1));
             written = ports;
         } catch (IOException e) {
             LOG.atWarn().addKeyValue("file", file).addKeyValue("reason", e).log("the brokers' ports cannot be stored");

@@ -1,5 +1,6 @@
 package io.muster.gateway;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.gateway.config.GatewayLocation;
 import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.session.AddressScheme;
@@ -10,7 +11,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /**
  * Gives each broker a port for good: the base port plus its id if that is possible, and otherwise a spare one (ADR 11). A port never
@@ -24,9 +24,12 @@ final class PortTable {
 
     private final GatewayLocation location;
     private final Optional<PortFile> file;
+
+    @GuardedBy("this")
     private final Map<Integer, Integer> ports = new HashMap<>();
 
     /** The brokers whose spare port has never been open, and may still be exchanged. */
+    @GuardedBy("this")
     private final Set<Integer> tentative = new HashSet<>();
 
     private volatile AddressScheme addresses;
@@ -91,26 +94,29 @@ final class PortTable {
     }
 
     /** The search begins at a place that follows from the id, so a gateway that has lost its file mostly finds the same ports again. */
+    @GuardedBy("this")
     private OptionalInt reserveSpare(int brokerId, Set<Integer> refused) {
         int range = location.maxPort() - location.basePort() + 1;
         int count = Math.min(SPARE_PORTS, range);
         int first = Math.min(SPARE_OFFSET, range - count) + brokerId % count;
-        OptionalInt spare = IntStream.range(first, first + range)
-                .map(offset -> location.basePort() + offset % range)
-                .filter(port -> !refused.contains(port) && isFree(port))
-                .findFirst();
-        spare.ifPresent(port -> {
-            ports.put(brokerId, port);
-            tentative.add(brokerId);
-            addresses = currentAddresses();
-        });
-        return spare;
+        for (int offset = first; offset < first + range; offset++) {
+            int port = location.basePort() + offset % range;
+            if (!refused.contains(port) && isFree(port)) {
+                ports.put(brokerId, port);
+                tentative.add(brokerId);
+                addresses = currentAddresses();
+                return OptionalInt.of(port);
+            }
+        }
+        return OptionalInt.empty();
     }
 
+    @GuardedBy("this")
     private boolean isFree(int port) {
         return !ports.containsValue(port) && !location.isBootstrap(port);
     }
 
+    @GuardedBy("this")
     private AddressScheme currentAddresses() {
         Map<Integer, Integer> spare = new TreeMap<>(ports);
         spare.entrySet().removeIf(one -> one.getValue() - location.basePort() == one.getKey());

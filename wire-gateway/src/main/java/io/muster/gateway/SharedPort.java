@@ -1,5 +1,6 @@
 package io.muster.gateway;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.gateway.channel.CloseReason;
 import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.session.AddressScheme;
@@ -18,6 +19,8 @@ final class SharedPort {
     private final AddressScheme scheme;
     private final VirtualBrokers brokers;
     private final BrokerSelector bootstrap;
+
+    @GuardedBy("this")
     private @Nullable CompletableFuture<Channel> bound;
 
     SharedPort(AddressScheme scheme, VirtualBrokers brokers, BrokerSelector bootstrap) {

@@ -232,7 +232,8 @@ class ChangingBrokersTest {
                 new BrokerClient(new UpstreamConfig(bootstrap, "test", Map.of())
                         .with(new BrokerWatchConfig(Duration.ofMillis(50), retention, Optional.of(file)))),
                 new NoGroups(),
-                CoordinatorConfig.defaults("test"));
+                CoordinatorConfig.defaults("test"),
+                Optional.empty());
     }
 
     /** Starts the gateway, and returns a client whose ApiVersions was answered. */

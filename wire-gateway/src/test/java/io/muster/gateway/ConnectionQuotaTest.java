@@ -14,8 +14,14 @@ class ConnectionQuotaTest {
     @ParameterizedTest
     @CsvSource({"1, 100", "100, 1"})
     void connectionBeyondALimit_isClosed_untilAnotherEnds(int total, int perAddress) throws Exception {
-        ConnectionLimits limits =
-                ConnectionLimits.defaults().with(new ConnectionLimits.OpenConnections(total, perAddress));
+        ConnectionLimits limits = new ConnectionLimits(
+                1024,
+                1024,
+                1,
+                1024,
+                1 << 20,
+                new ConnectionLimits.OpenConnections(total, perAddress),
+                ConnectionLimits.defaults().timeouts());
         try (StandInBroker broker = new StandInBroker();
                 OpenGateway gateway = OpenGateway.before(broker, new NoGroups(), config -> config.with(limits))) {
             try (RawClient first = new RawClient(gateway.port(0))) {

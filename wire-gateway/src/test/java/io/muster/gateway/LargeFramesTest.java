@@ -98,8 +98,8 @@ class LargeFramesTest {
     @ValueSource(booleans = {false, true})
     void brokerThatFailsWithinAResponse_endsTheConnection_withoutAnotherAnswer(boolean hangs) throws Exception {
         try (StandInBroker broker = new StandInBroker();
-                OpenGateway gateway = OpenGateway.before(
-                        broker, new NoGroups(), config -> config.withSilenceTimeout(Duration.ofSeconds(2)));
+                OpenGateway gateway =
+                        OpenGateway.before(broker, new NoGroups(), OpenGateway.silenceTimeout(Duration.ofSeconds(2)));
                 RawClient client = new RawClient(gateway.port(0))) {
             // Given
             broker.answers(ApiKeys.FETCH, request -> Optional.of(fetched(1)));

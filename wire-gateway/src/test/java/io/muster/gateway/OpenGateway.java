@@ -19,6 +19,7 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
@@ -47,14 +48,15 @@ public final class OpenGateway implements AutoCloseable {
             throws Exception {
         AtomicLong loopNanos = new AtomicLong();
         UpstreamConfig upstream = new UpstreamConfig(List.of("127.0.0.1:" + broker.port()), "test", Map.of());
+        MeterRegistry metrics = new SimpleMeterRegistry();
         Gateway gateway = new Gateway(
                 changed.apply(GatewayConfig.of("127.0.0.1", "127.0.0.1", basePort)),
                 new BrokerClient(upstream),
                 groups,
                 CoordinatorConfig.defaults("test"),
+                Optional.of(new Meters(metrics)),
                 loopNanos::get);
-        MeterRegistry metrics = new SimpleMeterRegistry();
-        gateway.measure(new Meters(metrics));
+
         try {
             gateway.start().get(20, TimeUnit.SECONDS);
         } catch (Exception e) {
@@ -62,6 +64,14 @@ public final class OpenGateway implements AutoCloseable {
             throw e;
         }
         return new OpenGateway(basePort, gateway, metrics, loopNanos);
+    }
+
+    public static UnaryOperator<GatewayConfig> silenceTimeout(Duration silence) {
+        return config -> config.with(new GatewayConfig.RequestTimeouts(
+                config.timeouts().lateAfter(),
+                config.timeouts().request(),
+                config.timeouts().finishWithin(),
+                Optional.of(silence)));
     }
 
     public int port(int brokerId) {

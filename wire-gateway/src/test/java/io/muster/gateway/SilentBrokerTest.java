@@ -56,7 +56,7 @@ class SilentBrokerTest {
         broker.answers(ApiKeys.HEARTBEAT, request -> Optional.of(new HeartbeatResponseData()));
         broker.answers(ApiKeys.OFFSET_COMMIT, request -> Optional.of(new OffsetCommitResponseData()));
         broker.answers(ApiKeys.LIST_TRANSACTIONS, request -> Optional.of(new ListTransactionsResponseData()));
-        gateway = OpenGateway.before(broker, groups, config -> config.withSilenceTimeout(TIMEOUT));
+        gateway = OpenGateway.before(broker, groups, OpenGateway.silenceTimeout(TIMEOUT));
     }
 
     @AfterEach

@@ -106,6 +106,7 @@ class BrokersComeAndGoTest {
                 new BrokerClient(new UpstreamConfig(List.of(brokers.bootstrap().split(",")), "test", Map.of())
                         .with(new BrokerWatchConfig(Duration.ofMillis(500), Duration.ofSeconds(1), Optional.empty()))),
                 new ScriptedGroups(),
-                CoordinatorConfig.defaults("test"));
+                CoordinatorConfig.defaults("test"),
+                Optional.empty());
     }
 }

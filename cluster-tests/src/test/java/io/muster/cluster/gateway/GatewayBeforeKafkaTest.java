@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
@@ -62,7 +63,8 @@ class GatewayBeforeKafkaTest {
                 new BrokerClient(
                         new UpstreamConfig(List.of(KAFKA.brokers().bootstrap().split(",")), "test", Map.of())),
                 groups,
-                CoordinatorConfig.defaults("test"));
+                CoordinatorConfig.defaults("test"),
+                Optional.empty());
         gateway.start().get(30, TimeUnit.SECONDS);
     }
 

@@ -85,7 +85,8 @@ abstract class SecuredGatewayFixture {
                         .withPermissionRefresh(Duration.ofHours(1)),
                 new BrokerClient(upstream),
                 new ScriptedGroups(),
-                CoordinatorConfig.defaults("test"));
+                CoordinatorConfig.defaults("test"),
+                Optional.empty());
         gateway.start().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     }
 

@@ -70,12 +70,6 @@ public record ConnectionLimits(
         }
     }
 
-    /** A copy that allows other numbers of connections. */
-    public ConnectionLimits with(OpenConnections other) {
-        return new ConnectionLimits(
-                requestBytes, groupRequestBytes, inFlight, requestMemoryBytes, replyMemoryBytes, other, timeouts);
-    }
-
     /** Kafka's limits for requests and idle connections, and an eighth of the JVM's memory for each direction. */
     public static ConnectionLimits defaults() {
         long share = Runtime.getRuntime().maxMemory() / MEMORY_SHARE;

@@ -54,11 +54,6 @@ public record GatewayConfig(
                 Optional.empty());
     }
 
-    public GatewayConfig withSilenceTimeout(Duration next) {
-        return with(
-                new RequestTimeouts(timeouts.lateAfter, timeouts.request, timeouts.finishWithin, Optional.of(next)));
-    }
-
     /** A copy that names other gateways. */
     public GatewayConfig with(Advertise other) {
         return new GatewayConfig(bindHost, location, other, limits, timeouts, permissionRefresh, tls);
@@ -77,11 +72,6 @@ public record GatewayConfig(
     /** A copy with a different timeout for queueing and retrying requests. */
     public GatewayConfig withRequestTimeout(Duration next) {
         return with(new RequestTimeouts(timeouts.lateAfter, next, timeouts.finishWithin, timeouts.silence));
-    }
-
-    /** A copy with a different timeout for the requests of disconnected clients. */
-    public GatewayConfig withFinishWithin(Duration next) {
-        return with(new RequestTimeouts(timeouts.lateAfter, timeouts.request, next, timeouts.silence));
     }
 
     /** A copy with a different refresh interval for permissions. */

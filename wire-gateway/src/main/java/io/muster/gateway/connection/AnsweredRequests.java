@@ -30,7 +30,7 @@ final class AnsweredRequests {
     private final EventLoopThread thread;
     private final ConnectionCloser closer;
     private final ConnectionMetrics metrics;
-    private final GroupErrorReporter refusals;
+    private final OwnResponses responses;
     private final Supplier<ClientSoftware> software;
     private final Runnable onAnswered;
     private int unanswered;
@@ -39,10 +39,10 @@ final class AnsweredRequests {
     AnsweredRequests(
             EventLoopThread thread,
             ConnectionCloser closer,
-            GroupErrorReporter refusals,
+            OwnResponses responses,
             Supplier<ClientSoftware> software,
             Runnable onAnswered) {
-        this.refusals = refusals;
+        this.responses = responses;
         this.software = software;
         this.thread = thread;
         this.closer = closer;
@@ -65,15 +65,17 @@ final class AnsweredRequests {
             request.decodedBody()
                     .ifPresent(body -> slot.earlyRefusal(() -> {
                         request.markRefusedEarly();
-                        return frame(request, ErrorResponses.of(request, body, Errors.COORDINATOR_NOT_AVAILABLE));
+                        return responses.frame(
+                                request, ErrorResponses.of(request, body, Errors.COORDINATOR_NOT_AVAILABLE));
                     }));
         }
     }
 
     /** Completes when the request has taken effect, or never will; the response goes to the slot. */
     CompletableFuture<?> answer(KafkaRequest request, Route.Answer answer, PendingResponse pending) {
+        assert thread.loop().inEventLoop();
         ResponseOrderer.Slot slot = pending.slot();
-        Optional<Supplier<ByteBuf>> late = answer.late().map(body -> () -> frame(request, body.get()));
+        Optional<Supplier<ByteBuf>> late = answer.late().map(body -> () -> responses.frame(request, body.get()));
         unanswered++;
         return answer.message()
                 .whenComplete((body, failure) -> thread.execute(() -> {
@@ -82,7 +84,7 @@ final class AnsweredRequests {
                     onAnswered.run();
                     closer.guard(request.api(), () -> {
                         if (failure == null) {
-                            slot.complete(frame(request, body), late);
+                            slot.complete(responses.frame(request, body), late);
                             metrics.onAnswered(request, body);
                             if (slot.isWaiting() && body instanceof ConsumerGroupHeartbeatResponseData heartbeat) {
                                 sendWhenDue(heartbeat, slot);
@@ -118,7 +120,7 @@ final class AnsweredRequests {
         Optional<ApiMessage> refusal = refusal(request, failure);
         metrics.onFinished(request, refusal.isPresent() ? Outcome.FALLBACK : Outcome.FAILED);
         if (refusal.isPresent()) {
-            slot.complete(frame(request, refusal.get()), Optional.empty());
+            slot.complete(responses.frame(request, refusal.get()), Optional.empty());
         } else {
             closer.onUnanswered(request.api(), failure);
         }
@@ -131,10 +133,5 @@ final class AnsweredRequests {
                 ? request.decodedBody()
                         .flatMap(body -> ErrorResponses.ifAffordable(request, body, Errors.COORDINATOR_NOT_AVAILABLE))
                 : Optional.empty();
-    }
-
-    private ByteBuf frame(KafkaRequest request, ApiMessage body) {
-        refusals.onResponse(request, body);
-        return ResponseFrames.frame(request, body, closer.channel().alloc());
     }
 }

@@ -6,6 +6,7 @@ import io.muster.gateway.channel.EventLoopThread;
 import io.muster.gateway.channel.LargeFrame;
 import io.muster.gateway.channel.ReadGate;
 import io.muster.gateway.frame.DecodedRequestMemory;
+import io.muster.gateway.frame.KafkaFrameDecoder;
 import io.muster.gateway.frame.RequestMemory;
 import io.muster.gateway.frame.ResponseOrderer;
 import io.muster.gateway.frame.UnreadReplies;
@@ -33,6 +34,8 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
@@ -48,6 +51,9 @@ import org.slf4j.LoggerFactory;
 /** One client connection. Routes its requests through the dispatcher and returns the replies in order. */
 public final class ClientConnection extends ChannelInboundHandlerAdapter implements ClientSession {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
+    /** Replies to requests that arrived together are sent together, this many at a time. */
+    private static final int FLUSH_AFTER = 64;
+
     private static final RequestOrder.Begun NOTHING =
             new RequestOrder.Begun(false, CompletableFuture.completedFuture(null));
 
@@ -61,7 +67,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private final OffsetRequests offsets;
     private final CachedCoordinators cachedCoordinators = new CachedCoordinators(System.nanoTime());
     private final Permissions permissions;
-    private final BackPressure pressure;
+    private final ReadGate gate;
     private final RequestOrder order;
     private final SaslState sasl;
     private final SaslHandshakeQueue handshakes = new SaslHandshakeQueue();
@@ -72,17 +78,23 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private final FreshnessGuard freshness;
     private final ForwardedRequests forwarded;
     private final AnsweredRequests answered;
-    private final GroupErrorReporter refusals;
+    private final OwnResponses responses;
     private final DecodedRequestMemory.Account decoded;
     private final CompletableFuture<Void> finished = new CompletableFuture<>();
     private ClientSoftware software = ClientSoftware.OTHER;
     private boolean disconnected;
     private boolean draining;
+    private boolean tooManyRequests;
     private long arrivals;
     /** No request that arrived after this one is carried out. */
     private long lastArrival = Long.MAX_VALUE;
 
-    public ClientConnection(Channel channel, int brokerId, GatewayServices services, FreshnessGuard freshness) {
+    ClientConnection(
+            Channel channel,
+            int brokerId,
+            Optional<ScramLogin> login,
+            GatewayServices services,
+            FreshnessGuard freshness) {
         this.freshness = freshness;
         this.channel = channel;
         this.services = services;
@@ -99,13 +111,13 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                 services.upstream().connectors().on(channel.eventLoop()),
                 () -> services.upstream().addresses().upstreamOf(brokerId),
                 new UpstreamEvents());
+        login.ifPresent(upstream::logInBy);
         this.calls = new ClientCalls(
                 upstream, channel.eventLoop(), services.upstream().versions(), brokerId);
         this.offsets = services.offsets().of(calls, thread, freshness::isFresh);
         this.permissions =
                 new Permissions(calls, services.permissions(), services.memory().permissions());
-        this.pressure = new BackPressure(
-                ReadGate.of(channel), services.memory().limits().inFlight());
+        this.gate = ReadGate.of(channel);
         this.order = new RequestOrder(thread, services.timeouts().heartbeat(), this::finishIfDone);
         this.sasl = new SaslState(!services.upstream().anonymous(), upstream, permissions);
         this.silence = new SilentBrokerWatch(
@@ -115,30 +127,44 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                 services.timeouts().silence(),
                 upstream,
                 () -> closer.close(CloseReason.UPSTREAM_SILENT));
-        this.refusals = new GroupErrorReporter(services.offsets().coordinator(), closer.host());
-        this.forwarded = new ForwardedRequests(upstream, sasl, silence, closer, refusals);
-        this.answered = new AnsweredRequests(thread, closer, refusals, this::software, this::finishIfDone);
+        this.responses = new OwnResponses(channel, services.offsets().coordinator(), closer.host());
+        this.forwarded = new ForwardedRequests(upstream, sasl, silence, closer, responses);
+        this.answered = new AnsweredRequests(thread, closer, responses, this::software, this::finishIfDone);
         this.decoded = services.memory().decoded().of(new MemoryEvents());
         freshness.watch(new HeldRequests());
     }
 
-    /** See {@link ProxyConnection#logInBy}. */
-    public void logInBy(ScramLogin login) {
-        upstream.logInBy(login);
-    }
-
-    /** Whether the client has logged in, or need not. */
-    public boolean isLoggedIn() {
-        return sasl.isLoggedIn();
-    }
-
-    /** Must precede this handler in the pipeline. */
-    public UnreadReplies unreadReplies() {
-        return unreadReplies;
+    /**
+     * Adds the handlers for a client's requests to its channel.
+     *
+     * @param login empty unless the gateway authenticates instead of the client
+     */
+    public static ClientConnection serve(
+            Channel channel,
+            int brokerId,
+            Optional<ScramLogin> login,
+            GatewayServices services,
+            FreshnessGuard freshness) {
+        ClientConnection connection = new ClientConnection(channel, brokerId, login, services, freshness);
+        channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true); // the decoder closes it
+        KafkaFrameDecoder requests = services.memory().requestsOf(channel, connection.sasl::isLoggedIn);
+        ConnectionTimeoutHandler timeouts = new ConnectionTimeoutHandler(
+                services.memory().limits().timeouts(),
+                System::nanoTime,
+                () -> requests.partialFrameNanos(connection.gate),
+                connection::awaitsResponses);
+        channel.pipeline()
+                .addLast(
+                        new FlushConsolidationHandler(FLUSH_AFTER, false),
+                        requests,
+                        timeouts,
+                        connection.unreadReplies,
+                        connection);
+        return connection;
     }
 
     /** Whether the client waits for replies that are not there yet. */
-    public boolean awaitsResponses() {
+    private boolean awaitsResponses() {
         return orderer.inFlight() > 0 && !unreadReplies.hasReadableReply();
     }
 
@@ -160,6 +186,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public void onSoftware(ClientSoftware named) {
+        assert channel.eventLoop().inEventLoop();
         software = named;
     }
 
@@ -215,7 +242,15 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         if (!handshakes.park(frame, orderer.inFlight(), arrivedNanos)) {
             handle(frame, arrivedNanos);
         }
-        pressure.onInFlight(orderer.inFlight() + handshakes.parked());
+        applyBackPressure();
+    }
+
+    /** Pauses reading at the limit of requests in flight, and resumes at half of it. */
+    private void applyBackPressure() {
+        int requests = orderer.inFlight() + handshakes.parked();
+        int limit = services.memory().limits().inFlight();
+        tooManyRequests = tooManyRequests ? requests > limit / 2 : requests >= limit;
+        gate.setPaused(ReadGate.PauseReason.TOO_MANY_REQUESTS, tooManyRequests);
     }
 
     private void handle(ByteBuf frame, long arrivedNanos) {
@@ -281,7 +316,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         if (memory.beginStream(bytes)) {
             Consumer<ByteBuf> finish = piece -> {
                 forwarded.forwardLastPiece(piece, request, forward, () -> reserveResponse(request));
-                pressure.onInFlight(orderer.inFlight());
+                applyBackPressure();
             };
             frame.take(new StreamedRequest(channel, forwarded::forwardPiece, finish, () -> memory.endStream(bytes)));
         }
@@ -337,6 +372,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     /** Like a broker, finishes fresh requests even after the client disconnects, then closes the upstream connection. */
     private void finishIfDone() {
+        assert channel.eventLoop().inEventLoop();
         if (disconnected && !answered.hasUnanswered() && order.isEmpty()) {
             upstream.closeOnceIdle();
             var unused = finished.thenRun(this::freeMemory);
@@ -359,7 +395,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     public void drainAfter(Duration delay) {
         var unused = thread.schedule(delay, () -> {
             draining = true;
-            ReadGate.of(channel).setPaused(ReadGate.PauseReason.DRAINING, true);
+            gate.setPaused(ReadGate.PauseReason.DRAINING, true);
             closeIfAnswered();
         });
     }
@@ -401,6 +437,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     private void write(ByteBuf frame) {
+        assert channel.eventLoop().inEventLoop();
         var unused = channel.writeAndFlush(frame, channel.voidPromise());
         if (draining) {
             channel.eventLoop().execute(this::closeIfAnswered);
@@ -408,7 +445,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         if (handshakes.parked() > 0 && orderer.inFlight() == 0) {
             channel.eventLoop().execute(() -> handshakes.release(orderer::inFlight, this::handle));
         }
-        pressure.onInFlight(orderer.inFlight() + handshakes.parked());
+        applyBackPressure();
     }
 
     private final class UpstreamEvents implements ProxyListener {
@@ -440,7 +477,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
         @Override
         public void onWritabilityChanged(boolean writable) {
-            pressure.onUpstreamWritable(writable);
+            gate.setPaused(ReadGate.PauseReason.UPSTREAM_FULL, !writable);
         }
 
         @Override
@@ -451,7 +488,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
         @Override
         public void onDisconnected() {
-            pressure.onUpstreamWritable(true);
+            onWritabilityChanged(true);
             forwarded.onUpstreamEnded();
         }
     }
@@ -471,7 +508,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private final class MemoryEvents implements DecodedRequestMemory.Holder {
         @Override
         public void pause(boolean paused) {
-            ReadGate.of(channel).setPaused(ReadGate.PauseReason.DECODED_MEMORY, paused);
+            gate.setPaused(ReadGate.PauseReason.DECODED_MEMORY, paused);
         }
 
         @Override
@@ -539,8 +576,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         private boolean refuseIfLate() throws MalformedRequestException {
             Optional<ApiMessage> refusal = dispatcher.apiOf(request).responseIfLate(request);
             refusal.ifPresent(body -> {
-                refusals.onResponse(request, body);
-                pending.slot().complete(ResponseFrames.frame(request, body, channel.alloc()), Optional.empty());
+                pending.slot().complete(responses.frame(request, body), Optional.empty());
                 ConnectionMetrics.of(channel).onFinished(request, ConnectionMetrics.Outcome.FALLBACK);
             });
             return refusal.isPresent();

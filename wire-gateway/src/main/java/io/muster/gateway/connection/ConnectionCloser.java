@@ -67,6 +67,8 @@ record ConnectionCloser(Channel channel, String host) {
 
     /** Runs a step of handling a request; if it throws, the connection is closed. */
     void guard(ApiKeys api, Runnable step) {
+        assert channel.eventLoop().inEventLoop();
+
         try {
             step.run();
         } catch (RuntimeException e) {

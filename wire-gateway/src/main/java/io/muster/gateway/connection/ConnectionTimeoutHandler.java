@@ -4,7 +4,6 @@ import io.muster.gateway.channel.CloseReason;
 import io.muster.gateway.channel.LargeFrame;
 import io.muster.gateway.channel.ReadGate;
 import io.muster.gateway.config.ConnectionLimits;
-import io.muster.gateway.frame.KafkaFrameDecoder;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -19,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Closes connections that send no first request in time, leave a request incomplete, or stay idle. A client that waits for an answer is
  * never idle.
  */
-public final class ConnectionTimeoutHandler extends ChannelDuplexHandler {
-    private final TimeLimits limits;
+final class ConnectionTimeoutHandler extends ChannelDuplexHandler {
+    private final ConnectionLimits.Timeouts limits;
     private final LongSupplier nanoClock;
     private final LongSupplier partialFrameNanos;
     private final BooleanSupplier awaitsResponses;
@@ -31,27 +30,11 @@ public final class ConnectionTimeoutHandler extends ChannelDuplexHandler {
     private long checkNanos;
 
     /**
-     * Timeouts in nanoseconds.
-     *
-     * @param first from the connection to the end of the first request
-     * @param request from the first to the last byte of a request
-     * @param idle without any request or reply
-     */
-    record TimeLimits(long first, long request, long idle) {
-        static TimeLimits of(ConnectionLimits limits) {
-            return new TimeLimits(
-                    limits.timeouts().firstRequest().toNanos(),
-                    limits.timeouts().request().toNanos(),
-                    limits.timeouts().idle().toNanos());
-        }
-    }
-
-    /**
      * @param partialFrameNanos the age of the incomplete frame, excluding read pauses; 0 if there is none
      * @param awaitsResponses whether the client waits for an answer that is not there yet
      */
     ConnectionTimeoutHandler(
-            TimeLimits limits,
+            ConnectionLimits.Timeouts limits,
             LongSupplier nanoClock,
             LongSupplier partialFrameNanos,
             BooleanSupplier awaitsResponses) {
@@ -61,18 +44,11 @@ public final class ConnectionTimeoutHandler extends ChannelDuplexHandler {
         this.awaitsResponses = awaitsResponses;
     }
 
-    /** Creates the handler for one connection. */
-    public static ConnectionTimeoutHandler of(
-            ConnectionLimits limits, KafkaFrameDecoder decoder, ReadGate gate, BooleanSupplier awaitsResponses) {
-        return new ConnectionTimeoutHandler(
-                TimeLimits.of(limits), System::nanoTime, () -> decoder.partialFrameNanos(gate), awaitsResponses);
-    }
-
     /** The handler is there from the connection's first moment. */
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         activeNanos = nanoClock.getAsLong();
-        scheduleCheck(context, limits.first());
+        scheduleCheck(context, limits.firstRequest().toNanos());
     }
 
     @Override
@@ -124,7 +100,7 @@ public final class ConnectionTimeoutHandler extends ChannelDuplexHandler {
                 && context.channel().isOpen()
                 && ReadGate.of(context.channel()).isOpen()) {
             partialFrameWatched = true;
-            scheduleCheck(context, limits.request() - partialNanos);
+            scheduleCheck(context, limits.request().toNanos() - partialNanos);
         }
     }
 
@@ -150,15 +126,16 @@ public final class ConnectionTimeoutHandler extends ChannelDuplexHandler {
         check = null;
         partialFrameWatched = false;
         long quiet = nanoClock.getAsLong() - activeNanos;
-        if (first && quiet >= limits.first()) {
+        if (first && quiet >= limits.firstRequest().toNanos()) {
             CloseReason.FIRST_REQUEST_TIMEOUT.close(context.channel());
-        } else if (partialFrameNanos.getAsLong() >= limits.request()) {
+        } else if (partialFrameNanos.getAsLong() >= limits.request().toNanos()) {
             CloseReason.REQUEST_TIMEOUT.close(context.channel());
-        } else if (quiet >= limits.idle() && !awaitsResponses.getAsBoolean()) {
+        } else if (quiet >= limits.idle().toNanos() && !awaitsResponses.getAsBoolean()) {
             CloseReason.IDLE_TIMEOUT.close(context.channel());
         } else {
-            long untilQuiet = (first ? limits.first() : limits.idle()) - quiet;
-            scheduleCheck(context, untilQuiet > 0 ? untilQuiet : limits.idle());
+            long untilQuiet =
+                    (first ? limits.firstRequest().toNanos() : limits.idle().toNanos()) - quiet;
+            scheduleCheck(context, untilQuiet > 0 ? untilQuiet : limits.idle().toNanos());
             watchPartialFrame(context);
         }
     }

@@ -29,7 +29,7 @@ final class ForwardedRequests {
     private final EventLoopThread thread;
     private final ConnectionCloser closer;
     private final ConnectionMetrics metrics;
-    private final GroupErrorReporter refusals;
+    private final OwnResponses responses;
     private boolean endsWithUpstream;
     /** Whether requests that get no response were forwarded. Only closing the connection can signal their loss. */
     private boolean forwardedWithoutResponse;
@@ -41,12 +41,12 @@ final class ForwardedRequests {
             SaslState sasl,
             SilentBrokerWatch silence,
             ConnectionCloser closer,
-            GroupErrorReporter refusals) {
+            OwnResponses responses) {
         this.upstream = upstream;
         this.sasl = sasl;
         this.silence = silence;
         this.thread = new EventLoopThread(closer.channel().eventLoop());
-        this.refusals = refusals;
+        this.responses = responses;
         this.closer = closer;
         this.metrics = ConnectionMetrics.of(closer.channel());
     }
@@ -58,7 +58,7 @@ final class ForwardedRequests {
     }
 
     /**
-     * Passes a request.
+     * Forwards a request.
      *
      * @param frame released by the callee
      * @param pending called if there is a response
@@ -66,6 +66,7 @@ final class ForwardedRequests {
      */
     CompletableFuture<?> forward(
             ByteBuf frame, KafkaRequest request, Route.Forward route, Supplier<PendingResponse> pending) {
+        assert thread.loop().inEventLoop();
         endsWithUpstream |= request.api() == ApiKeys.SASL_AUTHENTICATE;
         if (!route.hasResponse()) {
             onRequestWithoutResponse(request);
@@ -96,13 +97,13 @@ final class ForwardedRequests {
         }
     }
 
-    /** Passes any piece of a request but its last, and releases it. */
+    /** Forwards any piece of a request but its last, and releases it. */
     void forwardPiece(ByteBuf piece) {
         withinRequest = true;
         upstream.sendPiece(piece);
     }
 
-    /** Passes the last piece of a request that is no part of a SASL exchange; the arguments are as for {@link #route}. */
+    /** Forwards the last piece of a request that is no part of a SASL exchange; the arguments are as for {@link #forward}. */
     void forwardLastPiece(ByteBuf piece, KafkaRequest request, Route.Forward route, Supplier<PendingResponse> pending) {
         withinRequest = false;
         if (route.hasResponse()) {
@@ -127,6 +128,14 @@ final class ForwardedRequests {
         }
     }
 
+    /** A reply goes from WAITING to ANSWERED, directly or through STREAMING. */
+    private enum Stage {
+        WAITING,
+        /** The client has the first pieces of upstream's response, so no other can replace it. */
+        STREAMING,
+        ANSWERED
+    }
+
     /** Handles upstream's response to a forwarded request. */
     private final class ForwardedReply implements ProxyConnection.Reply {
         private final CompletableFuture<Void> done = new CompletableFuture<>();
@@ -134,8 +143,7 @@ final class ForwardedRequests {
         private final Route.Forward route;
         private final ResponseOrderer.Slot slot;
         private final RequestBacklog.Entry entry;
-        private boolean answered;
-        private boolean partlySent;
+        private Stage stage = Stage.WAITING;
 
         ForwardedReply(KafkaRequest request, Route.Forward route, PendingResponse pending) {
             this.request = request;
@@ -152,25 +160,25 @@ final class ForwardedRequests {
         @Override
         public void onResponse(ByteBuf frame) {
             entry.finish();
-            if (answered) {
+            if (stage == Stage.ANSWERED) {
                 frame.release();
             } else {
+                Runnable send =
+                        stage == Stage.STREAMING ? () -> slot.complete(frame, Optional.empty()) : () -> respond(frame);
                 finish(Outcome.PASSED);
-                closer.guard(
-                        request.api(),
-                        partlySent ? () -> slot.complete(frame, Optional.empty()) : () -> respond(frame));
+                closer.guard(request.api(), send);
             }
             done.complete(null);
         }
 
         @Override
         public Optional<LargeFrame.Receiver> inPieces() {
-            if (answered || !slot.isFirst()) {
+            if (stage == Stage.ANSWERED || !slot.isFirst()) {
                 return Optional.empty();
             }
             Optional<Consumer<ByteBuffer>> edit =
                     route.rewrite().isPresent() ? route.rewrite().get().inPlace() : Optional.of(piece -> {});
-            partlySent = edit.isPresent();
+            stage = edit.isPresent() ? Stage.STREAMING : Stage.WAITING;
             slot.earlyRefusal(null);
             return edit.map(
                     each -> new StreamedResponse(closer.channel(), request.correlationId(), each, this::onResponse));
@@ -198,7 +206,7 @@ final class ForwardedRequests {
         }
 
         private void send(ApiMessage own) {
-            closer.guard(request.api(), () -> slot.complete(frame(own), Optional.empty()));
+            closer.guard(request.api(), () -> slot.complete(responses.frame(request, own), Optional.empty()));
         }
 
         @Override
@@ -209,7 +217,7 @@ final class ForwardedRequests {
                 var unused = thread.schedule(silence.step(), this::onOverdue);
             } else if (!silent && route.whenUnreachable().isPresent()) {
                 answer(route.whenUnreachable().get().get());
-            } else if (!answered) {
+            } else if (stage != Stage.ANSWERED) {
                 finish(Outcome.FAILED);
                 closer.onUpstreamLost(reason);
             }
@@ -218,7 +226,7 @@ final class ForwardedRequests {
 
         @Override
         public void onOverdue() {
-            if (!answered) {
+            if (stage != Stage.ANSWERED) {
                 route.whenSilent().ifPresent(fallback -> fallback.answer().ifPresentOrElse(this::answer, this::giveUp));
             }
         }
@@ -229,25 +237,17 @@ final class ForwardedRequests {
         }
 
         private void finish(Outcome outcome) {
-            answered = true;
+            stage = Stage.ANSWERED;
             metrics.onFinished(request, outcome);
         }
 
         private void answer(ApiMessage own) {
-            if (answered) {
-                return;
-            }
-            if (partlySent) {
+            if (stage == Stage.STREAMING) {
                 giveUp();
-            } else {
+            } else if (stage == Stage.WAITING) {
                 finish(Outcome.FALLBACK);
                 send(own);
             }
-        }
-
-        private ByteBuf frame(ApiMessage own) {
-            refusals.onResponse(request, own);
-            return ResponseFrames.frame(request, own, closer.channel().alloc());
         }
 
         private ByteBuffer body(ByteBuf frame) {

@@ -88,6 +88,8 @@ public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
 
     /** Takes note of a request that gets a response. */
     RequestBacklog.Entry onRequest(ApiKeys api) {
+        assert channel.eventLoop().inEventLoop();
+
         return backlog.add(api, unreadSinceNanos);
     }
 
@@ -108,6 +110,8 @@ public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
 
     /** {@link #check} by the time of the loop's latest check. */
     boolean checkBacklog() {
+        assert channel.eventLoop().inEventLoop();
+
         OptionalLong since = clientGone && !reset ? backlog.sinceNanos() : OptionalLong.empty();
         if (since.isPresent() && clock.isStale(since.getAsLong())) {
             reset();

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.IntSupplier;
+import java.util.function.ObjLongConsumer;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
@@ -15,11 +16,6 @@ final class SaslHandshakeQueue {
     private final Deque<Parked> parked = new ArrayDeque<>();
 
     private record Parked(ByteBuf frame, long arrivedNanos) {}
-
-    /** Receives a frame that may proceed. */
-    interface Next {
-        void take(ByteBuf frame, long arrivedNanos);
-    }
 
     /**
      * Takes a frame if it has to wait.
@@ -40,12 +36,12 @@ final class SaslHandshakeQueue {
         return parked.size();
     }
 
-    /** Releases the frames that no longer have to wait. */
-    void release(IntSupplier unanswered, Next next) {
+    /** Releases the frames that no longer have to wait, each with its time of arrival. */
+    void release(IntSupplier unanswered, ObjLongConsumer<ByteBuf> next) {
         while (!parked.isEmpty()
                 && (unanswered.getAsInt() == 0 || !isHandshake(parked.element().frame()))) {
             Parked first = parked.remove();
-            next.take(first.frame(), first.arrivedNanos());
+            next.accept(first.frame(), first.arrivedNanos());
         }
     }
 

@@ -51,6 +51,7 @@ final class SilentBrokerWatch {
 
     /** Something waits for upstream. */
     void onWaiting() {
+        assert loop.inEventLoop();
         if (!armed && !closed) {
             armed = true;
             var unused = loop.schedule(this::check, stepNanos, TimeUnit.NANOSECONDS);

@@ -32,7 +32,7 @@ final class StreamedRequest implements LargeFrame.Receiver {
         var unused = client.closeFuture().addListener(onClientClosed);
     }
 
-    /** Does not wait for the piece to be sent, because {@link BackPressure} stops the client while upstream is full. */
+    /** Does not wait for the piece to be sent, because the client is not read while upstream is full. */
     @Override
     public ChannelFuture next(ByteBuf piece) {
         send.accept(piece);

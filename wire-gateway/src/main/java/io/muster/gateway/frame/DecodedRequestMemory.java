@@ -1,5 +1,6 @@
 package io.muster.gateway.frame;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.gateway.kafka.message.DecodeAllowance;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import java.util.Comparator;
@@ -28,10 +29,15 @@ public final class DecodedRequestMemory {
 
     private final long limitBytes;
     private final LongSupplier nanoClock;
+
+    @GuardedBy("this")
     private final Set<Account> holders = new HashSet<>();
+
+    @GuardedBy("this")
     private long usedBytes;
 
     /** The bytes still held by closing connections. */
+    @GuardedBy("this")
     private long leavingBytes;
 
     /** The connection behind an account. */
@@ -78,6 +84,7 @@ public final class DecodedRequestMemory {
     }
 
     /** Closing takes a moment, in which the limit may be exceeded by half. */
+    @GuardedBy("this")
     private boolean makeRoom(Account account, long more) {
         if (account.reportedBytes + more > limitBytes || usedBytes + more > limitBytes + limitBytes / 2) {
             return false;
@@ -92,6 +99,7 @@ public final class DecodedRequestMemory {
         return true;
     }
 
+    @GuardedBy("this")
     private Optional<Account> nextToEvict(Account asking, long askingBytes) {
         long now = nanoClock.getAsLong();
         return holders.stream()
@@ -100,6 +108,7 @@ public final class DecodedRequestMemory {
                 .max(Comparator.comparingLong(one -> one.reportedBytes));
     }
 
+    @GuardedBy("this")
     private void evict(Account account) {
         if (!account.leaving) {
             account.leaving = true;

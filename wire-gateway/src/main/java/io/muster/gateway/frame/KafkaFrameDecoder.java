@@ -93,6 +93,7 @@ public final class KafkaFrameDecoder extends ChannelDuplexHandler {
     }
 
     private void drain(ChannelHandlerContext context) {
+        assert context.executor().inEventLoop();
         if (draining) {
             return;
         }

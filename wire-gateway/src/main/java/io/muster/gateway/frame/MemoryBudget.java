@@ -1,5 +1,6 @@
 package io.muster.gateway.frame;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Comparator;
 import java.util.NavigableSet;
@@ -18,13 +19,21 @@ final class MemoryBudget {
     private final long limitBytes;
     private final LongSupplier nanoClock;
     private final Shortage shortage;
+
+    @GuardedBy("this")
     private final NavigableSet<Share> waiting =
             new TreeSet<>(Comparator.comparingLong((Share one) -> one.rank).thenComparingLong(one -> one.number));
+
+    @GuardedBy("this")
     private long numbers;
+
+    @GuardedBy("this")
     private long usedBytes;
     /** The bytes that shares have reserved. */
+    @GuardedBy("this")
     private long takenBytes;
 
+    @GuardedBy("this")
     private boolean checkScheduled;
 
     /** Is called when a share begins to wait, and every 250 ms while one waits. */
@@ -77,6 +86,7 @@ final class MemoryBudget {
         return first() == share;
     }
 
+    @GuardedBy("this")
     private @Nullable Share first() {
         return waiting.isEmpty() ? null : waiting.first();
     }
@@ -96,6 +106,7 @@ final class MemoryBudget {
         grant();
     }
 
+    @GuardedBy("this")
     private void reserve(int bytes) {
         usedBytes += bytes;
         takenBytes += bytes;
@@ -114,10 +125,12 @@ final class MemoryBudget {
     }
 
     /** A request larger than the whole budget waits only for other reservations. */
+    @GuardedBy("this")
     private boolean fits(int bytes) {
         return usedBytes + bytes <= limitBytes || (bytes > limitBytes && takenBytes == 0);
     }
 
+    @GuardedBy("this")
     private void grant() {
         for (Share first = first(); first != null && fits(first.wanted); first = first()) {
             waiting.remove(first);
@@ -201,6 +214,7 @@ final class MemoryBudget {
          * @param later if there is no room now, runs on the event loop once there is; the caller must then ask again
          */
         boolean take(int bytes, Runnable later) {
+            assert loop.inEventLoop();
             if (granted == bytes) {
                 granted = 0;
                 return true;

@@ -1,9 +1,12 @@
 package io.muster.gateway.frame;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.gateway.channel.CloseReason;
+import io.muster.support.LogThrottle;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.EventExecutor;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Optional;
@@ -13,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Bounds the memory of unread replies across all connections. Large upstream replies are read in turn, when there is room. At the
@@ -20,19 +24,19 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReplyMemory {
     private static final Logger LOG = LoggerFactory.getLogger(ReplyMemory.class);
-    private static final long COMPLAINT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final MemoryBudget budget;
+    private final LogThrottle warnings;
+
+    @GuardedBy("this")
     private final Set<UnreadReplies> pending = new HashSet<>();
     /** The bytes of clients that are about to be closed. */
     private final AtomicLong leavingBytes = new AtomicLong();
 
-    private long complainedNanos;
-
     public ReplyMemory(long limitBytes, LongSupplier nanoClock) {
         this.budget = new MemoryBudget(limitBytes, nanoClock, this::makeRoom);
-        this.complainedNanos = nanoClock.getAsLong() - COMPLAINT_NANOS;
+        this.warnings = new LogThrottle(1, Duration.ofMinutes(1), nanoClock);
     }
 
     /** The memory of the replies on one connection to upstream. */
@@ -87,13 +91,10 @@ public final class ReplyMemory {
         }
         pending.remove(slowest.get());
         Channel channel = slowest.get().channel();
-        if (now - complainedNanos >= COMPLAINT_NANOS) {
-            complainedNanos = now;
-            LOG.atWarn()
-                    .addKeyValue("replyMemoryBytes", budget.limitBytes())
-                    .addKeyValue("client", channel.remoteAddress())
-                    .log("the reply memory is full of unread replies; the slowest clients are closed");
-        }
+        warnings.at(LOG, Level.WARN)
+                .addKeyValue("replyMemoryBytes", budget.limitBytes())
+                .addKeyValue("client", channel.remoteAddress())
+                .log("the reply memory is full of unread replies; the slowest clients are closed");
         long held = slowest.get().bytes();
         leavingBytes.addAndGet(held);
         channel.eventLoop().execute(() -> {

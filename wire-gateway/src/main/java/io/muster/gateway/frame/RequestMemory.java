@@ -1,8 +1,11 @@
 package io.muster.gateway.frame;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.gateway.channel.CloseReason;
+import io.muster.support.LogThrottle;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Optional;
@@ -13,6 +16,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Bounds the memory of incomplete requests, and of large ones not yet sent upstream, across all connections. Large requests are read as
@@ -22,22 +26,26 @@ import org.slf4j.LoggerFactory;
  */
 public final class RequestMemory {
     private static final Logger LOG = LoggerFactory.getLogger(RequestMemory.class);
-    private static final long COMPLAINT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final MemoryBudget budget;
+    private final LogThrottle warnings;
+
+    @GuardedBy("this")
     private final Set<Requests> holders = new HashSet<>();
+
     private final AtomicLong streamingBytes = new AtomicLong();
     /** The bytes still held by closing connections. */
+    @GuardedBy("this")
     private long leavingBytes;
 
+    @GuardedBy("this")
     private long closed;
-    private long complainedNanos;
 
     public RequestMemory(long limitBytes, LongSupplier nanoClock) {
         this.budget = new MemoryBudget(limitBytes, nanoClock, this::makeRoom);
-        this.complainedNanos = nanoClock.getAsLong() - COMPLAINT_NANOS;
+        this.warnings = new LogThrottle(1, Duration.ofMinutes(1), nanoClock);
     }
 
     /** The memory of one connection. */
@@ -80,6 +88,7 @@ public final class RequestMemory {
     }
 
     /** Makes room for all waiters at once, because a queue of partial frames would otherwise advance by one per check. */
+    @GuardedBy("this")
     private void closeStalled(long missingBytes) {
         long now = budget.nanoTime();
         while (leavingBytes < missingBytes) {
@@ -91,11 +100,13 @@ public final class RequestMemory {
         }
     }
 
+    @GuardedBy("this")
     private Optional<Requests> nextToClose(boolean overdue) {
         long now = budget.nanoTime();
         return largest(one -> !budget.isFirst(one.share) && (overdue || isStalled(one, now)));
     }
 
+    @GuardedBy("this")
     private Optional<Requests> largest(Predicate<Requests> eligible) {
         long now = budget.nanoTime();
         return holders.stream()
@@ -111,19 +122,16 @@ public final class RequestMemory {
     }
 
     /** Its memory counts until it is freed, because complete requests may still be sent upstream. */
+    @GuardedBy("this")
     private void close(Requests requests) {
         requests.leaving = true;
         leavingBytes += requests.bytes;
         closed++;
-        long now = budget.nanoTime();
-        if (now - complainedNanos >= COMPLAINT_NANOS) {
-            complainedNanos = now;
-            LOG.atWarn()
-                    .addKeyValue("requestMemoryBytes", budget.limitBytes())
-                    .addKeyValue("client", requests.channel.remoteAddress())
-                    .addKeyValue("closedSoFar", closed)
-                    .log("the request memory is full; stalled connections that hold much of it are closed");
-        }
+        warnings.at(LOG, Level.WARN)
+                .addKeyValue("requestMemoryBytes", budget.limitBytes())
+                .addKeyValue("client", requests.channel.remoteAddress())
+                .addKeyValue("closedSoFar", closed)
+                .log("the request memory is full; stalled connections that hold much of it are closed");
         requests.channel.eventLoop().execute(() -> CloseReason.REQUEST_MEMORY_FULL.close(requests.channel));
     }
 

@@ -1,5 +1,6 @@
 package io.muster.gateway.frame;
 
+import io.muster.support.ThreadOwner;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -22,6 +23,7 @@ public final class ResponseOrderer {
     private final LongSupplier nanoClock;
     private final long lateNanos;
     private final WaitListener waitListener;
+    private final ThreadOwner owner = new ThreadOwner();
     private boolean closed;
 
     /** Takes note of responses that are ready and wait for those before them. */
@@ -40,13 +42,13 @@ public final class ResponseOrderer {
         this.waitListener = waitListener;
     }
 
-    /** Reserves the slot for the next request's response. */
-    Slot next() {
-        return next(() -> {});
-    }
-
-    /** @param whenSent runs once the request is both completed and answered, but not if its response is dropped */
+    /**
+     * Reserves the slot for the next request's response.
+     *
+     * @param whenSent runs once the request is both completed and answered, but not if its response is dropped
+     */
     public Slot next(Runnable whenSent) {
+        assert owner.isCurrent();
         Slot slot = new Slot(whenSent);
         slots.add(slot);
         return slot;
@@ -136,6 +138,7 @@ public final class ResponseOrderer {
          * @param replacement sent instead if the response waits too long
          */
         public void complete(ByteBuf response, Optional<Supplier<ByteBuf>> replacement) {
+            assert owner.isCurrent();
             earlyRefusal = null;
             if (refusedEarly) {
                 response.release();

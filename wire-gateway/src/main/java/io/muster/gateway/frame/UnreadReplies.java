@@ -101,6 +101,8 @@ public final class UnreadReplies extends ChannelDuplexHandler implements Respons
     }
 
     private void add(long more, long counted) {
+        assert channel.eventLoop().inEventLoop();
+
         long before = bytes;
         bytes = before + more;
         countedBytes += counted;

@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.session.GatewayPresence;
 import java.time.Duration;
 import java.util.HashMap;
@@ -16,8 +17,12 @@ public final class LostGateways {
 
     private static final long STARTING_NANOS = Duration.ofMinutes(2).toNanos();
 
+    @GuardedBy("this")
     private final Map<Port, Long> lostAtNanos = new HashMap<>();
+
+    @GuardedBy("this")
     private List<Port> live = List.of();
+
     private volatile OptionalLong latestLoss = OptionalLong.empty();
     private volatile OptionalLong start = OptionalLong.empty();
 
@@ -35,7 +40,7 @@ public final class LostGateways {
         Set<Integer> brokerIds = live.stream().map(Port::brokerId).collect(Collectors.toSet());
         latestLoss = lostAtNanos.entrySet().stream()
                 .filter(lost ->
-                        live.isEmpty() || brokerIds.contains(lost.getKey().brokerId()))
+                        brokerIds.isEmpty() || brokerIds.contains(lost.getKey().brokerId()))
                 .mapToLong(Map.Entry::getValue)
                 .reduce((one, other) -> one - other > 0 ? one : other);
         if (start.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.core.collection.SafeCopies;
 import io.muster.session.AddressScheme;
 import io.muster.support.Futures;
@@ -38,7 +39,10 @@ public final class VirtualBrokers {
     private final Map<Integer, String> racks = new ConcurrentHashMap<>();
     private final ConcurrentSkipListMap<Integer, BrokerPort> ports = new ConcurrentSkipListMap<>();
     private final LostGateways lostGateways = new LostGateways();
+
+    @GuardedBy("this")
     private SortedMap<Integer, String> reported = Collections.emptySortedMap();
+
     private volatile Map<Integer, BrokerAddress> spread = Map.of();
     private volatile Set<Integer> listed = Set.of();
     private volatile @Nullable String clusterId;

@@ -1,23 +1,22 @@
 package io.muster.gateway.tls;
 
 import io.muster.gateway.channel.CloseReason;
+import io.muster.support.DaemonThreads;
 import io.netty.channel.Channel;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import javax.security.auth.x500.X500Principal;
 
 /** Accepts the clients whose certificates have upstream credentials, for as long as these stay the same. Thread-safe. */
 final class CertificateLogins implements AutoCloseable {
     private final CredentialsDirectory directory;
     private final Map<Channel, Identity> connections = new ConcurrentHashMap<>();
-    private final ExecutorService hashing = Executors.newFixedThreadPool(
-            Runtime.getRuntime().availableProcessors(), new DefaultThreadFactory("gateway-scram", true));
+    private final ExecutorService hashing =
+            DaemonThreads.pool("gateway-scram", Runtime.getRuntime().availableProcessors());
 
     private record Identity(X500Principal subject, ScramCredentials credentials) {}
 

@@ -3,19 +3,16 @@ package io.muster.gateway.tls;
 import io.muster.gateway.channel.CloseReason;
 import io.muster.gateway.channel.TlsLayer;
 import io.muster.gateway.config.TlsConfig;
+import io.muster.support.Scheduler;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLEngine;
@@ -30,8 +27,7 @@ public final class ClientTls implements AutoCloseable {
     private final TlsConfig config;
     private final ServerCertificate certificate;
     private final Optional<CertificateLogins> logins;
-    private final ScheduledExecutorService reloads =
-            Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("gateway-tls", true));
+    private final Scheduler reloads = new Scheduler("gateway-tls");
 
     /** @throws IllegalArgumentException if the files are unusable */
     public ClientTls(TlsConfig config) {
@@ -40,9 +36,10 @@ public final class ClientTls implements AutoCloseable {
         this.logins = config.clients()
                 .flatMap(TlsConfig.ClientCertificates::credentialsDirectory)
                 .map(CertificateLogins::new);
-        repeat(certificate::reload);
-        repeat(() -> certificate.remindOfExpiry(Instant.now()));
-        logins.ifPresent(each -> repeat(each::reload));
+        long millis = config.reloadInterval().toMillis();
+        reloads.every(millis, certificate::reload);
+        reloads.every(millis, () -> certificate.remindOfExpiry(Instant.now()));
+        logins.ifPresent(each -> reloads.every(millis, each::reload));
     }
 
     /** @throws IllegalArgumentException if a gateway could not start with the files as they are now */
@@ -52,11 +49,6 @@ public final class ClientTls implements AutoCloseable {
 
     public Instant expiry() {
         return certificate.expiry();
-    }
-
-    private void repeat(Runnable reload) {
-        long millis = config.reloadInterval().toMillis();
-        var unused = reloads.scheduleWithFixedDelay(reload, millis, millis, TimeUnit.MILLISECONDS);
     }
 
     /**

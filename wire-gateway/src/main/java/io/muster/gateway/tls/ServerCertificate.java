@@ -1,6 +1,7 @@
 package io.muster.gateway.tls;
 
 import io.muster.gateway.config.TlsConfig;
+import io.muster.support.RepeatFilter;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -32,7 +33,7 @@ final class ServerCertificate {
     private final TlsConfig config;
     private volatile SslContext context;
     private Map<Path, ByteBuffer> loaded;
-    private String lastFailure = "";
+    private final RepeatFilter failures = new RepeatFilter();
     private volatile Instant expiry = Instant.MAX;
     private Instant nextReminder = Instant.MIN;
 
@@ -64,11 +65,10 @@ final class ServerCertificate {
                 loaded = files;
                 LOG.atInfo().addKeyValue("files", config.files()).log("the gateway's TLS files were reloaded");
             }
-            lastFailure = "";
+            failures.reset();
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
-            if (!describe(e).equals(lastFailure)) {
-                lastFailure = describe(e);
-                LOG.atError().addKeyValue("reason", lastFailure).log("the gateway keeps its old certificate");
+            if (failures.isNew(describe(e))) {
+                LOG.atError().addKeyValue("reason", describe(e)).log("the gateway keeps its old certificate");
             }
         }
     }

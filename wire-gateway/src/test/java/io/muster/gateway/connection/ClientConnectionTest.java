@@ -270,7 +270,8 @@ class ClientConnectionTest {
     void requestsThatNobodyAnswers_ofAClientThatIsGone_areGivenUpAndCounted() throws Exception {
         // Given
         broker.answers(ApiKeys.OFFSET_COMMIT, this::keepSilent);
-        try (OpenGateway gateway = open(config -> config.withFinishWithin(Duration.ZERO))) {
+        try (OpenGateway gateway = open(config -> config.with(new GatewayConfig.RequestTimeouts(
+                config.timeouts().lateAfter(), config.timeouts().request(), Duration.ZERO, Optional.empty())))) {
             try (RawClient client = new RawClient(gateway.port(0))) {
                 client.send(commit(7));
                 groups.answer(CommitCommand.Admit.class, admitted());

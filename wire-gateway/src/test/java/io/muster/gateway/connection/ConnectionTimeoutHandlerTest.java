@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.gateway.channel.CloseReason;
 import io.muster.gateway.channel.ReadGate;
+import io.muster.gateway.config.ConnectionLimits;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +27,12 @@ class ConnectionTimeoutHandlerTest {
         channel.freezeTime();
         channel.pipeline()
                 .addLast(new ConnectionTimeoutHandler(
-                        new ConnectionTimeoutHandler.TimeLimits(10 * SECOND, 5 * SECOND, 60 * SECOND),
+                        new ConnectionLimits.Timeouts(
+                                Duration.ofSeconds(10),
+                                Duration.ofSeconds(5),
+                                Duration.ofSeconds(60),
+                                Duration.ofSeconds(1),
+                                Duration.ofSeconds(1)),
                         now::get,
                         this::halfNanos,
                         awaitsUs::get));

@@ -71,7 +71,11 @@ class FailedRequestsTest {
     private final EmbeddedChannel channel = new SocketStandIn();
     private final LoopClock clock = new LoopClock(() -> 0, TIMEOUT);
     private final ClientConnection connection = new ClientConnection(
-            channel, 0, services(), new FreshnessGuard(channel, clock, FreshnessGuard.Accepted.now(clock)));
+            channel,
+            0,
+            Optional.empty(),
+            services(),
+            new FreshnessGuard(channel, clock, FreshnessGuard.Accepted.now(clock)));
 
     @BeforeEach
     void start() {

@@ -89,7 +89,7 @@ class StreamedRequestTest {
     @ValueSource(booleans = {false, true})
     void brokerThatFailsWithinARequest_endsTheClientsConnection(boolean hangs) throws Exception {
         // Given
-        start(config -> config.withSilenceTimeout(Duration.ofSeconds(2)));
+        start(OpenGateway.silenceTimeout(Duration.ofSeconds(2)));
         sendHalf(frame(1, 7, MB));
 
         // When

@@ -367,11 +367,11 @@ class MemoryTest {
         EmbeddedChannel client = new EmbeddedChannel();
         UnreadReplies replies = new UnreadReplies(client, memory, 4 * MB);
         ResponseOrderer orderer = new ResponseOrderer(ByteBuf::release, () -> 0L, 1, replies);
-        ResponseOrderer.Slot first = orderer.next();
+        ResponseOrderer.Slot first = orderer.next(() -> {});
 
         // When
         for (int i = 0; i < 4; i++) {
-            orderer.next().complete(Unpooled.wrappedBuffer(new byte[MB]), Optional.empty());
+            orderer.next(() -> {}).complete(Unpooled.wrappedBuffer(new byte[MB]), Optional.empty());
         }
         assertThat(ReadGate.of(client).isOpen()).isFalse();
         assertThat(memory.usedBytes()).isEqualTo(4 * MB);
@@ -381,10 +381,10 @@ class MemoryTest {
         // Then
         assertThat(ReadGate.of(client).isOpen()).isTrue();
         assertThat(memory.usedBytes()).isZero();
-        ResponseOrderer.Slot again = orderer.next();
+        ResponseOrderer.Slot again = orderer.next(() -> {});
         assertThat(again).isNotNull();
         for (int i = 0; i < 6; i++) {
-            orderer.next().complete(Unpooled.wrappedBuffer(new byte[MB]), Optional.empty());
+            orderer.next(() -> {}).complete(Unpooled.wrappedBuffer(new byte[MB]), Optional.empty());
         }
         assertThat(client.isOpen()).isFalse();
         orderer.close();

@@ -23,9 +23,9 @@ class ResponseOrdererTest {
     @Test
     void responses_areLetOutInTheOrderOfTheRequests() {
         // Given
-        ResponseOrderer.Slot first = orderer.next();
-        ResponseOrderer.Slot second = orderer.next();
-        ResponseOrderer.Slot third = orderer.next();
+        ResponseOrderer.Slot first = orderer.next(() -> {});
+        ResponseOrderer.Slot second = orderer.next(() -> {});
+        ResponseOrderer.Slot third = orderer.next(() -> {});
 
         // When
         third.complete(frame(3), Optional.empty());
@@ -44,8 +44,8 @@ class ResponseOrdererTest {
     @Test
     void response_thatWaitedTooLongBehindOthers_isReplacedAndReleased() {
         // Given
-        ResponseOrderer.Slot first = orderer.next();
-        ResponseOrderer.Slot second = orderer.next();
+        ResponseOrderer.Slot first = orderer.next(() -> {});
+        ResponseOrderer.Slot second = orderer.next(() -> {});
         ByteBuf stale = frame(2);
         second.complete(stale, Optional.of(() -> frame(9)));
 
@@ -61,9 +61,9 @@ class ResponseOrdererTest {
     @Test
     void response_whoseReplacementFails_isReleased() {
         // Given
-        ResponseOrderer.Slot first = orderer.next();
+        ResponseOrderer.Slot first = orderer.next(() -> {});
         ByteBuf stale = frame(2);
-        orderer.next().complete(stale, Optional.of(() -> {
+        orderer.next(() -> {}).complete(stale, Optional.of(() -> {
             throw new IllegalStateException("no replacement");
         }));
 
@@ -78,7 +78,7 @@ class ResponseOrdererTest {
     @Test
     void response_thatWasReadyInTime_isNotReplaced() {
         // Given
-        ResponseOrderer.Slot only = orderer.next();
+        ResponseOrderer.Slot only = orderer.next(() -> {});
         nowNanos = LATE_NANOS * 10;
 
         // When
@@ -91,8 +91,8 @@ class ResponseOrdererTest {
     @Test
     void responses_ofAConnectionThatIsClosed_areReleased() {
         // Given
-        ResponseOrderer.Slot first = orderer.next();
-        ResponseOrderer.Slot second = orderer.next();
+        ResponseOrderer.Slot first = orderer.next(() -> {});
+        ResponseOrderer.Slot second = orderer.next(() -> {});
         ByteBuf ready = frame(2);
         ByteBuf late = frame(1);
         second.complete(ready, Optional.empty());
@@ -114,7 +114,7 @@ class ResponseOrdererTest {
         AtomicInteger finished = new AtomicInteger();
         ResponseOrderer.Slot commit = orderer.next(finished::incrementAndGet);
         commit.earlyRefusal(() -> frame(9));
-        ResponseOrderer.Slot heartbeat = orderer.next();
+        ResponseOrderer.Slot heartbeat = orderer.next(() -> {});
         heartbeat.complete(frame(2), Optional.empty());
 
         // When
@@ -133,9 +133,9 @@ class ResponseOrdererTest {
     @Test
     void noRequest_isRefused_ifThatWouldNotFreeTheWaitingResponse() {
         // Given
-        orderer.next().earlyRefusal(() -> frame(9));
-        ResponseOrderer.Slot longPoll = orderer.next();
-        ResponseOrderer.Slot heartbeat = orderer.next();
+        orderer.next(() -> {}).earlyRefusal(() -> frame(9));
+        ResponseOrderer.Slot longPoll = orderer.next(() -> {});
+        ResponseOrderer.Slot heartbeat = orderer.next(() -> {});
         heartbeat.complete(frame(3), Optional.empty());
 
         // When

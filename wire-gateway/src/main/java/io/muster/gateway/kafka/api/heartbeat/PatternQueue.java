@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.api.heartbeat;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.core.limit.TopicPattern;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,10 +31,18 @@ final class PatternQueue {
 
     private final Executor thread;
     private final LongSupplier nanoClock;
+
+    @GuardedBy("this")
     private final TreeSet<Turn> turns =
             new TreeSet<>(Comparator.comparingLong(Turn::rankNanos).thenComparingLong(Turn::ticket));
+
+    @GuardedBy("this")
     private final Set<String> groupIds = new HashSet<>();
+
+    @GuardedBy("this")
     private long queuedBytes;
+
+    @GuardedBy("this")
     private long lastTicket;
 
     private record Job(String groupId, PatternSearch search, CompletableFuture<PatternSearch.Result> result) {}

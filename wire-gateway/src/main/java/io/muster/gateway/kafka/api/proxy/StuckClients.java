@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.api.proxy;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.core.value.ClientInfo;
 import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.CachedCoordinators;
@@ -34,6 +35,7 @@ final class StuckClients {
     private final LostGateways lost;
 
     /** By the hash of a client and its key, the least recently used first. A collision costs a client a retry. */
+    @GuardedBy("this")
     private final Map<Integer, LastAnswer> lastAnswers = new LinkedHashMap<>();
 
     StuckClients(LostGateways lost) {
@@ -104,6 +106,7 @@ final class StuckClients {
         return remedy;
     }
 
+    @GuardedBy("this")
     private @Nullable LastAnswer take(Lookup lookup, long nowNanos) {
         LastAnswer before = lastAnswers.remove(lookup.asker());
         boolean counts = before != null

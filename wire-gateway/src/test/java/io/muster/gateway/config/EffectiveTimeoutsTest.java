@@ -9,16 +9,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class MemberWaitLimitsTest {
+class EffectiveTimeoutsTest {
     private static final Duration CLIENTS = Duration.ofSeconds(25);
 
     @Test
     void limit_withKafkasSessions() {
         CoordinatorConfig defaults = CoordinatorConfig.defaults("test");
 
-        assertThat(MemberWaitLimits.withSilentBrokers(defaults)).isEqualTo(Duration.ofSeconds(15));
-        assertThat(MemberWaitLimits.ofHeartbeats(defaults)).isEqualTo(Duration.ofSeconds(4));
-        assertThat(MemberWaitLimits.ofRequests(defaults, CLIENTS)).isEqualTo(CLIENTS);
+        assertThat(EffectiveTimeouts.withSilentBrokers(defaults)).isEqualTo(Duration.ofSeconds(15));
+        assertThat(EffectiveTimeouts.ofHeartbeats(defaults)).isEqualTo(Duration.ofSeconds(4));
+        assertThat(EffectiveTimeouts.ofRequests(defaults, CLIENTS)).isEqualTo(CLIENTS);
     }
 
     @ParameterizedTest
@@ -26,22 +26,22 @@ class MemberWaitLimitsTest {
     void limit_isAThirdOfTheShortestSessionThatAGroupMayHave(int consumers, int streams) {
         CoordinatorConfig config = config(consumers, streams);
 
-        assertThat(MemberWaitLimits.withSilentBrokers(config)).isEqualTo(Duration.ofSeconds(3));
-        assertThat(MemberWaitLimits.ofHeartbeats(config)).isEqualTo(Duration.ofSeconds(3));
+        assertThat(EffectiveTimeouts.withSilentBrokers(config)).isEqualTo(Duration.ofSeconds(3));
+        assertThat(EffectiveTimeouts.ofHeartbeats(config)).isEqualTo(Duration.ofSeconds(3));
     }
 
     @Test
     void limit_withVeryShortSessions_isThatOfBrokersWhereTheyAreWaitedFor() {
         CoordinatorConfig config = config(1_500, 45_000);
 
-        assertThat(MemberWaitLimits.withSilentBrokers(config)).isEqualTo(Duration.ofSeconds(3));
-        assertThat(MemberWaitLimits.ofHeartbeats(config)).isEqualTo(Duration.ofMillis(500));
+        assertThat(EffectiveTimeouts.withSilentBrokers(config)).isEqualTo(Duration.ofSeconds(3));
+        assertThat(EffectiveTimeouts.ofHeartbeats(config)).isEqualTo(Duration.ofMillis(500));
     }
 
     @ParameterizedTest
     @CsvSource({"30000, 22", "12000, 4", "6000, 2"})
     void requests_areAnsweredInTimeForTheNextHeartbeat(int sessionMillis, int seconds) {
-        assertThat(MemberWaitLimits.ofRequests(config(sessionMillis, 45_000), CLIENTS))
+        assertThat(EffectiveTimeouts.ofRequests(config(sessionMillis, 45_000), CLIENTS))
                 .isEqualTo(Duration.ofSeconds(seconds));
     }
 

@@ -4,8 +4,12 @@ import io.muster.core.value.ClientInfo;
 import io.muster.gateway.coordinator.ClientRefusal;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.api.common.GroupErrors;
+import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.session.RefusalTally;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -14,8 +18,8 @@ import java.util.Set;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Reports the errors that one client gets in responses about groups. Used on the client's event loop only. */
-final class GroupErrorReporter {
+/** Frames the responses that Muster writes for one client, and reports the errors about groups in them. Used on the client's event loop only. */
+final class OwnResponses {
     private static final Set<Errors> TRANSIENT = EnumSet.of(
             Errors.NOT_COORDINATOR,
             Errors.COORDINATOR_NOT_AVAILABLE,
@@ -23,18 +27,43 @@ final class GroupErrorReporter {
             Errors.UNSTABLE_OFFSET_COMMIT,
             Errors.REQUEST_TIMED_OUT);
 
+    private static final int FIRST_BYTES = 128;
+
+    private final Channel channel;
     private final Coordinator coordinator;
     private final String host;
     private final List<GroupErrors.Found> found = new ArrayList<>(0);
     private final GroupErrors errors = new GroupErrors(found::add);
 
-    GroupErrorReporter(Coordinator coordinator, String host) {
+    OwnResponses(Channel channel, Coordinator coordinator, String host) {
+        this.channel = channel;
         this.coordinator = coordinator;
         this.host = host;
     }
 
-    /** Reports the errors in a response that goes to the client. */
-    void onResponse(KafkaRequest request, ApiMessage response) {
+    /** The whole frame, in a buffer that the channel sends without copying it. */
+    ByteBuf frame(KafkaRequest request, ApiMessage body) {
+        assert channel.eventLoop().inEventLoop();
+        reportErrors(request, body);
+        ByteBuf frame = channel.alloc().ioBuffer(FIRST_BYTES);
+        try {
+            var unused = KafkaFrames.response(request, body, size -> room(frame, size));
+            return frame;
+        } catch (RuntimeException | Error e) {
+            frame.release();
+            throw e;
+        }
+    }
+
+    /** The frame's first bytes, marked as written. */
+    private static ByteBuffer room(ByteBuf frame, int size) {
+        if (size > frame.capacity()) {
+            frame.capacity(size);
+        }
+        return frame.writerIndex(size).internalNioBuffer(0, size);
+    }
+
+    private void reportErrors(KafkaRequest request, ApiMessage response) {
         ApiMessage asked = request.decodedBody().orElse(null);
         if (asked != null) {
             errors.find(asked, response);
