@@ -79,11 +79,9 @@ final class ArchitectureTest {
             "gateway.broker gateway.kafka.api.common gateway.tls",
             "gateway.broker.claim gateway.broker.metadata gateway.proxy",
             "gateway.check",
-            "gateway.kafka.api.classic gateway.kafka.api.configs gateway.kafka.api.heartbeat",
-            "gateway.kafka.api.groups gateway.kafka.api.offsets gateway.kafka.api.proxy",
-            "gateway.kafka.api",
-            "gateway.frame",
-            "gateway.connection",
+            "gateway.frame gateway.kafka.api.classic gateway.kafka.api.configs gateway.kafka.api.groups"
+                    + " gateway.kafka.api.heartbeat gateway.kafka.api.offsets gateway.kafka.api.proxy",
+            "gateway.connection gateway.kafka.api",
             "gateway",
             // The process, and the commands.
             "server.config.yaml",

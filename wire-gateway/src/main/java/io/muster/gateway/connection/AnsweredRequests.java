@@ -128,7 +128,6 @@ final class AnsweredRequests {
 
     /** A client that waits for a silent broker gets a retriable error. */
     private static Optional<ApiMessage> refusal(KafkaRequest request, Throwable failure) {
-
         return Futures.unwrap(failure) instanceof BrokerSilentException
                 ? request.decodedBody()
                         .flatMap(body -> ErrorResponses.ifAffordable(request, body, Errors.COORDINATOR_NOT_AVAILABLE))

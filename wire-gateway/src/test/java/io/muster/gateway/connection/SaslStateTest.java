@@ -20,8 +20,8 @@ import io.muster.gateway.proxy.ProxyConnection;
 import io.muster.gateway.proxy.ProxyListener;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.EventLoop;
+import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -42,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SaslStateTest {
-    private final EventLoop loop = new DefaultEventLoop();
+    private final EventLoop loop = new EmbeddedChannel().eventLoop();
     private final HostNames names = new HostNames();
     private final Permissions permissions = new Permissions(
             new AllowingBroker(),
@@ -56,16 +56,15 @@ class SaslStateTest {
                     Optional.empty(),
                     socket -> new KafkaFrameDecoder(FrameLimits.of(0, 1), new ReplyMemory(1, () -> 0L).of(loop))),
             Optional::empty,
-            new Unheeding());
+            new IgnoringListener());
 
     @AfterEach
     void stop() {
         names.close();
-        var unused = loop.shutdownGracefully();
     }
 
     @Test
-    void request_ofAClientThatDidNotSayWhoItIs_endsTheConnection() {
+    void request_ofAClientThatHasNotAuthenticated_endsTheConnection() {
         // Given
         SaslState asked = new SaslState(true, upstream, permissions);
 
@@ -167,15 +166,15 @@ class SaslStateTest {
         // When
         again.onForward(handshake(1));
         upstream.send(frame(ApiKeys.METADATA, 12, ApiKeys.METADATA.messageType.newRequest()), Optional.of(own));
-        assertThat(own.onLost).isFalse();
+        assertThat(own.lost).isFalse();
         again.onBrokerResponse(new SaslAuthenticateResponseData());
-        assertThat(own.onLost).isFalse();
+        assertThat(own.lost).isFalse();
         again.onBrokerResponse(new SaslAuthenticateResponseData().setSessionLifetimeMs(1_000));
 
         // Then
-        assertThat(own.onLost).isTrue();
+        assertThat(own.lost).isTrue();
         upstream.send(frame(ApiKeys.METADATA, 12, ApiKeys.METADATA.messageType.newRequest()), Optional.of(later));
-        assertThat(later.onLost).isTrue();
+        assertThat(later.lost).isTrue();
     }
 
     private static KafkaRequest handshake(int version) throws MalformedRequestException {
@@ -199,7 +198,7 @@ class SaslStateTest {
 
     /** Nowhere is a broker, so that what is sent is lost at once. */
     private static final class Outcome implements ProxyConnection.Reply {
-        private boolean onLost;
+        private boolean lost;
 
         @Override
         public void onResponse(ByteBuf frame) {
@@ -208,11 +207,11 @@ class SaslStateTest {
 
         @Override
         public void onLost(IOException reason) {
-            onLost = true;
+            lost = true;
         }
     }
 
-    private static final class Unheeding implements ProxyListener {
+    private static final class IgnoringListener implements ProxyListener {
         @Override
         public void onWritabilityChanged(boolean writable) {}
 

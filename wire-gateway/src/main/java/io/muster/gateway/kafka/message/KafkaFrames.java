@@ -34,7 +34,7 @@ public final class KafkaFrames {
     public static ByteBuffer response(KafkaRequest request, ApiMessage body, IntFunction<ByteBuffer> buffer) {
         short version = request.answerVersion();
         ResponseHeaderData header = new ResponseHeaderData().setCorrelationId(request.correlationId());
-        return frame(new Part(header, request.api().responseHeaderVersion(version)), new Part(body, version), buffer);
+        return frame(header, request.api().responseHeaderVersion(version), body, version, buffer);
     }
 
     /** A request; its correlation id can be replaced in place. */
@@ -45,7 +45,7 @@ public final class KafkaFrames {
                 .setRequestApiVersion(version)
                 .setClientId(clientId)
                 .setCorrelationId(correlationId);
-        return frame(new Part(header, api.requestHeaderVersion(version)), new Part(body, version), ByteBuffer::allocate)
+        return frame(header, api.requestHeaderVersion(version), body, version, ByteBuffer::allocate)
                 .flip();
     }
 
@@ -71,24 +71,15 @@ public final class KafkaFrames {
                 : Optional.of(readResponse(body, api, version));
     }
 
-    private record Part(Message message, short version) {
-        int size(ObjectSerializationCache cache) {
-            return message.size(cache, version);
-        }
-
-        void write(ByteBufferAccessor writable, ObjectSerializationCache cache) {
-            message.write(writable, cache, version);
-        }
-    }
-
-    private static ByteBuffer frame(Part header, Part body, IntFunction<ByteBuffer> allocated) {
+    private static ByteBuffer frame(
+            Message header, short headerVersion, Message body, short version, IntFunction<ByteBuffer> allocated) {
         ObjectSerializationCache cache = new ObjectSerializationCache();
-        int size = header.size(cache) + body.size(cache);
+        int size = header.size(cache, headerVersion) + body.size(cache, version);
         ByteBuffer buffer = allocated.apply(LENGTH_BYTES + size);
         buffer.putInt(size);
         ByteBufferAccessor writable = new ByteBufferAccessor(buffer);
-        header.write(writable, cache);
-        body.write(writable, cache);
+        header.write(writable, cache, headerVersion);
+        body.write(writable, cache, version);
         return buffer;
     }
 }

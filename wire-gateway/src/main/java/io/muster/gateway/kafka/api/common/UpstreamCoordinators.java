@@ -20,7 +20,7 @@ public final class UpstreamCoordinators {
     /** A group's coordinator, or why there is none. */
     public record CoordinatorResult(int brokerId, Errors error) {}
 
-    /** One place for each group. */
+    /** One result for each group. */
     public static CompletableFuture<Map<String, CoordinatorResult>> of(List<String> groupIds, ClientUpstream upstream) {
         if (groupIds.isEmpty()) {
             return CompletableFuture.completedFuture(Map.of());

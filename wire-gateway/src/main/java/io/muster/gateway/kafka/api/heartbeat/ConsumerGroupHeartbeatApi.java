@@ -46,12 +46,10 @@ final class ConsumerGroupHeartbeatApi implements Api {
         ConsumerGroupHeartbeatRequestData asked = request.body(ConsumerGroupHeartbeatRequestData.class);
         return pipeline.orderingKey(
                 asked.groupId(),
-                OrderingKey.heartbeat(
-                        asked.groupId(),
-                        asked.memberId(),
-                        asked.instanceId(),
-                        asked.memberEpoch(),
-                        asked.topicPartitions() != null));
+                asked.memberId(),
+                asked.instanceId(),
+                asked.memberEpoch(),
+                asked.topicPartitions() != null);
     }
 
     @Override

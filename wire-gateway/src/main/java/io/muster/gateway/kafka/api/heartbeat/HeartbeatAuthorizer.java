@@ -15,12 +15,7 @@ import org.apache.kafka.common.protocol.Errors;
  * the broker for READ on the group; topic permissions are cached. If the broker does not answer in time, the client gets a retriable error,
  * but a known member's session is still renewed.
  */
-final class HeartbeatAuthorizer {
-    private final RememberedMembers remembered;
-
-    HeartbeatAuthorizer(RememberedMembers remembered) {
-        this.remembered = remembered;
-    }
+record HeartbeatAuthorizer(RememberedMembers remembered) {
 
     /** Whether the connection's cached READ on the group covers the heartbeat. An expired entry covers only keep-alives. */
     boolean isCachedAsAllowed(ClientSession session, GroupHeartbeat heartbeat) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** Handles a consumer or Streams heartbeat: authorizes it, submits it to the coordinator, starts follow-up work and answers. */
 final class HeartbeatPipeline {
@@ -30,11 +31,11 @@ final class HeartbeatPipeline {
         this.authorizer = new HeartbeatAuthorizer(remembered);
     }
 
-    /** Classifies a heartbeat for ordering. A join may create its group. */
-    OrderingKey orderingKey(String groupId, OrderingKey heartbeat) {
-        return heartbeat.kind() != OrderingKey.Kind.JOIN || coordinator.owns(groupId)
-                ? heartbeat
-                : heartbeat.ofAbsentGroup();
+    /** Classifies a heartbeat for ordering, as {@link OrderingKey#heartbeat} does. A join may create its group. */
+    OrderingKey orderingKey(
+            String groupId, String memberId, @Nullable String instanceId, int epoch, boolean listsOwned) {
+        OrderingKey key = OrderingKey.heartbeat(groupId, memberId, instanceId, epoch, listsOwned);
+        return key.kind() != OrderingKey.Kind.JOIN || coordinator.owns(groupId) ? key : key.ofAbsentGroup();
     }
 
     /** @param deadlineNanos the request's deadline */

@@ -32,19 +32,11 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Creates internal topics with a client's permissions or, if so configured, with Muster's, and reports the outcome. */
-final class InternalTopicCreation {
+record InternalTopicCreation(Coordinator coordinator, TopicCreator controller) {
     private static final int TIMEOUT_MILLIS = 30_000;
 
     /** A KRaft controller refuses a request that needs more than 10,000 records: one for each topic, partition and config. */
     private static final int MAX_RECORDS_IN_REQUEST = 5_000;
-
-    private final Coordinator coordinator;
-    private final TopicCreator controller;
-
-    InternalTopicCreation(Coordinator coordinator, TopicCreator controller) {
-        this.controller = controller;
-        this.coordinator = coordinator;
-    }
 
     /**
      * Creates the requested topics in the background. If the client lacks permission for any of them, creates none and reports that in

@@ -47,12 +47,10 @@ final class StreamsGroupHeartbeatApi implements Api {
         StreamsGroupHeartbeatRequestData asked = request.body(StreamsGroupHeartbeatRequestData.class);
         return pipeline.orderingKey(
                 asked.groupId(),
-                OrderingKey.heartbeat(
-                        asked.groupId(),
-                        asked.memberId(),
-                        asked.instanceId(),
-                        asked.memberEpoch(),
-                        asked.activeTasks() != null || asked.standbyTasks() != null || asked.warmupTasks() != null));
+                asked.memberId(),
+                asked.instanceId(),
+                asked.memberEpoch(),
+                asked.activeTasks() != null || asked.standbyTasks() != null || asked.warmupTasks() != null);
     }
 
     @Override

@@ -23,7 +23,6 @@ final class EndpointRewritingApi implements Api {
      * @param change changes the response in place; false if nothing was to change
      */
     EndpointRewritingApi(ApiKeys key, int firstVersion, Predicate<ApiMessage> change) {
-
         this.byVersion = IntStream.rangeClosed(0, key.latestVersion())
                 .mapToObj(version -> version < firstVersion
                         ? Route.Forward.UNREAD
