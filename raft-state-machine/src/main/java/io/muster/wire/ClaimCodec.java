@@ -31,7 +31,7 @@ public final class ClaimCodec {
         }
 
         @Override
-        public Wire.ClaimOperation.Builder on(ClaimOperation.Prioritize hurry) {
+        public Wire.ClaimOperation.Builder on(ClaimOperation.Prioritize prioritize) {
             return message.setHurry(NOTHING);
         }
 
@@ -57,8 +57,8 @@ public final class ClaimCodec {
         }
 
         @Override
-        public Wire.ClaimOperation.Builder on(ClaimOperation.CheckExistence look) {
-            return message.setLook(Wire.ClaimOperation.Look.newBuilder().setAskedAtMillis(look.askedAtMillis()));
+        public Wire.ClaimOperation.Builder on(ClaimOperation.CheckExistence check) {
+            return message.setLook(Wire.ClaimOperation.Look.newBuilder().setAskedAtMillis(check.askedAtMillis()));
         }
 
         @Override

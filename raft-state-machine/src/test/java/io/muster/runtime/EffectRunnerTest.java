@@ -45,13 +45,13 @@ final class EffectRunnerTest {
 
     @Test
     void claimOperation_thatCannotBeStarted_isUnavailable() {
-        ClaimOperation look = new ClaimOperation.CheckExistence(0);
+        ClaimOperation check = new ClaimOperation.CheckExistence(0);
 
-        effects.start(new Effect.ClaimUpstream("g", look));
+        effects.start(new Effect.ClaimUpstream("g", check));
 
         assertThat(outcomes)
                 .containsExactly(new InternalCommand.ClaimReported(
-                        "g", look, new ClaimOutcome.Unavailable(DecisionOutcomes.FAILED)));
+                        "g", check, new ClaimOutcome.Unavailable(DecisionOutcomes.FAILED)));
     }
 
     @SuppressWarnings("TypeParameterUnusedInFormals") // it never returns

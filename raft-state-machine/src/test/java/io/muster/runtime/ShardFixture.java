@@ -251,8 +251,8 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
         ProposalOutcome forced = nextOutcome;
         nextOutcome = null;
         Runnable apply = () -> {
-            ProposalOutcome judged = new Applied(applier.apply(new AppliedIndex(term, index++), written));
-            outcome.complete(forced == null ? judged : forced);
+            ProposalOutcome applied = new Applied(applier.apply(new AppliedIndex(term, index++), written));
+            outcome.complete(forced == null ? applied : forced);
         };
         if (holding) {
             held.add(apply);

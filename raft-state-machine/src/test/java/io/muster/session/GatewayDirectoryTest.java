@@ -37,7 +37,7 @@ class GatewayDirectoryTest {
     void gateway_thatComesOrGoes_isReportedAtOnce() {
         directory.onDisconnect(b);
 
-        assertThat(heardByA()).containsExactly(List.of(A), List.of(A, B), List.of(A));
+        assertThat(receivedByA()).containsExactly(List.of(A), List.of(A, B), List.of(A));
     }
 
     @Test
@@ -47,7 +47,7 @@ class GatewayDirectoryTest {
         directory.onPresence(b, B);
         directory.onPresence(a, A);
 
-        assertThat(heardByA()).containsExactly(List.of(A, B));
+        assertThat(receivedByA()).containsExactly(List.of(A, B));
     }
 
     @Test
@@ -58,7 +58,7 @@ class GatewayDirectoryTest {
         directory.onPresence(a, A);
         directory.onPresence(b, B);
 
-        assertThat(heardByA()).containsExactly(List.of(A), List.of(A, B));
+        assertThat(receivedByA()).containsExactly(List.of(A), List.of(A, B));
     }
 
     @Test
@@ -75,7 +75,7 @@ class GatewayDirectoryTest {
         assertThat(gateways.allMissUpstream(2)).isTrue();
     }
 
-    private List<List<GatewayPresence>> heardByA() {
+    private List<List<GatewayPresence>> receivedByA() {
         return toA.frames.stream()
                 .map(frame -> PresenceCodec.decode(frame.getLiveGateways()))
                 .toList();

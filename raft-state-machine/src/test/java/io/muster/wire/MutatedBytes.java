@@ -12,7 +12,7 @@ import net.jqwik.api.Combinators;
 
 /** Bytes as a bug or another program would send them: valid ones with a few changes. In hexadecimal, as the corpora are kept. */
 public final class MutatedBytes {
-    private static final int MOST_CHANGES = 4;
+    private static final int MAX_CHANGES = 4;
 
     private MutatedBytes() {}
 
@@ -34,7 +34,7 @@ public final class MutatedBytes {
                 Arbitraries.bytes(), Arbitraries.of((byte) 0, (byte) 1, (byte) -1, Byte.MAX_VALUE, Byte.MIN_VALUE));
         Arbitrary<Change> changes = Combinators.combine(Arbitraries.of(Kind.class), places, places, values)
                 .as(Change::new);
-        return Combinators.combine(valid, changes.list().ofMaxSize(MOST_CHANGES))
+        return Combinators.combine(valid, changes.list().ofMaxSize(MAX_CHANGES))
                 .as((bytes, edits) -> HexFormat.of().formatHex(changed(bytes, edits)));
     }
 

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
  */
 abstract class ClusterCoordinatorContract {
     static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration LONG_PATIENCE = Duration.ofMinutes(2);
+    private static final Duration LONG_TIMEOUT = Duration.ofMinutes(2);
 
     private final Scheduler timer = new Scheduler("timer");
     final ClaimRecorder claims = new ClaimRecorder();
@@ -227,13 +227,13 @@ abstract class ClusterCoordinatorContract {
     void submit_moreThanFitsInFlight_keepsTheOrder() {
         // Given a timeout that a busy machine does not use up: what is refused after it would be missing below
         coordinator.close();
-        coordinator = coordinator(LONG_PATIENCE, LONG_PATIENCE);
+        coordinator = coordinator(LONG_TIMEOUT, LONG_TIMEOUT);
         one.lead(1);
         List<CompletableFuture<Response>> answers = IntStream.range(0, 20_000)
                 .mapToObj(i -> coordinator.submit(new GroupCommand.Delete("g" + i)))
                 .toList();
 
-        answers.forEach(answer -> assertThat(answer).succeedsWithin(LONG_PATIENCE));
+        answers.forEach(answer -> assertThat(answer).succeedsWithin(LONG_TIMEOUT));
 
         assertThat(one.submitted.stream().map(Command::groupId))
                 .containsExactlyElementsOf(
@@ -282,10 +282,10 @@ abstract class ClusterCoordinatorContract {
         one.gateways.connectionRecorded(new ShardTime(0, 3, 7));
 
         // Then
-        awaitHeard(new ShardTime(0, 3, 7));
+        awaitTime(new ShardTime(0, 3, 7));
         coordinator.close();
         coordinator = coordinator(TIMEOUT);
-        awaitHeard(new ShardTime(0, 3, 7));
+        awaitTime(new ShardTime(0, 3, 7));
     }
 
     @Test
@@ -293,17 +293,17 @@ abstract class ClusterCoordinatorContract {
         // Given
         one.lead(3);
         one.gateways.connectionRecorded(new ShardTime(0, 3, 7));
-        awaitHeard(new ShardTime(0, 3, 7));
+        awaitTime(new ShardTime(0, 3, 7));
 
         // When
         one.follow(4, "two");
         two.lead(4);
 
         // Then
-        awaitHeard(new ShardTime(0, 4, 0));
+        awaitTime(new ShardTime(0, 4, 0));
     }
 
-    private void awaitHeard(ShardTime time) {
+    private void awaitTime(ShardTime time) {
         await().atMost(TIMEOUT).until(() -> coordinator.shardTimes().equals(List.of(time)));
     }
 
@@ -434,11 +434,11 @@ abstract class ClusterCoordinatorContract {
                                 new ClaimMarks("now", List.of("before", "now"), true))));
     }
 
-    ClusterCoordinator coordinator(Duration failoverPatience) {
-        return coordinator(failoverPatience, Duration.ofSeconds(20));
+    ClusterCoordinator coordinator(Duration failoverTimeout) {
+        return coordinator(failoverTimeout, Duration.ofSeconds(20));
     }
 
-    ClusterCoordinator coordinator(Duration failoverPatience, Duration answerPatience) {
+    ClusterCoordinator coordinator(Duration failoverTimeout, Duration requestTimeout) {
         return new ClusterCoordinator(
                 new CoordinatorClientConfig(
                         ScriptedNode.CLUSTER,
@@ -446,8 +446,8 @@ abstract class ClusterCoordinatorContract {
                         List.of(
                                 new NodeAddress("one", "localhost", one.server.port()),
                                 new NodeAddress("two", "localhost", two.server.port())),
-                        failoverPatience,
-                        answerPatience,
+                        failoverTimeout,
+                        requestTimeout,
                         null),
                 own(one),
                 claims,

@@ -11,19 +11,19 @@ import java.util.Set;
 
 /** A node that keeps what a gateway reports to it. */
 final class ListeningNode implements NodeSession, GatewayReports {
-    final List<GatewayPresence> heard = new ArrayList<>();
+    final List<GatewayPresence> presences = new ArrayList<>();
     final List<List<RefusalTally>> refusals = new ArrayList<>();
 
-    int pulses;
+    int pings;
 
     @Override
     public void ping() {
-        pulses++;
+        pings++;
     }
 
     @Override
     public void presence(GatewayPresence presence) {
-        heard.add(presence);
+        presences.add(presence);
     }
 
     @Override

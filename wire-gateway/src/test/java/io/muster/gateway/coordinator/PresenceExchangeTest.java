@@ -45,7 +45,7 @@ class PresenceExchangeTest {
 
         unadvertised.announce();
 
-        assertThat(one.pulses).isOne();
+        assertThat(one.pings).isOne();
     }
 
     @Test
@@ -73,7 +73,7 @@ class PresenceExchangeTest {
 
     @Test
     void gateway_withoutALeader_isCutOffOnlyAfterTheTimeOfAnElection() {
-        one.heard.clear();
+        one.presences.clear();
 
         led = false;
         nowNanos += PresenceExchange.CUT_OFF_AFTER.toNanos() - 1;
@@ -83,6 +83,6 @@ class PresenceExchangeTest {
         led = true;
         exchange.announce();
 
-        assertThat(one.heard).extracting(GatewayPresence::cutOff).containsExactly(false, true, false);
+        assertThat(one.presences).extracting(GatewayPresence::cutOff).containsExactly(false, true, false);
     }
 }
