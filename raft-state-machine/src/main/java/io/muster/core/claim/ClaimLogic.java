@@ -88,7 +88,7 @@ public final class ClaimLogic implements ClaimRules {
         if (handOversKnown(draft) && !Admissions.hasCommitOfAnother(draft, partition, newOwner)) {
             return true;
         }
-        if (ClaimPhase.of(draft).hasIdentity()) {
+        if (hasIdentity(draft)) {
             ClaimDraft.want(draft, Wanted.FENCE);
         }
         return false;
@@ -106,8 +106,7 @@ public final class ClaimLogic implements ClaimRules {
 
     @Override
     public boolean allowsOffsetDelete(GroupDraft draft, int index, Arrival arrival, CommitCommand.AdmitDelete delete) {
-        if (!ClaimPhase.of(draft).hasIdentity()
-                && ClaimDraft.of(draft).operation().isEmpty()) {
+        if (!hasIdentity(draft) && ClaimDraft.of(draft).operation().isEmpty()) {
             ClaimDraft.change(draft, progress -> progress.withDeletion(Optional.of(delete.admissionId())));
             ClaimDraft.armRetry(draft, ClaimReports.DELETION_WINDOW_MILLIS);
             return true;
@@ -145,7 +144,7 @@ public final class ClaimLogic implements ClaimRules {
 
     @Override
     public void conclude(GroupDraft draft) {
-        if (ClaimPhase.of(draft).hasIdentity() && Admissions.hasAdmissionOfRemovedMember(draft)) {
+        if (hasIdentity(draft) && Admissions.hasAdmissionOfRemovedMember(draft)) {
             // Its gateway may reuse the admission; the fence recalls it (ADR 4).
             ClaimDraft.want(draft, Wanted.FENCE);
         }
@@ -188,7 +187,7 @@ public final class ClaimLogic implements ClaimRules {
     private static void finishHandingBack(GroupDraft draft) {
         if (draft.group().claim() instanceof Claim.Lost) {
             ClaimDraft.wantOnly(draft, Wanted.JOIN);
-        } else if (!ClaimPhase.of(draft).hasIdentity()) {
+        } else if (!hasIdentity(draft)) {
             long tookMillis = draft.clock().wallMillis()
                     - draft.group().typed().migration().sinceMillis();
             draft.delete("given back to the brokers in " + Durations.text(tookMillis));
@@ -293,7 +292,7 @@ public final class ClaimLogic implements ClaimRules {
             ClaimDraft.disarmRetry(draft);
         }
         boolean counted = Admissions.remove(draft, settled.admissionId());
-        if (counted && settled.claimRefused() && ClaimPhase.of(draft).hasIdentity()) {
+        if (counted && settled.claimRefused() && hasIdentity(draft)) {
             ClaimDraft.want(draft, Wanted.FENCE);
         }
         draft.reply(index, new Response.Done());
@@ -311,8 +310,7 @@ public final class ClaimLogic implements ClaimRules {
     private static void giveUp(GroupDraft draft, int index, Arrival arrival, String reason) {
         if (hasMembers(draft)) {
             draft.refuse(index, GroupError.NON_EMPTY_GROUP, "The group is not empty.");
-        } else if (ClaimPhase.of(draft).hasIdentity()
-                || ClaimDraft.of(draft).operation().isPresent()) {
+        } else if (hasIdentity(draft) || ClaimDraft.of(draft).operation().isPresent()) {
             leaveFor(draft, index, arrival);
         } else {
             draft.delete(reason);
@@ -324,15 +322,14 @@ public final class ClaimLogic implements ClaimRules {
     private static void leaveFor(GroupDraft draft, int index, Arrival arrival) {
         DeferredClaim.prioritize(draft);
         if (arrival.mayWait()) {
-            if (ClaimPhase.of(draft).hasIdentity() && !ClaimDraft.of(draft).isRunning(ClaimOperation.Leave.class)) {
+            if (hasIdentity(draft) && !ClaimDraft.of(draft).isRunning(ClaimOperation.Leave.class)) {
                 ClaimDraft.want(draft, Wanted.LEAVE);
             }
             draft.await(index);
             return;
         }
         // A commit that nobody will ever settle must not keep the claim for ever.
-        Wanted instead =
-                ClaimPhase.of(draft).hasIdentity() && !Admissions.isEmpty(draft) ? Wanted.FENCE : Wanted.NOTHING;
+        Wanted instead = hasIdentity(draft) && !Admissions.isEmpty(draft) ? Wanted.FENCE : Wanted.NOTHING;
         ClaimDraft.wantOnly(draft, instead);
         if (arrival.command() instanceof CommitCommand) {
             draft.reply(index, new Response.CommitRefused(GroupError.COORDINATOR_NOT_AVAILABLE, true));
@@ -366,7 +363,7 @@ public final class ClaimLogic implements ClaimRules {
 
     /** The claim leaves an empty group first, so that upstream's retention runs; when that is over, the group goes too. */
     private static void giveUpIdle(GroupDraft draft) {
-        if (!ClaimPhase.of(draft).hasIdentity()) {
+        if (!hasIdentity(draft)) {
             ClaimDraft.start(
                     draft, new ClaimOperation.CheckExistence(draft.clock().nowMillis()));
         } else if (Admissions.isEmpty(draft)) {
@@ -409,6 +406,10 @@ public final class ClaimLogic implements ClaimRules {
     private static boolean needsFenceFirst(GroupDraft draft, CommitCommand.Admit admit) {
         return !draft.memory().commits().known()
                 || (admit.memberId().isEmpty() && Admissions.hasAdmissionOfRemovedMember(draft));
+    }
+
+    private static boolean hasIdentity(GroupDraft draft) {
+        return ClaimPhase.of(draft).hasIdentity();
     }
 
     private static boolean hasMembers(GroupDraft draft) {

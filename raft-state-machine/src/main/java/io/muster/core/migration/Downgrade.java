@@ -52,7 +52,7 @@ public final class Downgrade {
         return draft.group().typed().migration().isAt(Migration.Stage.HANDING_BACK);
     }
 
-    public static ClassicMembers classicMembers(GroupDraft draft) {
+    static ClassicMembers classicMembers(GroupDraft draft) {
         TypedGroup group = draft.group().typed();
         for (GroupMember member : group.members().all()) {
             ClassicProfile classic = member.profile().classic();
