@@ -10,31 +10,17 @@ import java.util.Locale;
 import java.util.function.ToIntFunction;
 
 /** Shows what Muster is for, in three steps that fit one screen. Every figure is measured on the running cluster. */
-final class QuickstartTour {
+record QuickstartTour(
+        QuickstartCluster cluster,
+        WordCountDemo demo,
+        Waiter waiter,
+        PrintWriter out,
+        ToIntFunction<String[]> commands) {
     private static final int BATCH_SENTENCES = 100;
     private static final Duration POLL = Duration.ofMillis(100);
 
     /** The exit code of {@code muster groups explain} for a group with a problem. */
     private static final int PROBLEM_FOUND = 3;
-
-    private final QuickstartCluster cluster;
-    private final WordCountDemo demo;
-    private final Waiter waiter;
-    private final PrintWriter out;
-    private final ToIntFunction<String[]> commands;
-
-    QuickstartTour(
-            QuickstartCluster cluster,
-            WordCountDemo demo,
-            Waiter waiter,
-            PrintWriter out,
-            ToIntFunction<String[]> commands) {
-        this.cluster = cluster;
-        this.demo = demo;
-        this.waiter = waiter;
-        this.out = out;
-        this.commands = commands;
-    }
 
     /** Leaves one node dead. Returns whether its death disturbed nothing, and {@code explain} found no problem. */
     boolean run(KafkaRelease release) throws QuickstartException, InterruptedException {

@@ -68,7 +68,7 @@ public final class AdminService implements BindableService, AutoCloseable {
         groups.addTo(methods);
         new NodeCalls(self, node, states, leaders, peers).addTo(methods);
         new DoctorCalls(peers, gateways, environment).addTo(methods, states);
-        new WatchCalls(shards, states, leaders, groups, watchThread).addTo(methods);
+        new WatchCalls(states, leaders, groups, watchThread).addTo(methods);
         new ExplainCalls(node, leaders, gateways.refusals(), lag, pool("admin-explain", 1), pool("admin-what-if", 1))
                 .addTo(methods);
         methods.add(AdminServiceGrpc.getClusterStatusMethod(), request -> states.ofCluster(request.getDigests()))

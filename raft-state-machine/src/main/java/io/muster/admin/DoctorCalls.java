@@ -21,18 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The admin calls behind {@code muster doctor}. They need no quorum and change nothing. */
-final class DoctorCalls {
+record DoctorCalls(AdminPeers peers, ConnectedGateways gateways, NodeEnvironment environment) {
     private static final long FACTS_TIMEOUT_MILLIS = 5_000;
-
-    private final AdminPeers peers;
-    private final ConnectedGateways gateways;
-    private final NodeEnvironment environment;
-
-    DoctorCalls(AdminPeers peers, ConnectedGateways gateways, NodeEnvironment environment) {
-        this.environment = environment;
-        this.peers = peers;
-        this.gateways = gateways;
-    }
 
     void addTo(MethodTable methods, NodeStatusCalls states) {
         methods.add(AdminServiceGrpc.getNodeFactsMethod(), request -> CompletableFuture.completedFuture(ownFacts()))

@@ -23,33 +23,19 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Answers ExplainGroup, ListRefusals and WhatIf. A shard's thread only hands out a snapshot; the work is done on a thread of these calls. */
-final class ExplainCalls {
+/**
+ * Answers ExplainGroup, ListRefusals and WhatIf. A shard's thread only hands out a snapshot; the work is done on a thread of these calls.
+ *
+ * @param assignorThread runs WhatIf, because an assignor may take seconds
+ */
+record ExplainCalls(
+        LocalNode node,
+        LeaderCalls leaders,
+        RefusalTable refusals,
+        Function<GroupRequest, CompletableFuture<GroupLagResponse>> lags,
+        Executor explainThread,
+        Executor assignorThread) {
     private static final long LAG_TIMEOUT_MILLIS = 3_000;
-
-    private final LocalNode node;
-    private final LeaderCalls leaders;
-    private final RefusalTable refusals;
-    private final Function<GroupRequest, CompletableFuture<GroupLagResponse>> lags;
-    private final Executor explainThread;
-
-    /** An assignor may take seconds. */
-    private final Executor assignorThread;
-
-    ExplainCalls(
-            LocalNode node,
-            LeaderCalls leaders,
-            RefusalTable refusals,
-            Function<GroupRequest, CompletableFuture<GroupLagResponse>> lags,
-            Executor explainThread,
-            Executor assignorThread) {
-        this.node = node;
-        this.leaders = leaders;
-        this.refusals = refusals;
-        this.lags = lags;
-        this.explainThread = explainThread;
-        this.assignorThread = assignorThread;
-    }
 
     void addTo(MethodTable methods) {
         methods.add(AdminServiceGrpc.getExplainGroupMethod(), this::explain)
@@ -69,7 +55,7 @@ final class ExplainCalls {
     }
 
     private CompletableFuture<GroupExplanation> complete(GroupRequest request, GroupExplanation ofLeader) {
-        GroupExplanation explanation = Explanations.withRefusals(ofLeader, refusals(request.getGroupId()));
+        GroupExplanation explanation = Explanations.withRefusals(ofLeader, refusalsOf(request.getGroupId()));
         if (explanation.getType() != AdminWire.GroupType.GROUP_TYPE_UNSPECIFIED) {
             return lags.apply(request)
                     .orTimeout(CallDeadlines.partMillis(LAG_TIMEOUT_MILLIS), TimeUnit.MILLISECONDS)
@@ -94,11 +80,11 @@ final class ExplainCalls {
         var unused = leaders.shardOf(request.getGroupId()); // validates the id
 
         return CompletableFuture.completedFuture(ListRefusalsResponse.newBuilder()
-                .addAllRefusals(refusals(request.getGroupId()))
+                .addAllRefusals(refusalsOf(request.getGroupId()))
                 .build());
     }
 
-    private List<AdminWire.Refusal> refusals(String groupId) {
+    private List<AdminWire.Refusal> refusalsOf(String groupId) {
         return refusals.ofGroup(groupId, System.currentTimeMillis()).stream()
                 .map(RefusalCodec::describe)
                 .toList();

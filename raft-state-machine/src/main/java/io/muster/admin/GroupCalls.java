@@ -25,23 +25,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/** Answers the admin calls that read or change one group. */
-final class GroupCalls {
-    private final String nodeId;
-    private final LocalShards shards;
-    private final LocalNode node;
-    private final LeaderCalls leaders;
-    private final Executor encoder;
-
-    /** @param encoder takes the encoding of groups off the shards' threads */
-    GroupCalls(String nodeId, LocalShards shards, LocalNode node, LeaderCalls leaders, Executor encoder) {
-        this.nodeId = nodeId;
-        this.shards = shards;
-        this.node = node;
-        this.leaders = leaders;
-        this.encoder = encoder;
-    }
-
+/**
+ * Answers the admin calls that read or change one group.
+ *
+ * @param encoder takes the encoding of groups off the shards' threads
+ */
+record GroupCalls(String nodeId, LocalShards shards, LocalNode node, LeaderCalls leaders, Executor encoder) {
     void addTo(MethodTable methods) {
         methods.add(AdminServiceGrpc.getDescribeGroupMethod(), this::describe)
                 .addForGroup(AdminServiceGrpc.getInspectGroupMethod(), this::inspect)

@@ -79,7 +79,7 @@ final class GroupFeed {
     }
 
     private void tick() {
-        ShardLeadership current = leaders.leadership(shard);
+        ShardLeadership current = leaders.shards().leadership(shard);
         if (!current.here()) {
             forwarded.forEach(stream -> streams.fail(stream, LeaderCalls.noLeader(shard)));
             forwarded.clear();

@@ -16,15 +16,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 
-/** Joins a group's assignment with the brokers' offsets. The node that was called asks the brokers, so no shard waits for them. */
-final class LagCalls {
-    private final Optional<BrokerOffsets> offsets;
-
-    /** @param offsets empty if this node knows no brokers */
-    LagCalls(Optional<BrokerOffsets> offsets) {
-        this.offsets = offsets;
-    }
-
+/**
+ * Joins a group's assignment with the brokers' offsets. The node that was called asks the brokers, so no shard waits for them.
+ *
+ * @param offsets empty if this node knows no brokers
+ */
+record LagCalls(Optional<BrokerOffsets> offsets) {
     /** Fails with NO_UPSTREAM if this node knows no brokers, and with UPSTREAM_FAILED if they do not give the committed offsets. */
     CompletableFuture<GroupLagResponse> of(GroupDetails group) {
         if (offsets.isEmpty()) {

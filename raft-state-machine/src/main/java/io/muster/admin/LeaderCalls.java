@@ -19,22 +19,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Routes an operator's request to the leader of its shard, which may be this node. */
-final class LeaderCalls {
+record LeaderCalls(NodeIdentity self, LocalShards shards, AdminPeers peers) {
     /** For callers that set no deadline. */
     static final long TIMEOUT_MILLIS = 15_000;
 
     private static final Executor NEXT_LEADER_CHECK =
             CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS, Runnable::run);
-
-    private final NodeIdentity self;
-    private final LocalShards shards;
-    private final AdminPeers peers;
-
-    LeaderCalls(NodeIdentity self, LocalShards shards, AdminPeers peers) {
-        this.self = self;
-        this.shards = shards;
-        this.peers = peers;
-    }
 
     /** Throws INVALID_ARGUMENT for an id that Kafka's protocol cannot carry. */
     int shardOf(String groupId) {
@@ -42,10 +32,6 @@ final class LeaderCalls {
             throw AdminErrors.invalid("group_id", "a group id has 1 to " + Short.MAX_VALUE + " characters");
         }
         return new ShardRouter(shards.count()).shardOf(groupId);
-    }
-
-    ShardLeadership leadership(int shard) {
-        return shards.leadership(shard);
     }
 
     /** For forwarding a stream; empty unless another known node leads. */

@@ -23,18 +23,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Lists the groups of all shards in pages. A page token is the last id of its page, so no node keeps anything between pages. */
-final class ListGroupsCalls {
+record ListGroupsCalls(int shards, LocalNode node, LeaderCalls leaders) {
     private static final String TOKEN_PREFIX = "v1.";
-
-    private final int shards;
-    private final LocalNode node;
-    private final LeaderCalls leaders;
-
-    ListGroupsCalls(int shards, LocalNode node, LeaderCalls leaders) {
-        this.shards = shards;
-        this.node = node;
-        this.leaders = leaders;
-    }
 
     CompletableFuture<ListGroupsResponse> list(ListGroupsRequest request) {
         GroupSelection selection = selection(request);

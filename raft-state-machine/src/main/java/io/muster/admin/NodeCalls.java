@@ -22,21 +22,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Answers the admin calls that list and change the cluster's nodes. The leader of shard 0 decides on changes. */
-final class NodeCalls {
-    private final NodeIdentity self;
-    private final LocalNode node;
-    private final NodeStatusCalls states;
-    private final LeaderCalls leaders;
-    private final AdminPeers peers;
-
-    NodeCalls(NodeIdentity self, LocalNode node, NodeStatusCalls states, LeaderCalls leaders, AdminPeers peers) {
-        this.self = self;
-        this.node = node;
-        this.states = states;
-        this.leaders = leaders;
-        this.peers = peers;
-    }
-
+record NodeCalls(NodeIdentity self, LocalNode node, NodeStatusCalls states, LeaderCalls leaders, AdminPeers peers) {
     void addTo(MethodTable methods) {
         methods.add(AdminServiceGrpc.getListNodesMethod(), request -> list());
         addChange(

@@ -18,19 +18,11 @@ import java.util.function.BooleanSupplier;
  * Refuses admin calls while the coordinator is stopped. The reason is that of a node that is starting, on which clients of every release
  * ask another node. The calls that only collect the status of all nodes go on, because all may be stopped.
  */
-public final class StoppedCoordinatorInterceptor implements ServerInterceptor {
+public record StoppedCoordinatorInterceptor(BooleanSupplier running, DiskWatch disk) implements ServerInterceptor {
     private static final Set<String> ALWAYS_SERVED = Set.of(
             AdminServiceGrpc.getClusterStatusMethod().getFullMethodName(),
             AdminServiceGrpc.getWatchClusterMethod().getFullMethodName(),
             AdminServiceGrpc.getDiagnoseMethod().getFullMethodName());
-
-    private final BooleanSupplier running;
-    private final DiskWatch disk;
-
-    public StoppedCoordinatorInterceptor(BooleanSupplier running, DiskWatch disk) {
-        this.running = running;
-        this.disk = disk;
-    }
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(

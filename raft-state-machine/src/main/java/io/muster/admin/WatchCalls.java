@@ -6,7 +6,6 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.transport.ErrorDetails;
-import io.muster.session.LocalShards;
 import io.muster.support.Scheduler;
 import java.util.HashMap;
 import java.util.Map;
@@ -27,15 +26,15 @@ final class WatchCalls {
 
     private final Semaphore permits = new Semaphore(MAX_STREAMS);
     private final Map<String, GroupFeed> feeds = new HashMap<>();
-    private final LocalShards shards;
+
     private final NodeStatusCalls states;
     private final LeaderCalls leaders;
     private final GroupCalls groups;
     private final Scheduler thread;
     private @Nullable ClusterFeed cluster;
 
-    WatchCalls(LocalShards shards, NodeStatusCalls states, LeaderCalls leaders, GroupCalls groups, Scheduler thread) {
-        this.shards = shards;
+    WatchCalls(NodeStatusCalls states, LeaderCalls leaders, GroupCalls groups, Scheduler thread) {
+
         this.states = states;
         this.leaders = leaders;
         this.groups = groups;
@@ -68,7 +67,7 @@ final class WatchCalls {
 
     private void joinCluster(ServerCallStreamObserver<AdminWire.WatchClusterResponse> stream) {
         if (cluster == null) {
-            cluster = new ClusterFeed(shards, states, thread);
+            cluster = new ClusterFeed(leaders.shards(), states, thread);
         }
         cluster.add(stream);
     }

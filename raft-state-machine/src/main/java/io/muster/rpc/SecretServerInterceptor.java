@@ -40,21 +40,16 @@ final class SecretServerInterceptor implements ServerInterceptor {
             return new ServerCall.Listener<>() {};
         }
         String nonce = headers.get(RpcHeaders.NONCE);
-        return next.startCall(nonce == null ? call : new NonceAnsweringCall<>(call, secret.answerTo(nonce)), headers);
+        return next.startCall(nonce == null ? call : answering(call, secret.answerTo(nonce)), headers);
     }
 
-    private static final class NonceAnsweringCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
-        private final String answer;
-
-        NonceAnsweringCall(ServerCall<Q, A> call, String answer) {
-            super(call);
-            this.answer = answer;
-        }
-
-        @Override
-        public void sendHeaders(Metadata headers) {
-            headers.put(RpcHeaders.ANSWER, answer);
-            super.sendHeaders(headers);
-        }
+    private static <Q, A> ServerCall<Q, A> answering(ServerCall<Q, A> call, String answer) {
+        return new SimpleForwardingServerCall<>(call) {
+            @Override
+            public void sendHeaders(Metadata headers) {
+                headers.put(RpcHeaders.ANSWER, answer);
+                super.sendHeaders(headers);
+            }
+        };
     }
 }

@@ -2,11 +2,16 @@ package io.muster.cli.groups;
 
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.Json;
 import io.muster.cli.client.WatchOption;
 import io.muster.cli.cluster.ClusterCommand;
+import io.muster.core.value.Durations;
+import io.muster.core.value.FreezeState;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
+import io.muster.server.config.yaml.ConfigDurations;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -17,16 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code muster groups}. */
-@Command(
-        name = "groups",
-        description = "Shows, explains and steers groups.",
-        subcommands = {
-            ExplainCommands.ExplainCommand.class,
-            ExplainCommands.RefusalsCommand.class,
-            ExplainCommands.WhatIfCommand.class,
-            ExplainCommands.FreezeCommand.class,
-            ExplainCommands.ThawCommand.class
-        })
+@Command(name = "groups", description = "Shows, explains and steers groups.")
 public final class GroupsCommand {
     @Command(
             name = "list",
@@ -85,6 +81,136 @@ public final class GroupsCommand {
         // A commit does not change the group, but the stream repeats itself every few seconds.
         GroupRequest group = request(groupId);
         return options.read(watch, stub -> stub.watchGroup(group), stub -> LagOutput.of(groupId, stub.groupLag(group)));
+    }
+
+    @Command(
+            name = "explain",
+            description = "In words: what a group is doing, what it waits for, why it rebalanced, and what to try.",
+            footer = {
+                "%nExamples:",
+                "  muster groups explain orders --admin muster1:7070",
+                "  muster groups explain orders --watch"
+            },
+            exitCodeList = {"0:Done.", "1:Refused or failed.", "2:Wrong usage.", "3:The group has a problem."})
+    int explain(
+            @Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId, @Mixin WatchOption watch) {
+        GroupRequest group = request(groupId);
+        return options.read(watch, stub -> stub.watchGroup(group), stub -> ExplainOutput.of(stub.explainGroup(group)));
+    }
+
+    @Command(
+            name = "refusals",
+            description = "The errors that a group's clients got during the last day. Works without a quorum.",
+            footer = {"%nExample:", "  muster groups refusals orders --admin muster1:7070"})
+    int refusals(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId) {
+        return options.read(stub ->
+                RefusalOutput.of(groupId, stub.listRefusals(request(groupId)).getRefusalsList()));
+    }
+
+    @Command(
+            name = "what-if",
+            description = "The assignment that would follow a change, with the moves counted. Changes nothing.",
+            footer = {
+                "%nExamples:",
+                "  muster groups what-if orders --add 2",
+                "  muster groups what-if orders --remove billing-3 --assignor range"
+            })
+    int whatIf(
+            @Mixin AdminOptions options,
+            @Parameters(paramLabel = "GROUP") String groupId,
+            @Option(names = "--add", paramLabel = "COUNT", description = "Adds consumers, or Streams instances.")
+                    int add,
+            @Option(
+                            names = "--threads",
+                            paramLabel = "COUNT",
+                            description =
+                                    "Threads of each added Streams instance. Default: as many as the largest has.")
+                    int threads,
+            @Option(
+                            names = "--remove",
+                            split = ",",
+                            paramLabel = "MEMBER",
+                            description = "Removes members by member id, instance id or Streams process id.")
+                    @Nullable
+                    List<String> remove,
+            @Option(
+                            names = "--assignor",
+                            defaultValue = "",
+                            paramLabel = "NAME",
+                            description =
+                                    "uniform or range; for Streams, sticky or highly_available. Default: the group's.")
+                    String assignor) {
+        AdminWire.WhatIfRequest request = AdminWire.WhatIfRequest.newBuilder()
+                .setGroupId(groupId)
+                .setAdd(add)
+                .setThreads(threads)
+                .addAllRemove(remove == null ? List.of() : remove)
+                .setAssignor(assignor)
+                .build();
+        return options.read(stub -> WhatIfOutput.of(stub.whatIf(request)));
+    }
+
+    @Command(
+            name = "freeze",
+            description =
+                    "For planned restarts: keeps a leaver's assignment for its successor, and moves nothing else.",
+            footer = {
+                "%nExamples:",
+                "  muster groups freeze orders --for 15m --note 'release 4.2'",
+                "  muster groups freeze orders --for 5m --keep-lost"
+            })
+    int freeze(
+            @Mixin AdminOptions options,
+            @Parameters(paramLabel = "GROUP") String groupId,
+            @Option(
+                            names = "--for",
+                            defaultValue = "10m",
+                            paramLabel = "DURATION",
+                            description = "From now, such as 90s, 15m or 2h; at most 24h. Default 10m.")
+                    String duration,
+            @Option(
+                            names = "--keep-lost",
+                            description =
+                                    "Also keeps the assignments of members that time out. Nobody processes them meanwhile.")
+                    boolean keepLost,
+            @Option(
+                            names = "--note",
+                            defaultValue = "",
+                            paramLabel = "TEXT",
+                            description = "Shown in the history and by explain.")
+                    String note) {
+        int millis = ConfigDurations.parse(duration)
+                .filter(given -> !given.isZero() && given.compareTo(Duration.ofMillis(FreezeState.MAX_MILLIS)) <= 0)
+                .map(given -> (int) given.toMillis())
+                .orElseThrow(() -> options.usageError(
+                        "--for must be a duration such as 90s, 15m or 2h, at most 24h, but is '" + duration + "'"));
+        return options.change(stub -> {
+            var unused = stub.freezeGroup(AdminWire.FreezeGroupRequest.newBuilder()
+                    .setGroupId(groupId)
+                    .setDurationMillis(millis)
+                    .setKeepLost(keepLost)
+                    .setNote(note)
+                    .build());
+            return new Output(
+                    "Group " + groupId + " is frozen for " + Durations.text(millis)
+                            + ". Nobody processes the partitions of a member that "
+                            + (keepLost ? "leaves or times out" : "leaves") + " until its successor joins.",
+                    new Json()
+                            .put("durationMillis", millis)
+                            .put("frozen", groupId)
+                            .put("keepLost", keepLost));
+        });
+    }
+
+    @Command(
+            name = "thaw",
+            description = "Ends a freeze. The group rebalances once.",
+            footer = {"%nExample:", "  muster groups thaw orders --admin muster1:7070"})
+    int thaw(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId) {
+        return options.change(stub -> {
+            var unused = stub.thawGroup(request(groupId));
+            return new Output("Group " + groupId + " is not frozen now.", Map.of("thawed", groupId));
+        });
     }
 
     @Command(

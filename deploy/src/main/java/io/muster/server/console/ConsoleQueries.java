@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
 /** Answers the page's GET requests with the admin service's messages as JSON. No other call can be reached, so nothing can be changed. */
-final class ConsoleQueries {
+record ConsoleQueries(Channel node) {
     private static final int PAGE_SIZE = 50;
     private static final int TIMEOUT_SECONDS = 20;
 
@@ -43,12 +43,6 @@ final class ConsoleQueries {
             (admin, query) -> admin.groupLag(group(query)),
             "/api/explanation",
             (admin, query) -> admin.explainGroup(group(query)));
-
-    private final Channel node;
-
-    ConsoleQueries(Channel node) {
-        this.node = node;
-    }
 
     /** Blocks for up to 20 s. Empty if the path names no query. */
     Optional<TextResponse> answer(URI uri) {

@@ -81,7 +81,7 @@ public final class AdminPeers implements AutoCloseable {
     /** Asks a node; completes exceptionally with gRPC's status if it does not answer in time. */
     public <Q, A> CompletableFuture<A> ask(
             String nodeId, MethodDescriptor<Q, A> method, Q request, long timeoutMillis, ClientInterceptor... extras) {
-        UnaryObserver<A> answer = new UnaryObserver<>();
+        UnaryObserver<A> answer = new UnaryObserver<>(new CompletableFuture<>());
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
         try {
             ClientCalls.asyncUnaryCall(channel(nodeId, extras).newCall(method, options), request, answer);
@@ -112,8 +112,7 @@ public final class AdminPeers implements AutoCloseable {
         channels.values().forEach(ManagedChannel::shutdownNow);
     }
 
-    private static final class UnaryObserver<A> implements StreamObserver<A> {
-        private final CompletableFuture<A> future = new CompletableFuture<>();
+    private record UnaryObserver<A>(CompletableFuture<A> future) implements StreamObserver<A> {
 
         @Override
         public void onNext(A value) {

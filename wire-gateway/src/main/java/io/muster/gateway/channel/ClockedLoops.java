@@ -23,9 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Gives each event loop of a group a {@link LoopClock}, and checks it before each poll and each socket's event. A handler in
  * the pipeline could not do that: Netty writes out its buffer without the pipeline when a socket has room again.
  */
-@SuppressWarnings("try")
-public // Netty declares that closing a socket throws Exception
-final class ClockedLoops implements IoHandlerFactory {
+@SuppressWarnings("try") // Netty declares that closing a socket throws Exception
+public final class ClockedLoops implements IoHandlerFactory {
     private final IoHandlerFactory sockets;
     private final int fullPoll;
     private final Supplier<LoopClock> newClock;

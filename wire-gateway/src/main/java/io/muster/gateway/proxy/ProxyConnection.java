@@ -282,7 +282,7 @@ public final class ProxyConnection {
                 : OptionalLong.empty();
     }
 
-    /** Calls {@link ConsoleResponse#onOverdue} of those that have waited since this time or longer. */
+    /** Calls {@link Reply#onOverdue} of those that have waited since this time or longer. */
     public void notifyOverdue(long sinceNanos) {
         List<Reply> all = new ArrayList<>();
         List<Outgoing> unsent = new ArrayList<>(awaitingLogin);

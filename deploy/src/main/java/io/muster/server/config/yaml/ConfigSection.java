@@ -40,22 +40,11 @@ public final class ConfigSection {
     }
 
     /** The unit of a size is the last word of its key. */
-    private enum SizeUnit {
-        BYTES("Bytes", 1, "1MB"),
-        MEGABYTES("Megabytes", ByteSizes.MEGABYTE, "1GB");
-
-        private final String suffix;
-        private final long bytes;
-        private final String example;
-
-        SizeUnit(String suffix, long bytes, String example) {
-            this.suffix = suffix;
-            this.bytes = bytes;
-            this.example = example;
-        }
-
+    private record SizeUnit(String suffix, long bytes, String example) {
         static Optional<SizeUnit> of(String key) {
-            return Stream.of(values()).filter(unit -> key.endsWith(unit.suffix)).findFirst();
+            return Stream.of(new SizeUnit("Bytes", 1, "1MB"), new SizeUnit("Megabytes", ByteSizes.MEGABYTE, "1GB"))
+                    .filter(unit -> key.endsWith(unit.suffix))
+                    .findFirst();
         }
 
         String label() {
