@@ -3,6 +3,7 @@ package io.muster.core.collection;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Collects partitions that come in ascending order of key and number, without boxing or sorting them. Used once. */
@@ -14,7 +15,7 @@ public final class PartitionsBuilder<K extends Comparable<? super K>> {
     private int count;
 
     public void add(K nextKey, int number) {
-        if (!nextKey.equals(key)) {
+        if (!Objects.equals(nextKey, key)) {
             endKey();
             key = nextKey;
         }

@@ -190,9 +190,13 @@ final class PartitionTable {
 
     /** The target of every member. An unchanged target is the same instance as before. */
     SortedMap<String, Partitions<UUID>> targets() {
-        for (int partition = 0; partition < owner.length; partition++) {
-            if (owner[partition] != NOBODY && consumers.get(owner[partition]).changed) {
-                consumers.get(owner[partition]).target.add(topicIds.get(topicOf[partition]), numberOf(partition));
+        for (int topic = 0; topic < topicIds.size(); topic++) {
+            UUID id = topicIds.get(topic);
+            for (int partition = firstByTopic[topic]; partition < firstByTopic[topic + 1]; partition++) {
+                ConsumerSlot consumer = ownerOf(partition);
+                if (consumer != null && consumer.changed) {
+                    consumer.target.add(id, partition - firstByTopic[topic]);
+                }
             }
         }
         TreeMap<String, Partitions<UUID>> targets = new TreeMap<>();
