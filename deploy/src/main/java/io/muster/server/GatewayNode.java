@@ -173,8 +173,8 @@ final class GatewayNode implements AutoCloseable {
     public void close() {
         gateway.drain(drainTimeout);
         gateway.close();
-        coordinator.close();
         topics.close();
+        coordinator.close();
         claims.close();
     }
 }

@@ -286,11 +286,11 @@ public final class Gateway implements AutoCloseable {
                         unfinished.stream().map(ClientConnection::finished).toArray(CompletableFuture[]::new))
                 .completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS)
                 .join();
-        client.close();
         names.close();
         tls.ifPresent(ClientTls::close);
         services.upstream().connectors().tls().ifPresent(UpstreamTls::close);
         ports.close();
+        client.close(); // last, because claims and topic polls use it too
     }
 
     private void accept(SocketChannel channel, BrokerSelector choice) {

@@ -11,7 +11,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /**
  * Resolves broker host names on dedicated threads, because the JDK blocks for seconds when a name server is silent. Concurrent requests
@@ -20,7 +19,7 @@ import java.util.concurrent.Executors;
 public final class HostNames implements AutoCloseable {
     private static final int THREADS = 4;
 
-    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, DaemonThreads.named("host-names"));
+    private final ExecutorService threads = DaemonThreads.pool("host-names", THREADS);
     private final ConcurrentMap<String, CompletableFuture<List<InetAddress>>> lookups = new ConcurrentHashMap<>();
     private final FailureOrder<InetSocketAddress> failures = new FailureOrder<>();
     private final Lookup lookup;
@@ -53,7 +52,7 @@ public final class HostNames implements AutoCloseable {
         failures.onFailure(address);
     }
 
-    public static List<InetSocketAddress> withPort(List<InetAddress> addresses, int port) {
+    private static List<InetSocketAddress> withPort(List<InetAddress> addresses, int port) {
         return addresses.stream()
                 .map(address -> new InetSocketAddress(address, port))
                 .toList();
