@@ -96,6 +96,7 @@ final class CoordinatorNode implements AutoCloseable {
                         config.cluster().identity(),
                         config.cluster().takeOverClaims(),
                         config.coordinator()),
+                disk,
                 host.wallClock(),
                 host.fatalHandler());
         NodeIdentity identity = membership.identity();
@@ -111,7 +112,6 @@ final class CoordinatorNode implements AutoCloseable {
         for (int shard = 0; shard < shards.count(); shard++) {
             shards.leader(shard).setTopicPollInterval(config.upstream().topicPollMillis());
         }
-        shards.follow(disk);
         disk.start();
         this.supervisor = new CoordinatorSupervisor(disk, this::startRun, host.fatalHandler());
         this.firstStart = supervisor.start();

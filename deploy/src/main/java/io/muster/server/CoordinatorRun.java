@@ -10,6 +10,7 @@ import io.muster.node.data.StartException;
 import io.muster.raft.RatisNode;
 import io.muster.raft.apply.FatalHandler;
 import io.muster.raft.config.RaftConfig;
+import io.muster.raft.files.StoreFactory;
 import io.muster.raft.join.NodeChanges;
 import io.muster.raft.join.NotAMemberException;
 import io.muster.rpc.client.AdminPeers;
@@ -56,10 +57,10 @@ final class CoordinatorRun implements CoordinatorSupervisor.Run {
         membership.greetPeers(
                 AdminPeers.of(membership.identity().nodes().current()),
                 config.cluster().credentials());
-        CoordinatorRun run = new CoordinatorRun(startRaft(config, membership, failures), shards, meters);
+        long logBytes = shards.disk().orElseThrow().limits().logBytes();
+        CoordinatorRun run = new CoordinatorRun(startRaft(config, membership, logBytes, failures), shards, meters);
         try {
             membership.adoptStoredIdentity(run.raft);
-            shards.disk().ifPresent(disk -> run.raft.limitLogs(disk.limits().logBytes()));
             shards.attach(run.raft);
             run.stuckShards.start();
             meters.ifPresent(each -> ShardMeters.registerRaft(shards, run.raft, each));
@@ -73,10 +74,16 @@ final class CoordinatorRun implements CoordinatorSupervisor.Run {
         }
     }
 
-    private static RatisNode startRaft(RaftConfig config, ClusterMembership membership, FatalHandler fatalHandler)
+    private static RatisNode startRaft(
+            RaftConfig config, ClusterMembership membership, long logBytes, FatalHandler fatalHandler)
             throws StartException {
         try {
-            return RatisNode.start(config, membership.identity().nodes(), fatalHandler);
+            return RatisNode.start(
+                    config,
+                    membership.identity().nodes(),
+                    StoreFactory.rocksDb(config.memory()),
+                    logBytes,
+                    fatalHandler);
         } catch (NotAMemberException e) {
             throw new StartException(String.valueOf(e.getMessage()), e);
         } catch (IOException | RuntimeException e) {

@@ -20,6 +20,7 @@ import io.muster.cluster.KnownNodes;
 import io.muster.raft.RatisNode;
 import io.muster.raft.config.RaftConfig;
 import io.muster.raft.config.RaftMember;
+import io.muster.raft.files.StoreFactory;
 import io.muster.rpc.RpcServer;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
@@ -129,7 +130,11 @@ class MutualTlsTest {
                 new RaftConfig.Timing(300, 600, true, false, false, 1_000),
                 Set.of());
         RatisNode node = RatisNode.start(
-                config, KnownNodes.of(RaftMember.directoryOf(config.cluster().members())), (reason, cause) -> {});
+                config,
+                KnownNodes.of(RaftMember.directoryOf(config.cluster().members())),
+                StoreFactory.rocksDb(config.memory()),
+                Long.MAX_VALUE,
+                (reason, cause) -> {});
         try (node) {
             for (String holder : List.of("reader/tls", "operator/tls", "gateway/tls")) {
                 ManagedChannel channel = channel(holder, port);

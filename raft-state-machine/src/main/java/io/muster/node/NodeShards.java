@@ -68,6 +68,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     private final String nodeId;
     private final boolean takeOverClaims;
 
+    private final DiskWatch disk;
     private final ShardRouter router;
     private final ConnectedGateways gateways;
     private final ExecutorService background = DaemonThreads.pool("shard-background", 2);
@@ -80,7 +81,6 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     /** The shard that is being handed over; gateways keep its requests for the successor. */
     private volatile int leaving = NO_SHARD;
 
-    private volatile @Nullable DiskWatch disk;
     private volatile @Nullable RatisNode attached;
     private volatile @Nullable CatchUpCheck catchUp;
     private volatile List<LeadershipRelay> listeners = List.of();
@@ -88,9 +88,11 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     /**
      * Nothing is led before {@link #attach}.
      *
+     * @param disk new groups are refused while it is nearly full
      * @param fatalHandler called when a shard's thread fails: the process must end
      */
-    public NodeShards(NodeConfig config, InstantSource wallClock, FatalHandler fatalHandler) {
+    public NodeShards(NodeConfig config, DiskWatch disk, InstantSource wallClock, FatalHandler fatalHandler) {
+        this.disk = disk;
         this.nodeId = config.nodeId();
         this.takeOverClaims = config.takeOverClaims();
         int shards = config.cluster().shards();
@@ -125,6 +127,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
                             founding),
                     memory));
         }
+        disk.listen(state -> leaders.forEach(leader -> leader.refuseNewGroups(state.isWorseThan(DiskState.LOW))));
         timer.every(WEIGH_MILLIS, this::weighStores);
     }
 
@@ -192,15 +195,9 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
         return Optional.ofNullable(attached).map(raft -> raft.status(shard));
     }
 
-    /** Reports the disk from now on, and refuses new groups while it is nearly full. */
-    public void follow(DiskWatch watch) {
-        disk = watch;
-        watch.listen(state -> leaders.forEach(leader -> leader.refuseNewGroups(state.isWorseThan(DiskState.LOW))));
-    }
-
     @Override
     public Optional<DiskReading> disk() {
-        return Optional.ofNullable(disk).map(DiskWatch::reading);
+        return Optional.of(disk.reading());
     }
 
     @Override

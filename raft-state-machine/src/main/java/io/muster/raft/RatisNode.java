@@ -39,7 +39,6 @@ import io.muster.storage.AppliedIndex;
 import io.muster.storage.ShardStore;
 import io.muster.support.FileTrees;
 import io.muster.support.Scheduler;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -71,7 +70,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.jspecify.annotations.Nullable;
 
 /** One node of the Raft cluster: one server, one Raft group per shard. */
-public final class RatisNode implements Closeable {
+public final class RatisNode implements AutoCloseable {
     private static final long SNAPSHOT_TIMEOUT_MILLIS = 60_000;
 
     private static final long TRIM_PERIOD_MILLIS = 250;
@@ -94,7 +93,6 @@ public final class RatisNode implements Closeable {
     private volatile String incarnation = "";
     private volatile @Nullable NodeChanges changes;
     private final Scheduler trimming = new Scheduler("raft-trim");
-    private volatile long logLimitBytes = Long.MAX_VALUE;
     private final List<CatchUpTrigger> catchUps = new ArrayList<>();
     private final Map<Integer, RatisReplicatedLog> logs = new ConcurrentHashMap<>();
     private final Map<RaftGroupId, FastFailover> failovers = new ConcurrentHashMap<>();
@@ -102,35 +100,43 @@ public final class RatisNode implements Closeable {
     private final LeaderStreamWatch leaderStreams = new LeaderStreamWatch(
             group -> Optional.ofNullable(failovers.get(group)).ifPresent(FastFailover::onStreamDropped));
 
-    private RatisNode(RaftConfig config, RaftPeers peers, StoreFactory stores, FatalHandler fatalHandler)
+    private RatisNode(RaftConfig config, KnownNodes nodes, StoreFactory stores, FatalHandler fatalHandler)
             throws IOException {
         this.config = config;
-        this.peers = peers;
-        this.nodes = peers.nodes();
-        this.memberId = new MemberIdResolver(config, peers).find();
+        this.nodes = nodes;
+        this.stores = stores;
         for (int shard = 0; shard < config.cluster().shards(); shard++) {
             groups.add(RaftConfig.groupId(config.cluster().name(), shard));
         }
-        String address = config.cluster().member(config.self().id()).address();
-        int colon = address.lastIndexOf(':');
-        String host = config.self().listenHost().isEmpty()
-                ? address.substring(0, colon)
-                : config.self().listenHost();
-        this.stores = stores;
-        peers.setIncarnationSource(this::presentedIncarnation);
-        JoinService joins =
-                new JoinService(new LocalReplicas(), config.self().directory().resolve("copies"));
-        this.server = RaftServer.newBuilder()
-                .setServerId(RaftPeerId.valueOf(memberId))
-                .setProperties(RaftSettings.of(config, host, Integer.parseInt(address.substring(colon + 1))))
-                .setParameters(peers.transport().serverParameters(joins.definition(), interceptors()))
-                .setStateMachineRegistry(group -> machines.computeIfAbsent(group, id -> newMachine(id, fatalHandler)))
-                .build();
+        this.peers = new RaftPeers(config, nodes, this::presentedIncarnation);
+        try {
+            this.memberId = new MemberIdResolver(config, peers).find();
+            this.server = newServer(fatalHandler);
+        } catch (IOException | RuntimeException e) {
+            peers.close();
+            throw e;
+        }
         RaftSettings.setStorage(
                 server.getProperties(), ShardDirectories.raftOf(config.self().directory()));
         this.joiner = new ShardJoiner(memberId, peers);
         this.recovery = new ShardRecovery(stores, joiner);
         this.divergenceCheck = new DivergenceCheck(peers, fatalHandler);
+    }
+
+    private RaftServer newServer(FatalHandler fatalHandler) throws IOException {
+        String address = config.cluster().member(config.self().id()).address();
+        int colon = address.lastIndexOf(':');
+        String host = config.self().listenHost().isEmpty()
+                ? address.substring(0, colon)
+                : config.self().listenHost();
+        JoinService joins =
+                new JoinService(new LocalReplicas(), config.self().directory().resolve("copies"));
+        return RaftServer.newBuilder()
+                .setServerId(RaftPeerId.valueOf(memberId))
+                .setProperties(RaftSettings.of(config, host, Integer.parseInt(address.substring(colon + 1))))
+                .setParameters(peers.transport().serverParameters(joins.definition(), interceptors()))
+                .setStateMachineRegistry(group -> machines.computeIfAbsent(group, id -> newMachine(id, fatalHandler)))
+                .build();
     }
 
     private ShardStateMachine newMachine(RaftGroupId group, FatalHandler fatalHandler) {
@@ -182,28 +188,23 @@ public final class RatisNode implements Closeable {
      * Opens logs and stores and joins the cluster. If this node's directory is empty it returns only when all other members have
      * answered, and the node has what it needs to take part: as long as it takes.
      *
+     * @param logLimitBytes a shard's log is shortened when its files exceed this size
      * @throws IOException if a directory or the port cannot be opened; the message says which
      * @throws NotAMemberException if the cluster has removed this node, or lists it at other addresses
      */
-    public static RatisNode start(RaftConfig config, KnownNodes nodes, FatalHandler fatalHandler) throws IOException {
-        return start(config, nodes, StoreFactory.rocksDb(config.memory()), fatalHandler);
-    }
-
-    public static RatisNode start(RaftConfig config, KnownNodes nodes, StoreFactory stores, FatalHandler fatalHandler)
+    public static RatisNode start(
+            RaftConfig config, KnownNodes nodes, StoreFactory stores, long logLimitBytes, FatalHandler fatalHandler)
             throws IOException {
         while (true) {
-            RaftPeers peers = new RaftPeers(config, nodes);
-            Closeable started = peers;
+            RatisNode node = new RatisNode(config, nodes, stores, fatalHandler);
             try {
-                RatisNode node = new RatisNode(config, peers, stores, fatalHandler);
-                started = node;
                 node.open();
-                node.shards().forEach(node::watch);
+                node.shards().forEach(shard -> node.watch(shard, logLimitBytes));
                 return node;
             } catch (ShardJoiner.NotListedException e) {
-                started.close(); // a Ratis server cannot change its id
+                node.close(); // a Ratis server cannot change its id
             } catch (IOException | RuntimeException e) {
-                started.close();
+                node.close();
                 throw e;
             }
         }
@@ -225,28 +226,23 @@ public final class RatisNode implements Closeable {
         return Objects.requireNonNull(changes, "the node is not open");
     }
 
-    private void watch(int shard) {
+    private void watch(int shard, long logLimitBytes) {
         RaftServer.Division division = division(shard);
         catchUps.add(new CatchUpTrigger(division, peers.transport()));
         divergenceCheck.watch(shard, division, directoriesOf(groupOf(shard)));
         FastFailover failover = new FastFailover(shard, division, config.timing(), leaderStreams, peers);
         failovers.put(groupOf(shard), failover);
         failover.start();
-        keepTrimmed(shard, division);
+        keepTrimmed(shard, division, logLimitBytes);
     }
 
-    private void keepTrimmed(int shard, RaftServer.Division division) {
+    private void keepTrimmed(int shard, RaftServer.Division division, long logLimitBytes) {
         LogTrimmer trimmer = new LogTrimmer(division, directoriesOf(groupOf(shard)), config.snapshotThreshold(), () -> {
             if (store(shard).flushAhead()) {
                 takeSnapshot(shard);
             }
         });
         trimming.every(TRIM_PERIOD_MILLIS, () -> trimmer.trim(logLimitBytes));
-    }
-
-    /** From now on each shard's log is shortened when its files exceed this size. */
-    public void limitLogs(long bytes) {
-        logLimitBytes = bytes;
     }
 
     /** Checks all local shards, opens them, starts the server, then fetches missing shards from peers. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.muster.capacity.DiskLimits;
+import io.muster.capacity.DiskWatch;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand;
@@ -265,6 +267,7 @@ final class LeaderSpreadTest {
         RatisNode raft = StandaloneNodes.start(config, onFatal);
         NodeShards shards = new NodeShards(
                 new NodeConfig(id, new ClusterIdentity("test", "", 3, IDS), false, CoordinatorConfig.defaults("test")),
+                DiskWatch.of(dir, new DiskLimits(0, 0, 0, Long.MAX_VALUE), 3),
                 InstantSource.system(),
                 onFatal);
         SpreadingNode node =

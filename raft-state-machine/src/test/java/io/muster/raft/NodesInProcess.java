@@ -63,6 +63,7 @@ public final class NodesInProcess implements AutoCloseable {
     /** The next stops are kills: no last snapshot. */
     private volatile boolean killed;
 
+    private volatile long logLimitBytes = Long.MAX_VALUE;
     private volatile Runnable beforeApply = () -> {};
     private volatile Consumer<String> beforeOpen = id -> {};
 
@@ -209,6 +210,11 @@ public final class NodesInProcess implements AutoCloseable {
         return new StoredGroups(() -> node(leader()).store(0)).load("g").token();
     }
 
+    /** For the nodes that start from now on. */
+    void limitLogs(long bytes) {
+        logLimitBytes = bytes;
+    }
+
     public void start(String id) {
         try {
             startOne(id);
@@ -228,7 +234,10 @@ public final class NodesInProcess implements AutoCloseable {
                 pace,
                 Set.of());
         RatisNode node = StandaloneNodes.start(
-                config, store -> openStore(id, store), (reason, cause) -> fatal.add(reason + ": " + cause));
+                config,
+                store -> openStore(id, store),
+                logLimitBytes,
+                (reason, cause) -> fatal.add(reason + ": " + cause));
         node.listen(0, new LeadershipListener() {
             @Override
             public void leaderReady(long newTerm) {

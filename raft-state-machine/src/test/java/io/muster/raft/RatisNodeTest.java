@@ -275,7 +275,11 @@ final class RatisNodeTest {
         nodes.write(1);
         nodes.stop(away);
         List<String> live = nodes.ids().stream().filter(id -> !id.equals(away)).toList();
-        live.forEach(id -> nodes.node(id).limitLogs(DiskLimits.MIN_LOG_BYTES));
+        nodes.limitLogs(DiskLimits.MIN_LOG_BYTES);
+        for (String id : live) {
+            nodes.stop(id);
+            nodes.start(id);
+        }
 
         // When fewer entries than the snapshot threshold exceed the limit
         for (int i = 0; i < 12; i++) {

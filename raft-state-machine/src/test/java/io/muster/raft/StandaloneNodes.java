@@ -14,14 +14,15 @@ public final class StandaloneNodes {
     private StandaloneNodes() {}
 
     public static RatisNode start(RaftConfig config, FatalHandler fatalHandler) throws IOException {
-        return start(config, StoreFactory.rocksDb(config.memory()), fatalHandler);
+        return start(config, StoreFactory.rocksDb(config.memory()), Long.MAX_VALUE, fatalHandler);
     }
 
-    public static RatisNode start(RaftConfig config, StoreFactory stores, FatalHandler fatalHandler)
+    public static RatisNode start(RaftConfig config, StoreFactory stores, long logLimitBytes, FatalHandler fatalHandler)
             throws IOException {
         NodesFile file = new NodesFile(config.self().directory());
         NodeDirectory first =
                 file.read().orElse(RaftMember.directoryOf(config.cluster().members()));
-        return RatisNode.start(config, new KnownNodes(first, () -> "", file::write), stores, fatalHandler);
+        return RatisNode.start(
+                config, new KnownNodes(first, () -> "", file::write), stores, logLimitBytes, fatalHandler);
     }
 }

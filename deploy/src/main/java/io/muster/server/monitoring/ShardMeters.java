@@ -50,9 +50,7 @@ public final class ShardMeters {
     /** Registers the meters of all of a node's shards. The warm-up's scratch shard is none of them. */
     public static void register(NodeShards shards, Meters meters) {
         meters.gauge("muster.coordinator.gateways", "Gateways connected to this node", shards.gateways()::count);
-        if (shards.disk().isPresent()) {
-            registerDisk(() -> shards.disk().orElseThrow(), meters);
-        }
+        registerDisk(() -> shards.disk().orElseThrow(), meters);
         for (int shard = 0; shard < shards.count(); shard++) {
             ShardMeters one = new ShardMeters(shard, shards, meters);
             one.registerDecisions(shards.leader(shard).counters());

@@ -5,7 +5,6 @@ import io.muster.cluster.NodeDirectory;
 import io.muster.cluster.NodeDirectory.Node;
 import io.muster.raft.config.RaftConfig;
 import io.muster.support.DaemonThreads;
-import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -28,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Muster's own connections to the Raft ports of the nodes in the directory. Thread-safe. */
-public final class RaftPeers implements Closeable {
+public final class RaftPeers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RaftPeers.class);
     private static final long GRACE_MILLIS = 1_000;
 
@@ -38,18 +37,19 @@ public final class RaftPeers implements Closeable {
     private final Map<String, JoinClient> byMemberId = new ConcurrentHashMap<>();
     private final ExecutorService threads = DaemonThreads.cachedPool("raft-join");
     private final Consumer<NodeDirectory> follower = this::follow;
-    private volatile Supplier<String> incarnation;
+    private final Supplier<String> incarnation;
 
     /** One blocking call. */
     public interface PeerCall<A> {
         A ask(JoinClient peer) throws IOException;
     }
 
-    public RaftPeers(RaftConfig config, KnownNodes nodes) {
+    /** @param incarnation the one that calls carry, Ratis's included */
+    public RaftPeers(RaftConfig config, KnownNodes nodes, Supplier<String> incarnation) {
         this.config = config;
         this.nodes = nodes;
         this.transport = new RaftTransport(config.cluster().credentials());
-        this.incarnation = nodes::incarnation;
+        this.incarnation = incarnation;
         nodes.follow(follower);
     }
 
@@ -61,13 +61,8 @@ public final class RaftPeers implements Closeable {
         return transport;
     }
 
-    /** Sets the source of the incarnation that calls carry, Ratis's included. */
-    public void setIncarnationSource(Supplier<String> source) {
-        incarnation = source;
-    }
-
     private void follow(NodeDirectory directory) {
-        RaftCallHeaders.register(directory, config.cluster().credentials(), () -> incarnation.get());
+        RaftCallHeaders.register(directory, config.cluster().credentials(), incarnation);
         for (String memberId : List.copyOf(byMemberId.keySet())) {
             if (directory.member(memberId).isEmpty()) {
                 Optional.ofNullable(byMemberId.remove(memberId)).ifPresent(JoinClient::close);

@@ -188,8 +188,8 @@ final class NodeChangesTest {
                     new RaftMember("n1", nodes.address("n1"), ""),
                     new RaftMember("n2", "127.0.0.1:" + hung.getLocalPort(), ""),
                     new RaftMember("n3", nodes.move("n3"), ""));
-            try (RaftPeers peers =
-                    new RaftPeers(nodes.config("n3", members), KnownNodes.of(RaftMember.directoryOf(members)))) {
+            try (RaftPeers peers = new RaftPeers(
+                    nodes.config("n3", members), KnownNodes.of(RaftMember.directoryOf(members)), () -> "")) {
                 // When
                 Collection<NodesView> views = assertTimeoutPreemptively(
                         Duration.ofSeconds(30), () -> peers.compareDirectories(Duration.ofMinutes(1)));

@@ -324,7 +324,8 @@ final class RaftPortTest {
                 new RaftConfig.Self("n1", dir, ""),
                 new RaftConfig.Timing(300, 600, true, false, false, 1_000),
                 skipped);
-        started = StandaloneNodes.start(config, stores, (reason, cause) -> fatal.add(reason + ": " + cause));
+        started = StandaloneNodes.start(
+                config, stores, Long.MAX_VALUE, (reason, cause) -> fatal.add(reason + ": " + cause));
         started.listen(0, new LeadershipListener() {
             @Override
             public void leaderReady(long newTerm) {
