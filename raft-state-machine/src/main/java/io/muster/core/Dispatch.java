@@ -31,22 +31,11 @@ import java.util.function.Consumer;
 /**
  * Passes one arrival to the rules that handle it, up to the point where it needs a new target. Each method returns the logic that must
  * conclude the decision, if any.
+ *
+ * @param index the arrival's place in the decision
  */
-final class Dispatch implements Command.Handler<Optional<GroupLogic<?, ?>>> {
-    private final GroupTypes types;
-    private final ClaimRules claims;
-    private final GroupDraft draft;
-    private final int index;
-    private final Arrival arrival;
-
-    /** @param index the arrival's place in the decision */
-    Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index, Arrival arrival) {
-        this.types = types;
-        this.claims = claims;
-        this.draft = draft;
-        this.index = index;
-        this.arrival = arrival;
-    }
+record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index, Arrival arrival)
+        implements Command.Handler<Optional<GroupLogic<?, ?>>> {
 
     @Override
     public Optional<GroupLogic<?, ?>> on(ConsumerCommand command) {

@@ -30,14 +30,12 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
     private final ConsumerMembership membership;
     private final ClassicMembership classicMembership;
     private final ConsumerReconciler steps;
-    private final ConsumerHeartbeatResponses answers;
 
     public ConsumerGroupLogic(ClaimRules claims) {
         super(GroupType.CONSUMER, ConsumerGroupEpoch.REMOVAL);
         this.membership = new ConsumerMembership(claims);
         this.classicMembership = new ClassicMembership(claims, membership);
         this.steps = new ConsumerReconciler(claims);
-        this.answers = new ConsumerHeartbeatResponses(steps);
     }
 
     @Override
@@ -123,7 +121,7 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
             if (arrival.command() instanceof ClassicCommand classic) {
                 new ClassicAnswers(steps, draft, index, arrival).answer(classic);
             } else {
-                answers.answer(draft, index, arrival, identified((ConsumerHeartbeat) arrival.command(), arrival));
+                steps.answer(draft, index, arrival, identified((ConsumerHeartbeat) arrival.command(), arrival));
             }
         });
     }

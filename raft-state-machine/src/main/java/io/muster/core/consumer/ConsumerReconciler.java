@@ -1,18 +1,56 @@
 package io.muster.core.consumer;
 
 import io.muster.core.collection.Partitions;
+import io.muster.core.group.GroupValidation;
+import io.muster.core.group.MemberSteps;
+import io.muster.core.message.Arrival;
 import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.message.ConsumerGroupRecord.CurrentSet;
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.migration.Downgrade;
 import io.muster.core.state.ClaimRules;
+import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Works out a member's next step towards its target, whichever protocol it speaks. */
+/** Moves members towards their targets, whichever protocol they speak. */
 record ConsumerReconciler(ClaimRules claims) {
+    /** Answers one heartbeat, or leaves it to wait for a partition that is about to be free. */
+    void answer(GroupDraft draft, int index, Arrival arrival, ConsumerHeartbeat heartbeat) {
+        Optional<ConsumerMember> found = ConsumerGroup.of(draft).members().find(heartbeat.memberId());
+        if (found.isEmpty()) {
+            draft.reply(index, GroupValidation.unknownMember(draft, heartbeat.memberId()));
+            return;
+        }
+        ConsumerMember before = found.get();
+        PartitionReconciliation.Step step = next(draft, before, heartbeat.ownedPartitions());
+        boolean waits =
+                step.withheld() && arrival.mayWait() && !heartbeat.joins() && hasSameProfileAsBefore(draft, before);
+        if (MemberSteps.take(draft, index, before, step.current(), waits)) {
+            draft.reply(index, answer(draft, heartbeat, before, step.current()));
+        }
+    }
+
+    private static ConsumerHeartbeatResponse answer(
+            GroupDraft draft, ConsumerHeartbeat heartbeat, ConsumerMember before, CurrentSet after) {
+        boolean sendsAssignment = heartbeat.joins()
+                || heartbeat.isFull()
+                || heartbeat.repeated()
+                || !after.assigned().equals(before.current().assigned());
+        return new ConsumerHeartbeatResponse(
+                after.memberId(),
+                after.memberEpoch(),
+                draft.config(GroupConfigs.CONSUMER_HEARTBEAT_INTERVAL),
+                sendsAssignment ? after.assigned() : null,
+                PatternSubscriptions.toResolve(draft));
+    }
+
     /** @param owned what the member says it owns; null if it did not say */
     PartitionReconciliation.Step next(GroupDraft draft, ConsumerMember found, @Nullable Partitions<UUID> owned) {
         ConsumerGroup group = ConsumerGroup.of(draft);

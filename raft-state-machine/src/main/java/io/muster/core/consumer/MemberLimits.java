@@ -3,7 +3,7 @@ package io.muster.core.consumer;
 import static io.muster.core.group.HeartbeatValidation.longStrings;
 import static io.muster.core.group.HeartbeatValidation.past;
 
-import io.muster.core.group.WatchLimit;
+import io.muster.core.group.GroupValidation;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.limit.TopicPattern;
 import io.muster.core.message.ConsumerGroupRecord.MemberSet;
@@ -50,7 +50,7 @@ final class MemberLimits {
                 .or(() -> topics.named() + names.size() <= ClientLimit.GROUP_TOPICS.max()
                         ? Optional.empty()
                         : past(ClientLimit.GROUP_TOPICS, topics.namedAfter(before, names)))
-                .or(() -> WatchLimit.refusal(draft, () -> names));
+                .or(() -> GroupValidation.watchRefusal(draft, () -> names));
     }
 
     private static Optional<Refused> patternRefusal(GroupDraft draft, ConsumerHeartbeat heartbeat) {

@@ -1,15 +1,19 @@
 package io.muster.core.group;
 
+import io.muster.core.limit.ClientLimit;
 import io.muster.core.message.CurrentAssignment;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
 import io.muster.core.state.GroupMembers;
+import io.muster.core.state.KnownTopics;
 import io.muster.core.state.TypedGroup;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
+import java.util.Collection;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Validates a well-formed heartbeat against a group of any type, in the same order as Kafka. */
@@ -91,6 +95,21 @@ public final class GroupValidation {
         return Refused.because(
                 GroupError.GROUP_MAX_SIZE_REACHED,
                 "The " + type.kafkaName() + " group has reached its maximum capacity of " + limit + " members.");
+    }
+
+    /**
+     * Refuses a request that would add many topics to a full topic watch, which all groups of a shard share. A few names still pass, so
+     * that the client that filled it does not lock out ordinary groups. The error is retriable, because other groups may make room.
+     */
+    public static Optional<Refused> watchRefusal(GroupDraft draft, Supplier<? extends Collection<String>> topics) {
+        if (!draft.context().topics().watchIsFull() && draft.awaitedTopics() <= ClientLimit.WATCHED_TOPICS.max()) {
+            return Optional.empty();
+        }
+        return ClientLimit.TOPICS_ADDED_TO_FULL_WATCH
+                .refusal(topics.get().stream()
+                        .filter(KnownTopics.of(draft)::isUnknown)
+                        .count())
+                .map(message -> new Refused(GroupError.COORDINATOR_NOT_AVAILABLE, message));
     }
 
     private static Optional<Refused> unreleasedRefusal(TypedGroup group, MemberHeartbeat heartbeat) {

@@ -27,31 +27,18 @@ import org.jspecify.annotations.Nullable;
  * <p>Clients report no offsets for running active tasks, so these count as caught up. For a warm-up or standby they report offsets and
  * end offsets. For dormant state they report only offsets, which are compared with end offsets from another member or a gateway.
  * So is a copy whose member does not know the end, as with an empty changelog. Unknown lag counts as not caught up.
+ *
+ * @param acceptableLag how many records a copy may be behind and still count as caught up
+ * @param readEnds sums of the ends that a gateway read, ordered by task
+ * @param unobservable by member id, the copies that moves no longer wait for
  */
-final class LocalStates {
+record LocalStates(
+        StreamsGroup group,
+        long acceptableLag,
+        List<TaskOffset> readEnds,
+        PersistentMap<String, Partitions<String>> unobservable) {
     private static final Comparator<TaskOffset> BY_TASK =
             Comparator.comparing(TaskOffset::subtopologyId).thenComparingInt(TaskOffset::partition);
-
-    private final StreamsGroup group;
-    private final long acceptableLag;
-    private final List<TaskOffset> readEnds;
-    private final PersistentMap<String, Partitions<String>> unobservable;
-
-    /**
-     * @param acceptableLag how many records a copy may be behind and still count as caught up
-     * @param read sums of the ends that a gateway read, ordered by task
-     * @param unobservable by member id, the copies that moves no longer wait for
-     */
-    private LocalStates(
-            StreamsGroup group,
-            long acceptableLag,
-            List<TaskOffset> read,
-            PersistentMap<String, Partitions<String>> unobservable) {
-        this.group = group;
-        this.acceptableLag = acceptableLag;
-        this.readEnds = read;
-        this.unobservable = unobservable;
-    }
 
     static LocalStates of(GroupDraft draft) {
         return new LocalStates(

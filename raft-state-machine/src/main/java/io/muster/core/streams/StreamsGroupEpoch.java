@@ -31,26 +31,28 @@ final class StreamsGroupEpoch {
 
     private StreamsGroupEpoch() {}
 
-    /** The configs as the last heartbeat saw them. */
-    private record SeenConfigs(int numStandbyReplicas, SortedMap<String, String> assignmentConfigs) {}
-
     /** Raises the epoch by one and says why in the history. An empty group needs no target: its assignment epoch follows. */
     static void raise(GroupDraft draft, Reason reason, String memberId, String detail) {
         int standbys = draft.config(GroupConfigs.STREAMS_NUM_STANDBY_REPLICAS);
-        raise(draft, reason, memberId, detail, new SeenConfigs(standbys, assignmentConfigs(draft)));
+        raise(draft, reason, memberId, detail, standbys, assignmentConfigs(draft));
     }
 
     /** Raises the epoch after a removal. As in Kafka, config changes are left for the next heartbeat to detect. */
     private static void raiseWithout(GroupDraft draft, Reason reason, String memberId, String detail) {
         GroupSet status = StreamsGroup.of(draft).status();
-        SeenConfigs seen = new SeenConfigs(status.numStandbyReplicas(), status.assignmentConfigs());
-        raise(draft, reason, memberId, detail, seen);
+        raise(draft, reason, memberId, detail, status.numStandbyReplicas(), status.assignmentConfigs());
         if (StreamsGroup.of(draft).isEmpty()) {
             InitialDelay.stop(draft);
         }
     }
 
-    private static void raise(GroupDraft draft, Reason reason, String memberId, String detail, SeenConfigs configs) {
+    private static void raise(
+            GroupDraft draft,
+            Reason reason,
+            String memberId,
+            String detail,
+            int standbys,
+            SortedMap<String, String> configs) {
         StreamsGroup group = StreamsGroup.of(draft);
 
         ConfiguredTopology inForce = TopologyReadiness.of(draft).inForce();
@@ -64,8 +66,8 @@ final class StreamsGroupEpoch {
                 empty ? 0 : status.assignedAtMillis(),
                 inForce.validatedEpoch(),
                 inForce.topology().epoch(),
-                configs.numStandbyReplicas(),
-                configs.assignmentConfigs(),
+                standbys,
+                configs,
                 empty ? "" : status.shutdownMemberId()));
         EpochRecords.note(draft, reason, memberId, detail);
     }

@@ -3,8 +3,8 @@ package io.muster.core.streams;
 import io.muster.core.collection.Partitions;
 import io.muster.core.group.EpochRecords;
 import io.muster.core.group.Freezes;
+import io.muster.core.group.GroupValidation;
 import io.muster.core.group.MemberRemoval;
-import io.muster.core.group.WatchLimit;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.message.Response.StreamsHeartbeatResponse;
@@ -44,7 +44,7 @@ record StreamsMembership(ClaimRules claims) {
                         heartbeat, StreamsGroup.of(draft).topologies())
                 .or(() -> groupRefusal(draft, heartbeat))
                 .or(() -> Optional.ofNullable(heartbeat.topology())
-                        .flatMap(sent -> WatchLimit.refusal(draft, sent::requiredTopics)));
+                        .flatMap(sent -> GroupValidation.watchRefusal(draft, sent::requiredTopics)));
         if (refusal.isPresent()) {
             draft.reply(index, refusal.get());
         } else if (heartbeat.leaves()) {
