@@ -3,6 +3,7 @@ package io.muster.gateway.broker;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,9 @@ import org.apache.kafka.common.requests.MetadataResponse;
  */
 public final class BrokerCalls {
     private static final int CONNECTIONS_PER_BROKER = 2;
+
+    /** Kafka's messages keep topics in a table that probes linearly, here and on the broker. Clients can choose names that collide. */
+    private static final int TOPICS_PER_REQUEST = 250;
 
     private final BrokerClient client;
     private final int timeoutMillis;
@@ -67,9 +71,20 @@ public final class BrokerCalls {
         });
     }
 
-    /** The metadata of these topics, from the first broker that has it. */
-    public CompletableFuture<MetadataResponse> metadata(List<String> topics) {
-        return client.brokers().askAny(broker -> metadata(broker, topics));
+    /** The metadata of any number of topics, in one request after the other. */
+    public CompletableFuture<List<MetadataResponse>> metadataInParts(Node broker, List<String> topics) {
+        List<MetadataResponse> responses = new ArrayList<>();
+        CompletableFuture<Void> added = completedFuture(null);
+        for (int first = 0; first < topics.size(); first += TOPICS_PER_REQUEST) {
+            List<String> some = topics.subList(first, Math.min(topics.size(), first + TOPICS_PER_REQUEST));
+            added = added.thenCompose(before -> metadata(broker, some)).thenAccept(responses::add);
+        }
+        return added.thenApply(all -> responses);
+    }
+
+    /** The same, from the first broker that has it. */
+    public CompletableFuture<List<MetadataResponse>> metadataInParts(List<String> topics) {
+        return client.brokers().askAny(broker -> metadataInParts(broker, topics));
     }
 
     /** Fails if the broker is starting, or belongs to another cluster. */

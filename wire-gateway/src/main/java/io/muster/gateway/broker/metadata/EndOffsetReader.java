@@ -51,7 +51,7 @@ public final class EndOffsetReader implements PartitionEnds {
     /** @param failures gets the reason of each request that failed, on any thread */
     static CompletableFuture<List<PartitionEnd>> ends(
             BrokerCalls calls, Partitions<String> partitions, Consumer<String> failures) {
-        return calls.metadata(List.copyOf(partitions.byKey().keySet()))
+        return calls.metadataInParts(List.copyOf(partitions.byKey().keySet()))
                 .thenCompose(metadata -> Futures.all(byLeader(metadata, partitions).entrySet().stream()
                         .map(led -> endsAt(calls, led.getKey(), led.getValue())
                                 .exceptionally(failure ->
@@ -82,16 +82,18 @@ public final class EndOffsetReader implements PartitionEnds {
     }
 
     private static Map<Node, List<ListOffsetsTopic>> byLeader(
-            MetadataResponse metadata, Partitions<String> partitions) {
+            List<MetadataResponse> responses, Partitions<String> partitions) {
         Map<Node, List<ListOffsetsTopic>> byLeader = new TreeMap<>(Comparator.comparingInt(Node::id));
-        for (MetadataResponseTopic topic : metadata.data().topics()) {
-            for (MetadataResponsePartition partition : topic.partitions()) {
-                Node leader = metadata.brokersById().get(partition.leaderId());
-                int index = partition.partitionIndex();
-                if (topic.errorCode() == Errors.NONE.code()
-                        && leader != null
-                        && partitions.contains(topic.name(), index)) {
-                    add(byLeader.computeIfAbsent(leader, added -> new ArrayList<>()), topic.name(), index);
+        for (MetadataResponse metadata : responses) {
+            for (MetadataResponseTopic topic : metadata.data().topics()) {
+                for (MetadataResponsePartition partition : topic.partitions()) {
+                    Node leader = metadata.brokersById().get(partition.leaderId());
+                    int index = partition.partitionIndex();
+                    if (topic.errorCode() == Errors.NONE.code()
+                            && leader != null
+                            && partitions.contains(topic.name(), index)) {
+                        add(byLeader.computeIfAbsent(leader, added -> new ArrayList<>()), topic.name(), index);
+                    }
                 }
             }
         }

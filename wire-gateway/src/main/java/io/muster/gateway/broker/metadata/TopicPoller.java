@@ -37,9 +37,6 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final long RETRY_MILLIS = 250;
 
-    /** Kafka's messages keep topics in a table that probes linearly, here and on the broker. Clients can choose names that collide. */
-    private static final int NAMES_PER_REQUEST = 250;
-
     /** Keeps a report well below the size of a message to a node, and the wait of other groups short. */
     private static final int CHARACTERS_PER_PORTION = 1_000_000;
 
@@ -210,16 +207,12 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
         });
     }
 
-    /** Sends one request after the other. */
     private CompletableFuture<TopicFindings> ask(Node broker, List<String> names) {
-        TopicFindings findings = TopicFindings.none();
-        CompletableFuture<Void> added = CompletableFuture.completedFuture(null);
-        for (int first = 0; first < names.size(); first += NAMES_PER_REQUEST) {
-            List<String> some = names.subList(first, Math.min(names.size(), first + NAMES_PER_REQUEST));
-            added = added.thenCompose(before -> calls.metadata(broker, some))
-                    .thenAccept(response -> findings.add(response, racks));
-        }
-        return added.thenApply(all -> findings);
+        return calls.metadataInParts(broker, names).thenApply(responses -> {
+            TopicFindings findings = TopicFindings.none();
+            responses.forEach(response -> findings.add(response, racks));
+            return findings;
+        });
     }
 
     private void warnOnce(UpstreamException failure) {

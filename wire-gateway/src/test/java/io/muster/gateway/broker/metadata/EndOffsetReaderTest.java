@@ -13,11 +13,15 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
+import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
@@ -49,13 +53,50 @@ class EndOffsetReaderTest {
         }
     }
 
+    @Test
+    void manyTopics_areLookedUpInParts() throws Exception {
+        // Given
+        Map<String, List<Integer>> partitions = new TreeMap<>(Map.of("log", List.of(1)));
+        IntStream.range(0, 600).forEach(number -> partitions.put("a-" + number, List.of(0)));
+        List<Integer> sizes = new CopyOnWriteArrayList<>();
+        try (StandInBroker broker = new StandInBroker();
+                BrokerClient client = client(broker)) {
+            broker.answers(ApiKeys.METADATA, request -> {
+                sizes.add(topicsIn(request));
+                MetadataResponseData answer = metadata(broker.port());
+                if (sizes.size() < 3) {
+                    answer.topics().clear();
+                }
+                return Optional.of(answer);
+            });
+            broker.answers(ApiKeys.LIST_OFFSETS, EndOffsetReaderTest::ends);
+
+            // When
+            List<PartitionEnd> ends = new EndOffsetReader(client)
+                    .read(Partitions.copyOf(partitions))
+                    .get(30, TimeUnit.SECONDS);
+
+            // Then
+            assertThat(sizes).containsExactly(250, 250, 101);
+            assertThat(ends).containsExactly(new PartitionEnd("log", 1, 101));
+        }
+    }
+
+    private static int topicsIn(KafkaRequest request) throws IOException {
+        try {
+            return request.body(MetadataRequestData.class).topics().size();
+        } catch (MalformedRequestException e) {
+            throw new IOException(e);
+        }
+    }
+
     private static BrokerClient client(StandInBroker broker) {
         UpstreamConfig config = new UpstreamConfig(List.of("127.0.0.1:" + broker.port()), "test", Map.of());
         return new BrokerClient(config);
     }
 
     /** The broker with the lower id, which is asked first, leads partition 0 and refuses connections. */
-    private static ApiMessage metadata(int port) {
+    private static MetadataResponseData metadata(int port) {
         MetadataResponseTopic topic = new MetadataResponseTopic().setName("log");
         for (int partition = 0; partition < 3; partition++) {
             topic.partitions()
