@@ -11,6 +11,7 @@ import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractRequest;
 
@@ -36,8 +37,10 @@ public final class ErrorResponses {
 
     /** Like {@link #of(KafkaRequest, ApiMessage, Errors)}, with the exception's message where Kafka gives one. */
     public static ApiMessage of(KafkaRequest request, ApiMessage body, ApiException error) {
+        // The copy has no unknown tagged fields, which cannot be written if the client sent them out of order.
+        Message copy = body.duplicate();
         ApiMessage response = AbstractRequest.parseRequest(
-                        request.api(), request.version(), MessageUtil.toByteBufferAccessor(body, request.version()))
+                        request.api(), request.version(), MessageUtil.toByteBufferAccessor(copy, request.version()))
                 .request
                 .getErrorResponse(0, error)
                 .data();

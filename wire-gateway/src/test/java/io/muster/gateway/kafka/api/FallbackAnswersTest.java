@@ -39,6 +39,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.MessageUtil;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
 import org.junit.jupiter.api.Test;
@@ -217,6 +218,23 @@ class FallbackAnswersTest {
             assertThat(group.topics().get(0).partitions().get(0).errorCode())
                     .isEqualTo(Errors.UNSTABLE_OFFSET_COMMIT.code());
         }
+    }
+
+    @Test
+    void request_withUnknownTagsOutOfOrder_isRefusedAllTheSame() throws MalformedRequestException {
+        // Given
+        OffsetFetchRequestData fetch = offsetFetch("g", (short) 9);
+        KafkaRequest request = OpenSession.request(ApiKeys.OFFSET_FETCH, 9, fetch);
+        fetch.groups()
+                .get(0)
+                .unknownTaggedFields()
+                .addAll(List.of(new RawTaggedField(2, new byte[0]), new RawTaggedField(0, new byte[0])));
+
+        // When
+        var answer = (OffsetFetchResponseData) ErrorResponses.of(request, fetch, Errors.COORDINATOR_NOT_AVAILABLE);
+
+        // Then
+        assertThat(answer.groups().get(0).errorCode()).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE.code());
     }
 
     @Test
