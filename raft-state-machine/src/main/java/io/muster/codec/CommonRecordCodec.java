@@ -17,9 +17,6 @@ import java.util.TreeMap;
 
 /** Translates the records that groups of every type share. */
 public record CommonRecordCodec(StoreBatch writes) implements RecordWriter, CommonRecord.Handler<StoreBatch> {
-    /** A suspended claim is stored as a lost one with this detail. Earlier releases compare it, so it must never change. */
-    private static final String SUSPENDED_CLAIM = "stepped aside while offsets are deleted";
-
     @Override
     public StoreBatch on(CommonRecord.GroupDeleted deleted) {
         return writes.deletePrefix(Section.deletedWithGroup());
@@ -177,9 +174,8 @@ public record CommonRecordCodec(StoreBatch writes) implements RecordWriter, Comm
                     .setIdentity(ValueCodec.encode(held.identity()))
                     .setSessionTimeoutMillis(held.sessionTimeoutMillis()));
         } else if (claim instanceof Claim.Lost lost) {
-            message.setLost(Records.ClaimLost.newBuilder()
-                    .setDetail(lost.kind() == Claim.Lost.Kind.SUSPENDED ? SUSPENDED_CLAIM : lost.detail())
-                    .setOpen(lost.open()));
+            message.setLost(
+                    Records.ClaimLost.newBuilder().setDetail(lost.detail()).setOpen(lost.open()));
         } else {
             message.setNone(Records.NotClaimed.getDefaultInstance());
         }
@@ -203,7 +199,8 @@ public record CommonRecordCodec(StoreBatch writes) implements RecordWriter, Comm
 
     /** The claim that a stored loss stands for, in any data format. */
     public static Claim lostClaim(String detail, boolean open) {
-        return !open && detail.equals(SUSPENDED_CLAIM) ? Claim.Lost.SUSPENDED : new Claim.Lost(detail, open);
+        boolean suspended = !open && detail.equals(Claim.Lost.SUSPENDED.detail());
+        return suspended ? Claim.Lost.SUSPENDED : new Claim.Lost(detail, open);
     }
 
     static CommonRecord decode(Records.TopicBasisSet message) {

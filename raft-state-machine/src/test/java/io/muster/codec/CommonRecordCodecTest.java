@@ -21,6 +21,11 @@ class CommonRecordCodecTest {
     }
 
     @Test
+    void suspendedClaim_isDescribedAsEveryReleaseDescribesIt() {
+        assertThat(Claim.Lost.SUSPENDED.detail()).isEqualTo(SENTENCE);
+    }
+
+    @Test
     void otherLosses_areNeverReadAsSuspended() {
         assertThat(CommonRecordCodec.lostClaim("away", false))
                 .isEqualTo(new Claim.Lost("away", Claim.Lost.Kind.UNCONFIRMED));

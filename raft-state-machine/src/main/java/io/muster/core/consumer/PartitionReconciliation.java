@@ -46,7 +46,6 @@ record PartitionReconciliation(
 
     /** Adds the partitions of unsubscribed topics to a revocation in progress. */
     private CurrentSet revokingUnsubscribed() {
-
         Partitions<UUID> lost = current.assigned().filter((topic, partition) -> !subscribed.test(topic));
         if (lost.isEmpty()) {
             return current;

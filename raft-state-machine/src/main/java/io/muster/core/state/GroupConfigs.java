@@ -51,7 +51,6 @@ public final class GroupConfigs {
 
     /** The numbers that a config accepts, and Kafka's message for the others. */
     private record Range(long min, long max, String message) {
-
         static Range of(int min, int max) {
             return new Range(min, max, " must be in the range " + min + " to " + max + " inclusive.");
         }

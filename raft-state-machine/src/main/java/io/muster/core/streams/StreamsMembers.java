@@ -81,7 +81,6 @@ record StreamsMembers(
     }
 
     StreamsMembers withTarget(String id, TaskAssignment tasks) {
-
         return new StreamsMembers(index.withTarget(id, tasks), offsets, reported, topologyEpochs, holders, endpoints);
     }
 
@@ -96,7 +95,6 @@ record StreamsMembers(
     }
 
     StreamsMembers without(String id) {
-
         return new StreamsMembers(
                 index.without(id),
                 offsets.without(id),

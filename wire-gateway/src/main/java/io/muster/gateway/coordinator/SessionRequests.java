@@ -1,5 +1,6 @@
 package io.muster.gateway.coordinator;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,10 +47,11 @@ final class SessionRequests {
         return request;
     }
 
-    /** Removes and returns the requests that match, in no order. */
+    /** Removes and returns the requests that match, the oldest first. */
     List<PendingRequest> removeIf(Predicate<PendingRequest> matches) {
         return inFlight.values().stream()
                 .filter(request -> matches.test(request) && remove(request.number()) != null)
+                .sorted(Comparator.comparingLong(PendingRequest::number))
                 .toList();
     }
 }

@@ -137,6 +137,23 @@ class ShardRoutingTest {
     }
 
     @Test
+    void session_thatBreaks_answersItsRequestsInTheirOrder() {
+        // Given numbers that a hash table lists in another order
+        routing.onLeadership(one, leads(5));
+        submit(15, 16, 17);
+        List<Long> answered = new ArrayList<>();
+        answers.forEach((number, answer) -> {
+            var unused = answer.thenRun(() -> answered.add(number));
+        });
+
+        // When
+        routing.onClosed(one);
+
+        // Then
+        assertThat(answered).containsExactly(15L, 16L, 17L);
+    }
+
+    @Test
     void successor_leavesWhatItsPredecessorWasSentUnknown_thoughThatSaysNothing() {
         // Given
         routing.onLeadership(one, leads(5));
