@@ -137,8 +137,8 @@ final class Checks {
     }
 
     void ended(ShardProcess process, LogEntry entry, ProposalOutcome end) {
-        boolean fine = end instanceof Applied judged
-                && judged.verdicts().stream().allMatch(verdict -> verdict == Verdict.APPLIED);
+        boolean fine = end instanceof Applied applied
+                && applied.verdicts().stream().allMatch(verdict -> verdict == Verdict.APPLIED);
         if (!fine) {
             entry.batches().forEach(batch -> sessions.mayReload(batch.groupId()));
         }

@@ -61,6 +61,13 @@ final class ClientChannel {
         }
     }
 
+    /** Pauses the gateway that it is connected to, so that the next request waits there. */
+    void pauseGateway(long millis) {
+        if (socket != null) {
+            socket.gateway.pause(millis);
+        }
+    }
+
     void disconnect() {
         if (socket != null) {
             socket.close();

@@ -46,9 +46,12 @@ final class ConsumerInstance {
 
     /** Restarts it, unless it runs so already. */
     void runAs(Protocol protocol) {
-        if (protocol == running) {
-            return;
+        if (protocol != running) {
+            restartAs(protocol);
         }
+    }
+
+    void restartAs(Protocol protocol) {
         stop.run();
         running = protocol;
         String process = name + ++starts;

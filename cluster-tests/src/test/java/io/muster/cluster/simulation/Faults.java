@@ -49,7 +49,7 @@ final class Faults {
         }
     }
 
-    /** The follower calls an election that the other one, who hears of its leader, takes part in. */
+    /** The follower calls an election that the other one, who still reaches its leader, takes part in. */
     private void cutFromOneFollower() {
         cluster.leader().ifPresent(leader -> {
             int id = leader.node().id();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What must hold of the log: what was applied once stays, every node judges it alike, and nothing counts twice. */
+/** What must hold of the log: what was applied once stays, every node gives it the same verdicts, and nothing counts twice. */
 final class LogChecks {
     /** Reading a whole store at each entry would take longer than all else. */
     private static final int DIGEST_EVERY = 10;

@@ -85,8 +85,8 @@ final class MigrationLife {
         settle(mixed, CALM_MILLIS);
 
         cluster.checks().migrations().expectNoHarm();
-        settle(!mixed, MIGRATION_MILLIS);
-        settle(mixed, MIGRATION_MILLIS);
+        migrateDuringARestart(!mixed);
+        migrateDuringARestart(mixed);
         if (mixed) {
             restartVisitors();
         }
@@ -121,6 +121,17 @@ final class MigrationLife {
                 release(groupId);
             }
         });
+    }
+
+    /** One instance restarts meanwhile, so that the group may be rebalancing when it is upgraded. */
+    private void migrateDuringARestart(boolean mixed) {
+        for (Application application : applications) {
+            if (mixed) {
+                time.after(
+                        time.pick(1_500), () -> application.residents().get(0).restartAs(Protocol.CLASSIC));
+            }
+        }
+        settle(mixed, MIGRATION_MILLIS);
     }
 
     private void settle(boolean mixed, long millis) {

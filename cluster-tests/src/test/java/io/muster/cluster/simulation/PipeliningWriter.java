@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A leader that is bolder than the product's: it proposes again before it heard of its last proposal, puts several batches of a
+ * A leader that is bolder than the product's: it proposes again before it knows the outcome of its last proposal, puts several batches of a
  * group into one entry, and deletes and creates groups. The guard has to hold for it too.
  */
 final class PipeliningWriter {
@@ -49,7 +49,7 @@ final class PipeliningWriter {
         time.after(leading == 0 ? 1 + time.pick(300) : 1 + time.pick(60), this::write);
     }
 
-    /** Begins with what is applied here; what it proposed and did not hear of may come on top. */
+    /** Begins with what is applied here; what it proposed without learning the outcome may come on top. */
     private void start(long leading) {
         sequence = leading == term ? sequence : 0;
         term = leading;
@@ -87,8 +87,8 @@ final class PipeliningWriter {
     }
 
     private void onOutcome(long proposedIn, ProposalOutcome outcome) {
-        boolean fine = outcome instanceof Applied judged
-                && judged.verdicts().stream().allMatch(verdict -> verdict == ProposalOutcome.Verdict.APPLIED);
+        boolean fine = outcome instanceof Applied applied
+                && applied.verdicts().stream().allMatch(verdict -> verdict == ProposalOutcome.Verdict.APPLIED);
         if (proposedIn == term && !fine) {
             sure = false;
         }

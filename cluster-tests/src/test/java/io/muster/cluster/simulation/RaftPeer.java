@@ -282,9 +282,9 @@ final class RaftPeer {
     void applied(long index, List<ProposalOutcome.Verdict> verdicts) {
         CompletableFuture<ProposalOutcome> outcome = pending.remove(index);
         if (outcome != null) {
-            boolean judged = verdicts.size()
+            boolean complete = verdicts.size()
                     == disk.get(index).proposal().entry().batches().size();
-            outcome.complete(judged ? new Applied(verdicts) : new Unknown("not applied here"));
+            outcome.complete(complete ? new Applied(verdicts) : new Unknown("not applied here"));
         }
     }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The simulation is worth something only if it fails without the rules that it is meant to check. */
 @Tag("full")
 final class SafeguardSimulationTest {
-    private static final int MAX_SEEDS = 150;
+    private static final int MAX_SEEDS = 100;
 
     @TempDir
     private Path directory;

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 /**
  * A member that gives no sign of life is removed in time: one session timeout, plus slack, after the last moment that may count as
  * a reason to wait longer. These are its own last sign of life, the beginning of the leadership, a node that stood still, and a
- * doubt about the group (a proposal whose end is unknown, a leadership that could not be confirmed), after which it is loaded
+ * reason to reload the group (a proposal whose end is unknown, a leadership that could not be confirmed), after which it is loaded
  * again. Overload is no reason.
  */
 final class SessionChecks {
@@ -79,7 +79,7 @@ final class SessionChecks {
         allReloadedAt = time.now();
     }
 
-    /** When the group was doubted last. */
+    /** When the group may have been reloaded last. */
     long reloadedAt(String groupId) {
         return Math.max(allReloadedAt, reloads.getOrDefault(groupId, 0L));
     }

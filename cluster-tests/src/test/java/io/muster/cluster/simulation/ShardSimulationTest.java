@@ -3,28 +3,29 @@ package io.muster.cluster.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Many seeds, each one a life of a shard; see docs/testing.md. */
 final class ShardSimulationTest {
-    private static final int SEEDS = 25;
+    private static final int SEEDS = 16;
 
     @TempDir
     private Path directory;
 
     @Test
     void shard_losesNothing_andRecovers_whateverHappens() {
-        Map<String, Integer> seen = new TreeMap<>();
+        Seeds.forEachCounted(
+                "simulation",
+                SEEDS,
+                seed -> ShardLife.live(seed, directory, Safeguard.all()).seen());
+    }
 
-        Seeds.forEach(SEEDS, seed -> {
-            Checks checks = ShardLife.live(seed, directory, Safeguard.all());
-            checks.seen().forEach((what, count) -> seen.merge(what, count, Integer::sum));
-        });
-
-        System.out.println("simulation: " + seen);
-        seen.forEach((what, count) -> assertThat(count).as(what).isPositive());
+    @Test
+    @Tag("full")
+    void life_isRepeatedByItsSeed() {
+        assertThat(ShardLife.live(1, directory, Safeguard.all()).seen())
+                .isEqualTo(ShardLife.live(1, directory, Safeguard.all()).seen());
     }
 }

@@ -87,8 +87,8 @@ final class SimulatedBroker {
             checks.migrations().count(MigrationChecks.Reached.JOINS_OF_A_PLACEHOLDER);
         } else if (request instanceof JoinGroupRequestData join
                 && MusterMembers.isOurs(join.groupInstanceId())
-                && time.chance(50)) {
-            time.after(0, () -> prompts.prompt(join.groupId()));
+                && time.chance(90)) {
+            time.after(time.pick(2_500), () -> prompts.prompt(join.groupId()));
         }
     }
 

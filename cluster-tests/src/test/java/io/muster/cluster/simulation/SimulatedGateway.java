@@ -114,7 +114,7 @@ final class SimulatedGateway {
     /** After a group was found vacant the broker may be slow, so that others can come before the join. */
     private void startClaim(ClaimExecutor.Task task, BooleanSupplier givenUp, Consumer<ClaimOutcome> report) {
         claims.start(task, givenUp, outcome -> {
-            if (outcome instanceof ClaimOutcome.Vacant && time.chance(60)) {
+            if (outcome instanceof ClaimOutcome.Vacant && time.chance(45)) {
                 network.stall(time.pick(9_000));
                 time.after(time.pick(1_000), () -> cluster.broker().maybeOthersCome(task.groupId()));
             }

@@ -15,7 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How entries are judged: by the product's guard, or by the weaker one that the simulation must see through. */
+/** How entries are checked: by the product's guard, or by the weaker one that the simulation must see through. */
 interface SimulatedGuard {
     /** @param baseCounts what {@link #countOf} said of each batch's group when the entry was proposed */
     List<Verdict> apply(AppliedIndex at, LogEntry entry, List<Integer> baseCounts);

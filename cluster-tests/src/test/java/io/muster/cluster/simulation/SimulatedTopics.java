@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * The topics of the upstream cluster: two that stay and may grow, and one that is deleted and created again. Whoever watches hears
+ * The topics of the upstream cluster: two that stay and may grow, and one that is deleted and created again. Whoever watches learns
  * of changes late.
  */
 final class SimulatedTopics {
@@ -83,7 +83,7 @@ final class SimulatedTopics {
         }
     }
 
-    /** A shard's leader says which topics it needs; it hears of those that are new to it at once. */
+    /** A shard's leader says which topics it needs; it learns of those that are new to it at once. */
     void watch(ShardProcess process, Set<String> names) {
         Set<String> before = watched.getOrDefault(process, Set.of());
         watched.keySet().removeIf(other -> other.node() == process.node());

@@ -71,6 +71,9 @@ final class TransactionalProducer {
     }
 
     private void end() {
+        if (time.chance(7)) {
+            channel.pauseGateway(8_000 + time.pick(6_000));
+        }
         checks.setCommitting(id, true);
         repeat(
                 new EndTxnRequestData()
