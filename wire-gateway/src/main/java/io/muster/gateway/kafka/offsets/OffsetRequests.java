@@ -158,6 +158,11 @@ public final class OffsetRequests {
                 : upstream.call(ApiKeys.OFFSET_FETCH, lowered, request).thenApply(OffsetFetchResponseData.class::cast);
     }
 
+    /** Whether some commit of the group is not answered. On the connection's thread. */
+    public boolean hasCommitsUnderWay(String groupId) {
+        return commits.containsKey(groupId);
+    }
+
     /** Number of groups whose commits are not all answered. */
     int groupsUnderWay() {
         return commits.size();

@@ -29,6 +29,10 @@ final class OrderedReads {
         return answer;
     }
 
+    boolean isPending(String groupId) {
+        return lastTurns.containsKey(groupId);
+    }
+
     /** The next check completes only after all callbacks of this one have started. */
     private void answer(String groupId, CompletableFuture<Boolean> answer, CompletableFuture<Void> turn) {
         CompletableFuture<Boolean> result =

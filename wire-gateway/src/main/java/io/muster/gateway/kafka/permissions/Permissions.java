@@ -82,6 +82,11 @@ public final class Permissions {
         return ordered.allowed(groupId);
     }
 
+    /** Whether a call of {@link #mayReadInOrder} has no answer yet. On the connection's event loop. */
+    public boolean awaitsReadInOrder(String groupId) {
+        return ordered.isPending(groupId);
+    }
+
     /** Whether the broker has answered a check of READ on this group with NOT_COORDINATOR since the last call. */
     public boolean takeNotCoordinator(String groupId) {
         return reads.takeNotCoordinator(groupId);

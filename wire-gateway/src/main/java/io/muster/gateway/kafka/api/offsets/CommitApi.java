@@ -72,7 +72,11 @@ abstract class CommitApi<M extends ApiMessage> implements Api {
         if (request.isRefusedEarly()) {
             return Route.Answer.of(ErrorResponses.of(request, commit, Errors.COORDINATOR_NOT_AVAILABLE));
         }
-        if (Ownership.mayBeOwned(coordinator, groupId(commit))) {
+        // A forwarded commit would overtake those that still wait here from when the group was Muster's.
+        String groupId = groupId(commit);
+        if (Ownership.mayBeOwned(coordinator, groupId)
+                || session.permissions().awaitsReadInOrder(groupId)
+                || session.offsets().hasCommitsUnderWay(groupId)) {
             return Route.Answer.of(answerOwned(session, commit, request));
         }
         boolean passable = request.version() <= session.upstream().maxVersion(request.api());
@@ -101,7 +105,11 @@ abstract class CommitApi<M extends ApiMessage> implements Api {
         }
         String groupId = groupId(commit);
         if (namesMember(commit) && !coordinator.ownershipKnown(groupId) && !coordinator.hasLeader(groupId)) {
-            return commit(session, commit, request, false).thenApply(this::asRetriable);
+            CompletableFuture<Boolean> turn = session.permissions().awaitsReadInOrder(groupId)
+                    ? session.permissions().mayReadInOrder(groupId)
+                    : CompletableFuture.completedFuture(true);
+            return turn.thenCompose(any -> commit(session, commit, request, false))
+                    .thenApply(this::asRetriable);
         }
         return session.permissions().mayReadInOrder(groupId).thenCompose(may -> commit(session, commit, request, may));
     }

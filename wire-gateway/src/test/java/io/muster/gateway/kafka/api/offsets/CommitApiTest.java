@@ -114,6 +114,42 @@ class CommitApiTest {
         assertThat(rewrite.rewrite(body)).contains(answer(expected));
     }
 
+    @Test
+    void commit_ofAGroupThatWasJustGivenBack_staysBehindOneThatAwaitsItsPermission() throws MalformedRequestException {
+        // Given
+        session.readAnswered = new CompletableFuture<>();
+        route();
+
+        // When
+        coordinator.isMusters = false;
+
+        // Then
+        assertThat(route()).isInstanceOf(Route.Answer.class);
+        assertThat(session.commits).isEmpty();
+        session.readAnswered.complete(null);
+        assertThat(session.commits).hasSize(2);
+        assertThat(route()).isInstanceOf(Route.Forward.class);
+    }
+
+    @Test
+    void commit_whileNobodyKnowsWhoseTheGroupIs_staysBehindOneThatAwaitsItsPermission()
+            throws MalformedRequestException {
+        // Given
+        session.readAnswered = new CompletableFuture<>();
+        route();
+
+        // When
+        coordinator.isReachable = false;
+        route();
+
+        // Then
+        assertThat(session.commits).isEmpty();
+        session.readAnswered.complete(null);
+        assertThat(session.commits)
+                .extracting(OffsetCommitRequestData::memberId)
+                .containsExactly("claim", "m");
+    }
+
     private Errors commit() throws MalformedRequestException {
         OffsetCommitResponseData answer =
                 (OffsetCommitResponseData) ((Route.Answer) route()).message().join();
@@ -176,6 +212,7 @@ class CommitApiTest {
         private final List<OffsetCommitRequestData> commits = new ArrayList<>();
         private Errors read = Errors.UNKNOWN_MEMBER_ID;
         private Errors stored = Errors.NONE;
+        private CompletableFuture<Void> readAnswered = CompletableFuture.completedFuture(null);
         private boolean silent;
 
         Session(Coordinator coordinator) {
@@ -190,7 +227,7 @@ class CommitApiTest {
         @Override
         public CompletableFuture<ApiMessage> call(ApiKeys key, short version, ApiMessage request) {
             if (key == ApiKeys.HEARTBEAT) {
-                return CompletableFuture.completedFuture(new HeartbeatResponseData().setErrorCode(read.code()));
+                return readAnswered.thenApply(now -> new HeartbeatResponseData().setErrorCode(read.code()));
             }
             commits.add((OffsetCommitRequestData) request);
             return CompletableFuture.completedFuture(answer(stored));
