@@ -1,10 +1,10 @@
 package io.muster.bench;
 
+import io.muster.core.MeteredGroup;
 import io.muster.core.collection.Partitions;
 import io.muster.core.limit.TopicPattern;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.MemberHeartbeat;
-import io.muster.core.MeteredGroup;
 import io.muster.core.message.Response;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.streams.StreamsApplication;

@@ -170,7 +170,6 @@ final class MeasuredShard implements ReplicatedLog, ShardAnnouncements, AutoClos
         }
     }
 
-
     @Override
     public void connectionRecorded(ShardTime time) {}
 

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /** Translates descriptions and inspections of groups. */
-public final class DescriptionCodec {
+final class DescriptionCodec {
     private DescriptionCodec() {}
 
     static Wire.DescribedConsumerGroup encode(GroupDescription.Consumer description) {
@@ -145,7 +145,7 @@ public final class DescriptionCodec {
     }
 
     /** Encodes an inspection. */
-    public static Wire.InspectedGroup encode(GroupInspection inspection) {
+    static Wire.InspectedGroup encode(GroupInspection inspection) {
         Wire.InspectedGroup.Builder message =
                 Wire.InspectedGroup.newBuilder().setClaim(inspection.claim()).addAllWaiting(inspection.waiting());
         inspection
@@ -158,7 +158,7 @@ public final class DescriptionCodec {
     }
 
     /** Decodes an inspection; throws {@link InvalidFrameException} for unknown content. */
-    public static GroupInspection decode(Wire.InspectedGroup message) {
+    static GroupInspection decode(Wire.InspectedGroup message) {
         GroupDescription description = switch (message.getDescriptionCase()) {
             case CONSUMER -> decode(message.getConsumer());
             case STREAMS -> decode(message.getStreams());
@@ -169,7 +169,7 @@ public final class DescriptionCodec {
     }
 
     /** Encodes a history. */
-    public static Wire.GroupHistory encode(Response.GroupHistory history) {
+    static Wire.GroupHistory encode(Response.GroupHistory history) {
         return Wire.GroupHistory.newBuilder()
                 .addAllEntries(
                         history.entries().stream().map(ValueCodec::encode).toList())
@@ -177,7 +177,7 @@ public final class DescriptionCodec {
     }
 
     /** Decodes a history; throws {@link InvalidFrameException} for unknown content. */
-    public static Response.GroupHistory decode(Wire.GroupHistory message) {
+    static Response.GroupHistory decode(Wire.GroupHistory message) {
         return new Response.GroupHistory(history(message.getEntriesList()));
     }
 

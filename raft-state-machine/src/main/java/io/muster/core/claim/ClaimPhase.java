@@ -44,7 +44,7 @@ import io.muster.core.value.Claim;
  *
  * A partition is settled if no other member has an admission for it.
  */
-public enum ClaimPhase {
+enum ClaimPhase {
     /** The group has no members, and no claim is held or being taken. */
     UNCLAIMED,
     /** The claim is being taken, which may include an upgrade of the classic group. */
@@ -69,7 +69,7 @@ public enum ClaimPhase {
     EXPOSED;
 
     /** Costs O(1). */
-    public static ClaimPhase of(Group group, LeaderMemory memory) {
+    static ClaimPhase of(Group group, LeaderMemory memory) {
         ClaimProgress progress = memory.claim();
         if (group.claim() instanceof Claim.Held) {
             return ofHeld(progress, memory.commits());
@@ -93,7 +93,7 @@ public enum ClaimPhase {
     }
 
     /** The phase of the group as drafted so far. */
-    public static ClaimPhase of(GroupDraft draft) {
+    static ClaimPhase of(GroupDraft draft) {
         return of(draft.group(), draft.memory());
     }
 

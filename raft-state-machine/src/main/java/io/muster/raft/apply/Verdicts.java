@@ -6,9 +6,9 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /** The state machine's reply to an entry: a verdict per batch. Ratis hands it to the proposer in the same process, so it has no bytes. */
-public record Verdicts(List<Verdict> list) implements Message {
+record Verdicts(List<Verdict> list) implements Message {
     /** None if the entry was not applied here. */
-    public static List<Verdict> in(Message reply) {
+    static List<Verdict> in(Message reply) {
         return reply instanceof Verdicts verdicts ? verdicts.list() : List.of();
     }
 
