@@ -2,7 +2,7 @@ package io.muster.cluster.simulation;
 
 import io.muster.cluster.simulation.broker.BrokerModel;
 import io.muster.core.value.ClaimIdentity;
-import io.muster.gateway.kafka.MusterMembers;
+import io.muster.core.value.MusterMembers;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
