@@ -1,4 +1,4 @@
-/** The backup file: written and read as a stream, and checked. Depends on {@code storage}, {@code codec} and the core's feature level. */
+/** The backup file: written and read as a stream, and checked. */
 @NullMarked
 package io.muster.backup;
 

@@ -1,9 +1,6 @@
 /**
  * Translates records to and from store keys and versioned protobuf values. A log entry carries the same bytes: the leader encodes
  * records once, and applying an entry copies them. Shared values have one protobuf form, which {@code io.muster.wire} also uses.
- *
- * <p>May depend on {@code io.muster.core}, on the values of {@code io.muster.runtime} and {@code io.muster.storage} that it translates,
- * and on protobuf.
  */
 @NullMarked
 package io.muster.codec;

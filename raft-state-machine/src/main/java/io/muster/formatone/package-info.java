@@ -1,7 +1,7 @@
 /**
  * Recognises data of format 1 and migrates it to format 2 (ADR 21).
  *
- * <p>May depend on the core, the codec, the store and the files of {@code io.muster.raft}. Only {@code DataFormat} depends on it.
+ * <p>Only {@code DataFormat} depends on it.
  */
 @NullMarked
 package io.muster.formatone;
