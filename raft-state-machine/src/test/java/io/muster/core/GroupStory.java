@@ -16,9 +16,9 @@ import io.muster.core.message.InternalCommand.TimerFired;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.message.ObservedGroup;
 import io.muster.core.message.TargetComputation;
+import io.muster.core.state.CachedDerivation;
 import io.muster.core.state.Decision;
 import io.muster.core.state.DecisionContext;
-import io.muster.core.state.Derivation;
 import io.muster.core.state.Group;
 import io.muster.core.state.KnownConnections;
 import io.muster.core.state.LeaderMemory;
@@ -355,7 +355,7 @@ public final class GroupStory {
     }
 
     private void checkDerivedValues(List<Arrival> arrivals, Decision decision) {
-        Decision fresh = engine.decide(group, arrivals, context(memory.withDerived(Derivation.Results.NONE)));
+        Decision fresh = engine.decide(group, arrivals, context(memory.withDerived(CachedDerivation.Results.NONE)));
         if (!fresh.records().equals(decision.records()) || !fresh.replies().equals(decision.replies())) {
             throw new AssertionError("a derived value is stale: " + arrivals);
         }

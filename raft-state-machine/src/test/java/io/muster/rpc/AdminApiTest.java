@@ -31,7 +31,7 @@ class AdminApiTest {
     /** deploy/release.sh copies it into {@link #RELEASES}. */
     private static final Path NEXT_RELEASE = Path.of("target/admin-api.binpb");
 
-    /** Where the two first releases contradict each other, as patterns of promises. None concerns the wire. */
+    /** Where the two first releases contradict each other, as patterns of promises. None affects the wire. */
     private static final Map<String, List<String>> SUPERSEDED = Map.of(
             // d3dc0ef7 gave these two results other types, and a Java method has one result.
             "be7ded4.binpb",

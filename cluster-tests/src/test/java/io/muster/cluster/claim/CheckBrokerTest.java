@@ -172,7 +172,7 @@ class CheckBrokerTest {
 
     @Test
     void wrongPassword_isNamed() throws IOException {
-        AdminRun run = checkAs("stranger");
+        AdminRun run = checkAs("unregistered");
 
         assertThat(run.output()).contains("Authentication failed");
         assertThat(run.exit()).isEqualTo(1);

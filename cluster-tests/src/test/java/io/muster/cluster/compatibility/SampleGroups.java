@@ -68,7 +68,7 @@ record SampleGroups(int gatewayPort) {
                         () -> call(ApiKeys.OFFSET_COMMIT, 9, commit, OffsetCommitResponseData.class),
                         response -> response.topics().get(0).partitions().get(0).errorCode() == Errors.NONE.code());
         repeat().until(
-                        () -> heartbeat(request.setMemberId("stranger").setInstanceId(null)),
+                        () -> heartbeat(request.setMemberId("non-member").setInstanceId(null)),
                         response -> response.errorCode() == Errors.UNKNOWN_MEMBER_ID.code());
     }
 

@@ -72,7 +72,8 @@ class SecuredGatewayTest extends SecuredGatewayFixture {
         start(Listener.SASL, Optional.empty());
 
         try (RawKafka unknownUser = connect()) {
-            assertThatThrownBy(() -> unknownUser.as("stranger")).hasMessageContaining("Invalid username or password");
+            assertThatThrownBy(() -> unknownUser.as("unregistered"))
+                    .hasMessageContaining("Invalid username or password");
         }
     }
 

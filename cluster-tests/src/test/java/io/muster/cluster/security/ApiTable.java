@@ -75,7 +75,7 @@ final class ApiTable {
             ApiKeys.INIT_PRODUCER_ID);
 
     private static final String APPLICATION = GROUP + "-app";
-    private static final String UNKNOWN_MEMBER = "stranger";
+    private static final String UNKNOWN_MEMBER = "non-member";
     private static final String CONFIG = "consumer.session.timeout.ms";
     private static final byte GROUP_RESOURCE = ConfigResource.Type.GROUP.id();
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -48,7 +48,7 @@ final class DescribeQuestions {
 
     private static void described(Exchange on) {
         ConsumerGroupDescribeRequestData request = new ConsumerGroupDescribeRequestData()
-                .setGroupIds(List.of("open", "shown", "secret", "deletable", "never-heard-of"))
+                .setGroupIds(List.of("open", "shown", "secret", "deletable", "never-created"))
                 .setIncludeAuthorizedOperations(true);
         on
                 .connection()

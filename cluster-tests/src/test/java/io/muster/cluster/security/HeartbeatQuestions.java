@@ -17,13 +17,13 @@ final class HeartbeatQuestions {
             joined(on, "open-2", "secret");
             joined(on, "open-2", "absent");
             Requests.GROUPS.forEach(group -> joined(on, group, "in"));
-            joined(on, "never-heard-of", "in");
+            joined(on, "never-created", "in");
         }));
         questions.put("heartbeats", new Question(Requests.READER, on -> {
-            for (String group : List.of("open", "shown", "secret", "never-heard-of")) {
+            for (String group : List.of("open", "shown", "secret", "never-created")) {
                 ConsumerGroupHeartbeatRequestData request = new ConsumerGroupHeartbeatRequestData()
                         .setGroupId(group)
-                        .setMemberId("stranger")
+                        .setMemberId("non-member")
                         .setMemberEpoch(7);
                 on.add(
                         group,

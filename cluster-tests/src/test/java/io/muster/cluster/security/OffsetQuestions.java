@@ -21,19 +21,19 @@ final class OffsetQuestions {
         questions.put("offset commits", new Question(Requests.READER, on -> {
             for (String group : List.of("open", "shown", "secret", "open-simple", "secret-simple")) {
                 committed(on, group, "", -1);
-                committed(on, group, "stranger", 1);
+                committed(on, group, "non-member", 1);
                 committed(on, group, "founder", 77);
             }
         }));
         questions.put("offset fetches", new Question(Requests.READER, on -> {
             for (String group : List.of("open", "shown", "secret", "open-simple")) {
                 fetched(on, group, null, -1);
-                fetched(on, group, "stranger", 1);
+                fetched(on, group, "non-member", 1);
                 fetched(on, group, "founder", 77);
             }
         }));
         questions.put("offset deletions", new Question(Requests.READER, on -> {
-            for (String group : List.of("open", "shown", "secret", "deletable", "never-heard-of")) {
+            for (String group : List.of("open", "shown", "secret", "deletable", "never-created")) {
                 deleted(on, group, List.of("in"));
                 deleted(on, group, List.of("in", "shown", "secret", "absent"));
             }

@@ -29,14 +29,14 @@ final class TransactionQuestions {
             InitProducerIdResponseData producer = producer(on);
             for (String group : List.of("open", "shown", "secret", "open-simple")) {
                 committed(on, producer, group, "", -1);
-                committed(on, producer, group, "stranger", 1);
+                committed(on, producer, group, "non-member", 1);
                 committed(on, producer, group, "founder", 77);
             }
         }));
         questions.put("transactional commits of another's transaction", new Question(Requests.OPERATOR, on -> {
             InitProducerIdResponseData nobody = new InitProducerIdResponseData();
             committed(on, nobody, "open", "", -1);
-            committed(on, nobody, "open", "stranger", 1);
+            committed(on, nobody, "open", "non-member", 1);
         }));
     }
 

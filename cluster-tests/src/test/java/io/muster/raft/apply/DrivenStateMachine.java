@@ -131,7 +131,7 @@ public final class DrivenStateMachine {
         TransactionContext transaction = answering(TransactionContext.class, Map.of("getLogEntry", () -> entry));
         Message reply = machine.applyTransaction(transaction).join();
         applied = index;
-        return Verdicts.in(reply);
+        return VerdictsMessage.in(reply);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.muster.server.monitoring;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +21,7 @@ public class FollowerWarningFilter extends Filter<ILoggingEvent> {
     /** The part before the colon names the leader, the shard and the follower. */
     private static final Pattern WARNING = Pattern.compile("\\S+: (Failed appendEntries|Follower failed)");
 
+    @GuardedBy("this")
     private final Map<String, Long> passedAtMillis = new HashMap<>();
 
     @Override

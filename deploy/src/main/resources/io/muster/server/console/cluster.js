@@ -6,7 +6,7 @@ import {Query} from './live.js';
 import {badge, bar, card, note, table, tile, warning} from './parts.js';
 
 const UNSETTLED_SHOWN = 10;
-const DISK_TROUBLES = {
+const DISK_BADGES = {
   STATE_LOW: ['Low', 'warn'], STATE_REFUSING_NEW_GROUPS: ['Refusing new groups', 'bad'], STATE_STOPPING: ['Stopping', 'bad'],
 };
 
@@ -67,14 +67,14 @@ function leaders(status) {
 
 function problems(status) {
   const led = leaders(status);
-  const troubled = sum(led, leader => leader?.state.claims?.inTrouble);
+  const failingClaims = sum(led, leader => leader?.state.claims?.inTrouble);
   return [
     ...status.nodes.filter(node => !node.reachable).map(node => `Node ${node.nodeId} is down.`),
-    ...status.nodes.filter(node => node.disk?.state in DISK_TROUBLES)
+    ...status.nodes.filter(node => node.disk?.state in DISK_BADGES)
       .map(node => `Node ${node.nodeId} has only ${bytes(node.disk.freeBytes)} of free disk.`),
     ...led.flatMap((leader, shard) => leader ? [] : [`Shard ${shard} has no leader.`]),
     ...status.nodes.some(node => node.gateways > 0) ? [] : ['No gateway is connected.'],
-    ...troubled ? [`Claims in trouble: ${number(troubled)}.`] : [],
+    ...failingClaims ? [`Claims in trouble: ${number(failingClaims)}.`] : [],
     ...new Set(status.nodes.flatMap(node => node.gatewayTroubles)),
   ];
 }
@@ -121,8 +121,8 @@ const membership = entries => entries.length
   : NONE;
 
 function disk({state, freeBytes, totalBytes}) {
-  const trouble = DISK_TROUBLES[state];
-  return html`${trouble ? badge(...trouble) : nothing} ${bytes(freeBytes)}${bar(freeBytes / totalBytes, trouble?.[1] ?? 'good')}`;
+  const diskBadge = DISK_BADGES[state];
+  return html`${diskBadge ? badge(...diskBadge) : nothing} ${bytes(freeBytes)}${bar(freeBytes / totalBytes, diskBadge?.[1] ?? 'good')}`;
 }
 
 /** The nodes answer at slightly different moments, so a follower can seem to be ahead. */

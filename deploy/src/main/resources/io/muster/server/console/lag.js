@@ -6,7 +6,7 @@ import {Query} from './live.js';
 import {Pager, bar, card, checkbox, note, table, tile, warning} from './parts.js';
 
 const EVERY_MILLIS = 2_000;
-const MOST_POINTS = 900;
+const MAX_POINTS = 900;
 const LEAST_SPAN_SECONDS = 60;
 const PLOT_HEIGHT = 150;
 const COMPACT = new Intl.NumberFormat('en', {notation: 'compact', maximumSignificantDigits: 3});
@@ -71,7 +71,7 @@ export class Lag {
 
   #record() {
     const point = [Date.now() / 1_000, this.#total()];
-    this.#points = this.#points.map((series, i) => [...series.slice(1 - MOST_POINTS), point[i]]);
+    this.#points = this.#points.map((series, i) => [...series.slice(1 - MAX_POINTS), point[i]]);
   }
 
   #drawPlot() {

@@ -14,7 +14,7 @@ let page;
 let events;
 let cluster;
 let nodeId = '';
-let trouble = '';
+let disconnectReason = '';
 let paused = false;
 let drawing = false;
 
@@ -54,14 +54,14 @@ function receive(event, data) {
   if (event === 'node') nodeId = data;
   if (event === 'cluster') {
     cluster = data.status;
-    trouble = '';
+    disconnectReason = '';
   }
   page.receive(event, data);
   draw();
 }
 
 function lost(reason) {
-  trouble = reason;
+  disconnectReason = reason;
   draw();
 }
 
@@ -82,16 +82,16 @@ function draw() {
   requestAnimationFrame(() => {
     drawing = false;
     document.title = `${page.title} · Muster`;
-    main.classList.toggle('stale', trouble !== '');
+    main.classList.toggle('stale', disconnectReason !== '');
     render(bar(), document.getElementById('bar'));
     render(page.template(), main);
-    render(trouble ? 'The console is disconnected.' : page.announcement(), document.getElementById('announcement'));
+    render(disconnectReason ? 'The console is disconnected.' : page.announcement(), document.getElementById('announcement'));
   });
 }
 
 function connection() {
   if (paused) return html`<span class="badge">Paused</span>`;
-  if (trouble) return html`<span class="badge bad">Disconnected</span>`;
+  if (disconnectReason) return html`<span class="badge bad">Disconnected</span>`;
   return cluster ? html`<span class="badge good">Live from ${nodeId}</span>` : html`<span class="badge">Connecting</span>`;
 }
 
@@ -111,7 +111,7 @@ function bar() {
         ${Object.entries(THEMES).map(([key, text]) => html`<option value=${key} ?selected=${key === theme}>${text}</option>`)}
       </select>
     </div>
-    ${trouble ? html`<p class="banner">${trouble} The page shows what was last known, and keeps trying.</p>` : nothing}`;
+    ${disconnectReason ? html`<p class="banner">${disconnectReason} The page shows what was last known, and keeps trying.</p>` : nothing}`;
 }
 
 document.documentElement.dataset.theme = localStorage.getItem('theme') ?? 'system';

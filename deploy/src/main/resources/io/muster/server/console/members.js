@@ -72,7 +72,7 @@ export class Members {
   }
 
   #row(member) {
-    const heard = member.lastHeartbeatAtMillis;
+    const lastHeartbeat = member.lastHeartbeatAtMillis;
     return html`
       <tr>
         <th scope="row" class="wrap" title=${printable(member.clientId)}>${name(member.label)} ${member.instanceId === undefined ? nothing : badge('Static')}
@@ -80,7 +80,7 @@ export class Members {
         <td><span class="id">${host(member.clientHost)}</span>
           ${member.rackId ? html`<div class="muted small">rack ${name(member.rackId, 30)}</div>` : nothing}</td>
         <td class="number">${member.memberEpoch === AWAY ? badge('Away', 'warn') : member.memberEpoch}</td>
-        <td class="number">${heard ? ago(heard, this.#group.observedAtMillis) : NONE}</td>
+        <td class="number">${lastHeartbeat ? ago(lastHeartbeat, this.#group.observedAtMillis) : NONE}</td>
         <td class="wrap">${listed(member.current)}</td>
         <td class="wrap">${member.moving ? listed(member.target) : html`<span class="muted">the same</span>`}</td>
       </tr>`;

@@ -11,7 +11,7 @@ import io.muster.core.value.TimerKey;
 import io.muster.support.Backoff;
 import java.util.function.UnaryOperator;
 
-/** Reads and moves what a draft remembers of the claim's operations, and keeps the claim's timers in step with it. */
+/** Reads and changes what a draft remembers of the claim's operations, and keeps the claim's timers in step with it. */
 final class ClaimDraft {
     static final TimerKey HEARTBEAT = new TimerKey(TimerKey.Kind.CLAIM_HEARTBEAT, "");
     private static final TimerKey RETRY = new TimerKey(TimerKey.Kind.CLAIM_RETRY, "");

@@ -1,7 +1,7 @@
 package io.muster.core.consumer;
 
 import io.muster.core.collection.Partitions;
-import io.muster.core.state.Derivation;
+import io.muster.core.state.CachedDerivation;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.value.TaskAssignment;
@@ -15,8 +15,8 @@ import java.util.UUID;
 
 /** Translates partitions between topic ids and the form of {@link io.muster.core.value.MemberAssignments}. */
 record NamedPartitions(Map<String, TopicInfo> basis, Map<UUID, String> names) {
-    private static final Derivation<Map<String, TopicInfo>, Map<UUID, String>> NAMES =
-            new Derivation<>((draft, basis) -> of(draft.group()).names);
+    private static final CachedDerivation<Map<String, TopicInfo>, Map<UUID, String>> NAMES =
+            new CachedDerivation<>((draft, basis) -> of(draft.group()).names);
 
     static NamedPartitions of(Group group) {
         Map<UUID, String> names = new HashMap<>();

@@ -8,7 +8,7 @@ import io.muster.core.message.Response;
 import io.muster.core.state.DecisionClock;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.KnownTopics;
-import io.muster.core.state.LeaderMemory.PatternLookup;
+import io.muster.core.state.LeaderMemory.PatternRequest;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.HistoryEntry.Reason;
 import java.util.ArrayList;
@@ -47,10 +47,10 @@ final class PatternSubscriptions {
                 .filter(pattern -> members.patterns().find(pattern).isPresent())
                 .count();
         DecisionClock clock = draft.clock();
-        PatternLookup last = draft.memory().patterns();
-        if (last.equals(PatternLookup.NONE) && resolved == used.size()) {
+        PatternRequest last = draft.memory().patterns();
+        if (last.equals(PatternRequest.NONE) && resolved == used.size()) {
             // A new leader uses its predecessor's results for one interval.
-            draft.remember(draft.memory().withPatterns(new PatternLookup(clock.nowMillis(), true)));
+            draft.remember(draft.memory().withPatterns(new PatternRequest(clock.nowMillis(), true)));
             return Collections.emptySortedSet();
         }
         boolean pending = !last.answered() && clock.isBefore(last.askedAtMillis() + LOOKUP_TIMEOUT_MILLIS);
@@ -58,7 +58,7 @@ final class PatternSubscriptions {
                 || (resolved > 0 && clock.isBefore(last.askedAtMillis() + interval(draft, resolved == used.size())))) {
             return Collections.emptySortedSet();
         }
-        draft.remember(draft.memory().withPatterns(new PatternLookup(clock.nowMillis(), false)));
+        draft.remember(draft.memory().withPatterns(new PatternRequest(clock.nowMillis(), false)));
         return used;
     }
 
@@ -101,7 +101,7 @@ final class PatternSubscriptions {
             forgetUnused(draft);
         }
         draft.remember(draft.memory()
-                .withPatterns(new PatternLookup(draft.memory().patterns().askedAtMillis(), true)));
+                .withPatterns(new PatternRequest(draft.memory().patterns().askedAtMillis(), true)));
         draft.reply(index, new Response.Done());
     }
 

@@ -2,7 +2,7 @@ package io.muster.core.group;
 
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.FeatureLevel;
-import io.muster.core.state.Derivation;
+import io.muster.core.state.CachedDerivation;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
 import io.muster.core.state.HistoryMessages;
@@ -15,8 +15,8 @@ import java.util.SortedSet;
 
 /** Emits the records that accompany a new group epoch in any group type. */
 public final class EpochRecords {
-    private static final Derivation<SortedSet<String>, Optional<SortedMap<String, TopicInfo>>> NEXT_BASIS =
-            new Derivation<>(
+    private static final CachedDerivation<SortedSet<String>, Optional<SortedMap<String, TopicInfo>>> NEXT_BASIS =
+            new CachedDerivation<>(
                     (draft, topics) -> Optional.of(KnownTopics.of(draft).existing(topics))
                             .filter(basis -> !basis.equals(draft.group().topicBasis())));
 
@@ -35,7 +35,7 @@ public final class EpochRecords {
     /**
      * Adds a history entry about a member, whether or not the epoch was raised.
      *
-     * @param memberId may be a member that this decision removed; empty if the entry concerns no member
+     * @param memberId may be a member that this decision removed; empty if the entry is about no member
      */
     public static void note(GroupDraft draft, Reason reason, String memberId, String detail) {
         Optional<GroupMember> member =

@@ -266,7 +266,7 @@ public final class GroupDraft {
         }
         if (group.typed().isEmpty()) {
             // No heartbeat would refresh them, and they would keep an old catalogue in memory.
-            memory = memory.withDerived(Derivation.Results.NONE);
+            memory = memory.withDerived(CachedDerivation.Results.NONE);
         }
         if (onlyRenewsSessions(arrivals)) {
             replies.replaceAll(reply -> isOfReconciledMember(reply, arrivals)

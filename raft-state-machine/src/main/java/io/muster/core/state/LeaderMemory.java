@@ -31,9 +31,9 @@ public record LeaderMemory(
         KnownConnections connections,
         ClaimProgress claim,
         StreamsMemory streams,
-        PatternLookup patterns,
+        PatternRequest patterns,
         LargeTarget largeTarget,
-        Derivation.Results derived) {
+        CachedDerivation.Results derived) {
     /** A time before any clock reading, far enough from the minimum to avoid overflow. */
     public static final long NEVER = Long.MIN_VALUE / 2;
 
@@ -46,9 +46,9 @@ public record LeaderMemory(
             KnownConnections.UNKNOWN,
             ClaimProgress.IDLE,
             StreamsMemory.EMPTY,
-            PatternLookup.NONE,
+            PatternRequest.NONE,
             LargeTarget.NONE,
-            Derivation.Results.NONE);
+            CachedDerivation.Results.NONE);
 
     /** Whether the two differ only in what the keep-alive of a reconciled member ignores: commits, connections and derived values. */
     public boolean answersKeepAlivesLike(LeaderMemory other) {
@@ -82,7 +82,7 @@ public record LeaderMemory(
         return new LeaderMemory(commits, connections, claim, next, patterns, largeTarget, derived);
     }
 
-    public LeaderMemory withPatterns(PatternLookup next) {
+    public LeaderMemory withPatterns(PatternRequest next) {
         return new LeaderMemory(commits, connections, claim, streams, next, largeTarget, derived);
     }
 
@@ -90,7 +90,7 @@ public record LeaderMemory(
         return new LeaderMemory(commits, connections, claim, streams, patterns, next, derived);
     }
 
-    public LeaderMemory withDerived(Derivation.Results next) {
+    public LeaderMemory withDerived(CachedDerivation.Results next) {
         return new LeaderMemory(commits, connections, claim, streams, patterns, largeTarget, next);
     }
 
@@ -110,8 +110,8 @@ public record LeaderMemory(
      * @param askedAtMillis when a gateway was last asked; {@link #NEVER} if none was
      * @param answered whether it answered
      */
-    public record PatternLookup(long askedAtMillis, boolean answered) {
-        public static final PatternLookup NONE = new PatternLookup(NEVER, true);
+    public record PatternRequest(long askedAtMillis, boolean answered) {
+        public static final PatternRequest NONE = new PatternRequest(NEVER, true);
     }
 
     /**

@@ -4,8 +4,8 @@ import io.muster.core.collection.Partitions;
 import io.muster.core.collection.PersistentMap;
 import io.muster.core.message.StreamsCommand.EndOffsetsRead;
 import io.muster.core.message.StreamsCommand.PartitionEnd;
+import io.muster.core.state.CachedDerivation;
 import io.muster.core.state.DecisionClock;
-import io.muster.core.state.Derivation;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.LeaderMemory;
@@ -34,8 +34,8 @@ final class EndOffsets {
 
     private static final Backoff BACKOFF = new Backoff(1_000, 60_000);
 
-    private static final Derivation<StreamsGroup, Partitions<String>> CHANGELOGS =
-            new Derivation<>((draft, group) -> changelogs(draft));
+    private static final CachedDerivation<StreamsGroup, Partitions<String>> CHANGELOGS =
+            new CachedDerivation<>((draft, group) -> changelogs(draft));
 
     private EndOffsets() {}
 

@@ -3,7 +3,7 @@ package io.muster.core.streams;
 import io.muster.core.message.Response.StreamsStatus;
 import io.muster.core.message.Response.StreamsStatus.Code;
 import io.muster.core.message.StreamsHeartbeat;
-import io.muster.core.state.Derivation;
+import io.muster.core.state.CachedDerivation;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.topology.ConfiguredTopology;
@@ -13,8 +13,8 @@ import java.util.List;
 
 /** Builds the status list of a heartbeat response. */
 final class HeartbeatStatus {
-    private static final Derivation<String, List<String>> TAGS =
-            new Derivation<>((draft, groupId) -> GroupConfigs.rackAwareTags(draft.group()));
+    private static final CachedDerivation<String, List<String>> TAGS =
+            new CachedDerivation<>((draft, groupId) -> GroupConfigs.rackAwareTags(draft.group()));
 
     private HeartbeatStatus() {}
 

@@ -3,7 +3,7 @@ package io.muster.core.streams;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.Response.EndpointInformation;
 import io.muster.core.message.Response.EndpointPartitions;
-import io.muster.core.state.Derivation;
+import io.muster.core.state.CachedDerivation;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.KnownTopics;
 import io.muster.core.value.Endpoint;
@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the endpoint information for interactive queries (KIP-1071). Lives while one decision answers its heartbeats. */
 final class MemberEndpoints {
-    private static final Derivation<StreamsGroup, Served> ENDPOINTS = new Derivation<>(MemberEndpoints::endpoints);
+    private static final CachedDerivation<StreamsGroup, Served> ENDPOINTS =
+            new CachedDerivation<>(MemberEndpoints::endpoints);
 
     /** The ids of the members that have an endpoint, and what they serve; null until an answer needs them. */
     private @Nullable Served served;

@@ -4,7 +4,7 @@ import io.muster.core.group.EpochRecords;
 import io.muster.core.group.MemberRemoval;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.StreamsGroupRecord.GroupSet;
-import io.muster.core.state.Derivation;
+import io.muster.core.state.CachedDerivation;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.HistoryMessages;
@@ -24,10 +24,10 @@ final class StreamsGroupEpoch {
     /** Removal that raises the epoch. */
     static final MemberRemoval REMOVAL = new MemberRemoval(StreamsGroupEpoch::raiseWithout, FormerProcesses::onRemoval);
 
-    private static final Derivation<Topology, Boolean> TOPICS_CHANGED =
-            new Derivation<>(StreamsGroupEpoch::topicsChanged);
-    private static final Derivation<GroupSet, String> CONFIG_CHANGES =
-            new Derivation<>(StreamsGroupEpoch::configChanges);
+    private static final CachedDerivation<Topology, Boolean> TOPICS_CHANGED =
+            new CachedDerivation<>(StreamsGroupEpoch::topicsChanged);
+    private static final CachedDerivation<GroupSet, String> CONFIG_CHANGES =
+            new CachedDerivation<>(StreamsGroupEpoch::configChanges);
 
     private StreamsGroupEpoch() {}
 

@@ -14,8 +14,8 @@ import io.muster.core.message.StreamsGroupRecord.MemberSet;
 import io.muster.core.message.StreamsGroupRecord.TargetSet;
 import io.muster.core.message.StreamsGroupRecord.TaskOffsetsSet;
 import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.state.CachedDerivation;
 import io.muster.core.state.ClaimRules;
-import io.muster.core.state.Derivation;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.HistoryMessages;
@@ -33,8 +33,8 @@ import java.util.SortedSet;
 
 /** Applies the joins, updates and leaves in heartbeats. Assignments are answered in a later step. */
 record StreamsMembership(ClaimRules claims) {
-    private static final Derivation<SortedSet<String>, Boolean> ALL_KNOWN =
-            new Derivation<>((draft, names) -> names.stream().noneMatch(KnownTopics.of(draft)::isUnknown));
+    private static final CachedDerivation<SortedSet<String>, Boolean> ALL_KNOWN =
+            new CachedDerivation<>((draft, names) -> names.stream().noneMatch(KnownTopics.of(draft)::isUnknown));
 
     void accept(GroupDraft draft, int index, Arrival arrival, StreamsHeartbeat heartbeat) {
         if (StreamsGroupValidation.isValidKeepAlive(StreamsGroup.of(draft), heartbeat)) {

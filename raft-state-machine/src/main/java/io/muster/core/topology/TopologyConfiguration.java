@@ -2,7 +2,7 @@ package io.muster.core.topology;
 
 import io.muster.core.message.Response.StreamsStatus;
 import io.muster.core.message.Response.StreamsStatus.Code;
-import io.muster.core.state.Derivation;
+import io.muster.core.state.CachedDerivation;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.KnownTopics;
 import io.muster.core.value.TopicCatalogue;
@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
 public final class TopologyConfiguration {
     private static final int NAMES_IN_SUMMARY = 3;
 
-    private static final Derivation<Topologies, Map<Integer, Outcome>> BY_EPOCH =
-            new Derivation<>((draft, topologies) -> {
+    private static final CachedDerivation<Topologies, Map<Integer, Outcome>> BY_EPOCH =
+            new CachedDerivation<>((draft, topologies) -> {
                 Map<Integer, Outcome> outcomes = new TreeMap<>();
                 topologies
                         .byEpoch()

@@ -93,7 +93,7 @@ public final class DataFormat {
     }
 
     /**
-     * Checks only the recorded format, which is all that concerns a node without a coordinator.
+     * Checks only the recorded format, which is all that matters to a node without a coordinator.
      *
      * @return whether a format is recorded
      * @throws StartException if it is not the current one

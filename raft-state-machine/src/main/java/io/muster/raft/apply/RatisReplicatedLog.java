@@ -90,7 +90,7 @@ public final class RatisReplicatedLog implements ReplicatedLog {
         if (!reply.isSuccess()) {
             return new Unknown(String.valueOf(reply.getException()));
         }
-        List<Verdict> verdicts = Verdicts.in(reply.getMessage());
+        List<Verdict> verdicts = VerdictsMessage.in(reply.getMessage());
         return verdicts.size() == entry.batches().size() ? new Applied(verdicts) : new Unknown("not applied here");
     }
 

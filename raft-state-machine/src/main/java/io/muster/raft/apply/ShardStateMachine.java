@@ -308,7 +308,7 @@ public final class ShardStateMachine extends BaseStateMachine {
                 readNodes();
             }
             updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
-            return CompletableFuture.completedFuture(new Verdicts(verdicts));
+            return CompletableFuture.completedFuture(new VerdictsMessage(verdicts));
         } catch (RuntimeException | Error e) {
             fatal(filter.applyFailureMessage(entry.getTerm(), entry.getIndex()), e);
             throw e;

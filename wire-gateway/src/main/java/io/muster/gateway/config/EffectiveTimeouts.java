@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
  * @param request how long after its arrival a request waits for earlier ones and is tried again
  * @param heartbeat how long a heartbeat waits for earlier requests
  * @param silence how long a reply waits for a silent broker
- * @param finishWithin see {@link GatewayConfig.ShortTimeouts#finishWithin}
+ * @param finishWithin see {@link GatewayConfig.RequestTimeouts#finishWithin}
  */
 public record EffectiveTimeouts(
         Duration lateAfter, Duration request, Duration heartbeat, Duration silence, Duration finishWithin) {

@@ -108,7 +108,7 @@ public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
         return !reset;
     }
 
-    /** {@link #check} by the time of the loop's latest check. */
+    /** Like {@link #check}, but uses the time of the loop's latest check. */
     boolean checkBacklog() {
         assert channel.eventLoop().inEventLoop();
 

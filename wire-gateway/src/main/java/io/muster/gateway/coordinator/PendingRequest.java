@@ -31,7 +31,7 @@ record PendingRequest(
         return !(question instanceof Question.Decide decide) || decide.wanted().getAsBoolean();
     }
 
-    /** Answers that the request was not carried out. Never under a lock, as {@link #abandon}. */
+    /** Answers that the request was not carried out. Like {@link #abandon}, never called under a lock. */
     void refuse(String message) {
         answer.accept(
                 new CoordinatorAnswer.Decided(new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, message)));

@@ -335,7 +335,7 @@ class KnownBrokersTest {
     }
 
     private static VirtualBrokers ports() {
-        return new VirtualBrokers("127.0.0.1", 1, id -> CompletableFuture.completedFuture(null), troubles -> {});
+        return new VirtualBrokers("127.0.0.1", 1, id -> CompletableFuture.completedFuture(null), warnings -> {});
     }
 
     private BrokerWatch watch(BrokerClient brokers) {

@@ -3,7 +3,7 @@ package io.muster.core.assignor.partition;
 import java.util.List;
 import java.util.Optional;
 
-/** All partition assignors, the standard one first. */
+/** All partition assignors, the default first. */
 public final class PartitionAssignors {
     private static final List<PartitionAssignor> ALL =
             List.of(new UniformPartitionAssignor(), new RangePartitionAssignor());

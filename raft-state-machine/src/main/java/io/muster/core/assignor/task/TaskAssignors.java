@@ -3,7 +3,7 @@ package io.muster.core.assignor.task;
 import java.util.List;
 import java.util.Optional;
 
-/** All task assignors, the default first.  */
+/** All task assignors, the default first. */
 public final class TaskAssignors {
     private static final List<TaskAssignor> ALL = List.of(new StickyTaskAssignor(), new HighlyAvailableTaskAssignor());
 

@@ -163,7 +163,7 @@ final class Commit {
         return answer;
     }
 
-    /** Upstream's answer to the request of {@link #PROBE_IDENTITY}, with this error wherever nothing but the identity was refused. */
+    /** Upstream's answer to a commit under {@link #PROBE_IDENTITY}, with this error wherever nothing but the identity was refused. */
     OffsetCommitResponseData refusal(Errors error, OffsetCommitResponseData response) {
         return answer(instead(error, response));
     }
@@ -177,8 +177,8 @@ final class Commit {
     }
 
     /**
-     * The commit without those partitions that upstream refused {@link #PROBE_IDENTITY} for another reason than its identity, which the
-     * coordinator then does not validate; empty if there are none, or no others.
+     * The commit without the partitions that the probe showed to be refused for another reason than its identity. The coordinator does
+     * not validate those. Empty if there are none, or no others.
      */
     Optional<Commit> withoutRejectedPartitions(OffsetCommitResponseData response) {
         Set<TopicPartition> rejected = response.topics().stream()
@@ -192,7 +192,7 @@ final class Commit {
     }
 
     /**
-     * Adds the topics whose id has no known name. A broker that knows ids is asked as {@link #PROBE_IDENTITY}, because the topic may exist and
+     * Adds the topics whose id has no known name. A broker that knows ids is asked under {@link #PROBE_IDENTITY}, because the topic may exist and
      * be hidden from the client. Otherwise they get UNKNOWN_TOPIC_ID.
      */
     CompletableFuture<OffsetCommitResponseData> withUnknownTopics(

@@ -73,7 +73,7 @@ public final class TopicNames {
 
     private static CompletableFuture<Stream<MetadataResponseTopic>> describe(
             ClientUpstream upstream, List<MetadataRequestTopic> topics) {
-        return Batches.ask(
+        return NameBatches.ask(
                         topics,
                         some -> upstream.call(
                                 ApiKeys.METADATA,

@@ -1,7 +1,7 @@
 package io.muster.gateway.kafka.permissions;
 
-import io.muster.gateway.kafka.offsets.Batches;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
+import io.muster.gateway.kafka.offsets.NameBatches;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -144,7 +144,7 @@ final class PermissionProbes {
         if (left.isEmpty()) {
             return CompletableFuture.completedFuture(left);
         }
-        return Batches.ask(List.copyOf(left), allowed).thenApply(batches -> {
+        return NameBatches.ask(List.copyOf(left), allowed).thenApply(batches -> {
             batches.forEach(batch -> batch.forEach(left::remove));
             return left;
         });

@@ -1,7 +1,7 @@
 package io.muster.gateway.kafka.permissions;
 
-import io.muster.gateway.kafka.offsets.Batches;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
+import io.muster.gateway.kafka.offsets.NameBatches;
 import io.muster.support.Futures;
 import java.util.Collection;
 import java.util.HashMap;
@@ -103,11 +103,12 @@ public final class Permissions {
         if (groupIds.isEmpty()) {
             return CompletableFuture.completedFuture(Map.of());
         }
-        return Batches.ask(groupIds.stream().distinct().toList(), this::access).thenApply(batches -> {
-            Map<String, GroupAccess> all = new HashMap<>();
-            batches.forEach(all::putAll);
-            return all;
-        });
+        return NameBatches.ask(groupIds.stream().distinct().toList(), this::access)
+                .thenApply(batches -> {
+                    Map<String, GroupAccess> all = new HashMap<>();
+                    batches.forEach(all::putAll);
+                    return all;
+                });
     }
 
     /** Why the client may not delete each of these groups or its offsets; NONE if it may. */
@@ -235,7 +236,7 @@ public final class Permissions {
     }
 
     private CompletableFuture<TopicAccess> metadata(Collection<String> topics, boolean withOperations) {
-        return Batches.ask(topics.stream().distinct().toList(), batch -> metadataOfBatch(batch, withOperations))
+        return NameBatches.ask(topics.stream().distinct().toList(), batch -> metadataOfBatch(batch, withOperations))
                 .thenApply(answers -> new TopicAccess(
                         answers.get(0).clusterAuthorizedOperations(),
                         answers.stream()

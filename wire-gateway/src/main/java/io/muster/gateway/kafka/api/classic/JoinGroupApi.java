@@ -30,7 +30,7 @@ import org.apache.kafka.common.protocol.Errors;
 final class JoinGroupApi implements Api {
     private static final short FIRST_THAT_LEARNS_ID = 4;
 
-    /** Errors that concern the group rather than the request or the client. */
+    /** Errors about the group rather than the request or the client. */
     private static final Set<Errors> ABOUT_THE_GROUP = Set.of(
             Errors.NONE, Errors.INCONSISTENT_GROUP_PROTOCOL, Errors.UNKNOWN_MEMBER_ID, Errors.GROUP_MAX_SIZE_REACHED);
 

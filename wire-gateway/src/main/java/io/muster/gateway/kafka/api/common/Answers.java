@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Answers that come from the coordinator. */
+/** Helps the APIs to turn the coordinator's responses into Kafka's. */
 public final class Answers {
     /** The timeout of a permission check; shorter than any session. */
     public static final Duration PERMISSION_TIMEOUT = Duration.ofSeconds(3);

@@ -31,7 +31,7 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.TopicP
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/** ConsumerGroupHeartbeat (KIP-848), decided in Raft on arrival; patterns are looked up on the client's connection. */
+/** ConsumerGroupHeartbeat (KIP-848), decided by the shard's leader; patterns are looked up on the client's connection. */
 final class ConsumerGroupHeartbeatApi implements Api {
     private final HeartbeatPipeline pipeline;
     private final PatternLookup patterns;

@@ -25,7 +25,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * StreamsGroupHeartbeat (KIP-1071), decided in Raft on arrival; missing internal topics are created on the client's connection, and
+ * StreamsGroupHeartbeat (KIP-1071), decided by the shard's leader; missing internal topics are created on the client's connection, and
  * ends of changelogs that a decision needs are read.
  */
 final class StreamsGroupHeartbeatApi implements Api {

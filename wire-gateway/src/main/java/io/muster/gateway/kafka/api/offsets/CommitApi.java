@@ -20,7 +20,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * An API that commits offsets: for a group that Muster owns, admitted in Raft and then stored upstream under the claim.
+ * An API that commits offsets: for a group that Muster owns, admitted by its coordinator and then stored upstream under the claim.
  *
  * @param <M> its requests
  */

@@ -6,10 +6,10 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /** The state machine's reply to an entry: a verdict per batch. Ratis hands it to the proposer in the same process, so it has no bytes. */
-record Verdicts(List<Verdict> list) implements Message {
+record VerdictsMessage(List<Verdict> list) implements Message {
     /** None if the entry was not applied here. */
     static List<Verdict> in(Message reply) {
-        return reply instanceof Verdicts verdicts ? verdicts.list() : List.of();
+        return reply instanceof VerdictsMessage verdicts ? verdicts.list() : List.of();
     }
 
     @Override

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param <I> the input
  * @param <T> the value, which must be immutable
  */
-public final class Derivation<I, T> {
+public final class CachedDerivation<I, T> {
     private final BiFunction<GroupDraft, I, T> compute;
 
     /** @param compute may read only its input, the draft's {@link KnownTopics} and the configs */
-    public Derivation(BiFunction<GroupDraft, I, T> compute) {
+    public CachedDerivation(BiFunction<GroupDraft, I, T> compute) {
         this.compute = compute;
     }
 
@@ -29,7 +29,7 @@ public final class Derivation<I, T> {
             return (T) known.value();
         }
         T value = compute.apply(draft, input);
-        Map<Derivation<?, ?>, Result> results =
+        Map<CachedDerivation<?, ?>, Result> results =
                 new HashMap<>(draft.memory().derived().validFor(draft));
         results.put(this, new Result(input, value));
         draft.remember(draft.memory().withDerived(new Results(Sources.of(draft), results)));
@@ -65,14 +65,14 @@ public final class Derivation<I, T> {
         public static final Results NONE = new Results(null, Map.of());
 
         private final @Nullable Sources sources;
-        private final Map<Derivation<?, ?>, Result> results;
+        private final Map<CachedDerivation<?, ?>, Result> results;
 
-        private Results(@Nullable Sources sources, Map<Derivation<?, ?>, Result> results) {
+        private Results(@Nullable Sources sources, Map<CachedDerivation<?, ?>, Result> results) {
             this.sources = sources;
             this.results = results;
         }
 
-        private Map<Derivation<?, ?>, Result> validFor(GroupDraft draft) {
+        private Map<CachedDerivation<?, ?>, Result> validFor(GroupDraft draft) {
             return sources != null && sources.areThoseOf(draft) ? results : Map.of();
         }
     }

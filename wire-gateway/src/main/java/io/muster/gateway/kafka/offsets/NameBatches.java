@@ -10,10 +10,10 @@ import java.util.function.Function;
  * Splits a question about a client's names into several requests to the broker. That bounds each answer, some of which take cubic
  * time to build and to decode if the names collide.
  */
-public final class Batches {
+public final class NameBatches {
     private static final int NAMES_PER_REQUEST = 250;
 
-    private Batches() {}
+    private NameBatches() {}
 
     /** Asks about all batches at once, and about one empty batch if there are no names. The answers are in order. */
     public static <N, A> CompletableFuture<List<A>> ask(List<N> names, Function<List<N>, CompletableFuture<A>> call) {
