@@ -5,7 +5,6 @@ import io.muster.cli.client.OutputOptions;
 import io.muster.cli.cluster.DoctorCommand.Row;
 import io.muster.gateway.check.BrokerCheck;
 import io.muster.gateway.check.BrokerReport;
-import io.muster.gateway.check.BrokerReport.Finding;
 import io.muster.gateway.check.BrokerReport.Verdict;
 import io.muster.gateway.check.CannotCheckException;
 import io.muster.gateway.config.UpstreamConfig;
@@ -119,7 +118,8 @@ public final class CheckBrokerCommand implements Callable<Integer> {
         long warnings = report.count(Verdict.WARNING);
         long skipped = report.count(Verdict.SKIPPED);
         List<Row> results = report.findings().stream()
-                .map(each -> new Row(each.check(), severityName(each), each.summary(), each.advice()))
+                .map(each -> new Row(
+                        each.check(), each.verdict().name().toLowerCase(Locale.ROOT), each.summary(), each.advice()))
                 .toList();
         return new Output(
                 "%s%nKafka cluster %s: %s problem(s), %s warning(s), %s skipped"
@@ -131,9 +131,5 @@ public final class CheckBrokerCommand implements Callable<Integer> {
                                 skipped),
                 new ReportJson(report.clusterId(), report.scratchName(), problems, warnings, skipped, results),
                 problems > 0 ? ClusterHealth.UNHEALTHY_EXIT : warnings + skipped > 0 ? DoctorCommand.WARNINGS_EXIT : 0);
-    }
-
-    private static String severityName(Finding finding) {
-        return finding.verdict().name().toLowerCase(Locale.ROOT);
     }
 }

@@ -44,18 +44,15 @@ public final class HostNames implements AutoCloseable {
 
     /** The addresses of a host, in the order in which to try them; never none. Completes on any thread. */
     public CompletableFuture<List<InetSocketAddress>> find(String host, int port) {
-        return find(host).thenApply(addresses -> failures.sort(withPort(addresses, port)));
+        return find(host)
+                .thenApply(addresses -> failures.sort(addresses.stream()
+                        .map(address -> new InetSocketAddress(address, port))
+                        .toList()));
     }
 
     /** Moves an address at which no connection could be made behind the host's others. */
     public void onFailure(InetSocketAddress address) {
         failures.onFailure(address);
-    }
-
-    private static List<InetSocketAddress> withPort(List<InetAddress> addresses, int port) {
-        return addresses.stream()
-                .map(address -> new InetSocketAddress(address, port))
-                .toList();
     }
 
     private CompletableFuture<List<InetAddress>> find(String host) {

@@ -45,14 +45,20 @@ public final class KafkaFrames {
                 .setRequestApiVersion(version)
                 .setClientId(clientId)
                 .setCorrelationId(correlationId);
-        return frame(header, api.requestHeaderVersion(version), body, version, ByteBuffer::allocate)
-                .flip();
+        short headerVersion = api.requestHeaderVersion(version);
+        try {
+            return frame(header, headerVersion, body, version, ByteBuffer::allocate)
+                    .flip();
+        } catch (RuntimeException e) {
+            // A client's unknown tagged fields may be out of order, or not fit this version. The copy has none.
+            return frame(header, headerVersion, body.duplicate(), version, ByteBuffer::allocate)
+                    .flip();
+        }
     }
 
     /** Skips the header of a response that has no length prefix. */
     public static void skipResponseHeader(ByteBuffer response, ApiKeys api, short version) {
-        ResponseHeaderData header = new ResponseHeaderData();
-        header.read(new ByteBufferAccessor(response), api.responseHeaderVersion(version));
+        new ResponseHeaderData().read(new ByteBufferAccessor(response), api.responseHeaderVersion(version));
     }
 
     /** Reads the body of a response. */
