@@ -28,7 +28,7 @@ final class DecisionOutcomes {
     static final String FAILED = "The coordinator failed to decide on the request; its log says why.";
     private static final Logger LOG = LoggerFactory.getLogger(DecisionOutcomes.class);
 
-    private final Term term;
+    private final TermExecutor term;
     private final GroupMailboxes mailboxes;
     private final LoadedGroups groups;
     private final GroupTimers timers;
@@ -37,7 +37,7 @@ final class DecisionOutcomes {
     private final ShardCounters counters;
 
     DecisionOutcomes(
-            Term term,
+            TermExecutor term,
             GroupMailboxes mailboxes,
             LoadedGroups groups,
             GroupTimers timers,
@@ -152,7 +152,7 @@ final class DecisionOutcomes {
             return;
         }
         // A timer of the group, or the outcome of an effect, is among what is dropped.
-        giveUp(mailbox, Term.RETRY_MILLIS);
+        giveUp(mailbox, TermExecutor.RETRY_MILLIS);
     }
 
     /** Reloads the groups, because their leader memory records effects that never started. */
@@ -163,7 +163,7 @@ final class DecisionOutcomes {
                     mailbox.markStale();
                 } else {
                     groups.unload(mailbox);
-                    term.schedule(Term.RETRY_MILLIS, () -> mailboxes.visit(mailbox.groupId()));
+                    term.schedule(TermExecutor.RETRY_MILLIS, () -> mailboxes.visit(mailbox.groupId()));
                 }
             });
         }

@@ -26,7 +26,7 @@ final class DecisionRounds {
     /** No further decision begins once the decisions since the last keep-alives have taken this long. */
     static final long MAX_TURN_MILLIS = 100;
 
-    private final Term term;
+    private final TermExecutor term;
     private final Clock clock;
     private final GroupMailboxes mailboxes;
     private final LoadedGroups groups;
@@ -41,7 +41,7 @@ final class DecisionRounds {
     private record Round(List<Proposed> changing, List<PendingReplies> quiet) {}
 
     DecisionRounds(
-            Term term,
+            TermExecutor term,
             Clock clock,
             GroupMailboxes mailboxes,
             LoadedGroups groups,

@@ -84,7 +84,9 @@ final class FailingGroups {
         Failures failures = byGroup.get(groupId);
         return failures == null
                 ? MAX_RETRY_MILLIS
-                : Math.max(Term.RETRY_MILLIS, Math.min(MAX_RETRY_MILLIS, failures.lastMillis - failures.firstMillis));
+                : Math.max(
+                        TermExecutor.RETRY_MILLIS,
+                        Math.min(MAX_RETRY_MILLIS, failures.lastMillis - failures.firstMillis));
     }
 
     /** Ordered by id. */

@@ -47,7 +47,7 @@ final class Leadership {
     private final StateBudget budget;
     private final ShardTopics topics;
     private final GroupMailboxes mailboxes;
-    private final Term term;
+    private final TermExecutor term;
     private final GroupTimers timers;
     private final GroupDirectory directory;
     private final OwnedGroupsAnnouncer owned;
@@ -82,7 +82,7 @@ final class Leadership {
         this.topics = topics;
         Clock clock = ports.clock();
         mailboxes = new GroupMailboxes(clock);
-        term = new Term(number, inbox, ports.timers(), mailboxes);
+        term = new TermExecutor(number, inbox, ports.timers(), mailboxes);
         timers = new GroupTimers(clock, ports.timers(), inbox::wakeUp);
         directory =
                 new GroupDirectory(ports.groups(), id -> ports.groups().load(id).replay(id, engine));
@@ -137,7 +137,7 @@ final class Leadership {
                     .setCause(cause)
                     .log("the first entry of this leadership could not be stored; it is tried again");
             mailboxes.refuseAll(GroupError.COORDINATOR_NOT_AVAILABLE, NOT_BEGUN);
-            term.schedule(Term.RETRY_MILLIS, this::proposeFirstChange);
+            term.schedule(TermExecutor.RETRY_MILLIS, this::proposeFirstChange);
         }
     }
 

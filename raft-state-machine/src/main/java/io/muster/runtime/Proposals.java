@@ -24,14 +24,14 @@ final class Proposals {
     /** A decision whose records are in flight. */
     record Proposed(GroupMailbox mailbox, PendingReplies replies, GroupBatch batch) {}
 
-    private final Term term;
+    private final TermExecutor term;
     private final ReplicatedLog log;
     private final LogicalClock logicalClock;
     private final DecisionOutcomes outcomes;
     private final ShardCounters counters;
 
     Proposals(
-            Term term,
+            TermExecutor term,
             ReplicatedLog log,
             LogicalClock logicalClock,
             DecisionOutcomes outcomes,
@@ -124,7 +124,7 @@ final class Proposals {
                     if (outcome instanceof Applied) {
                         uncertain.forEach(outcomes::endProposal);
                     } else {
-                        term.schedule(Term.RETRY_MILLIS, () -> settle(uncertain));
+                        term.schedule(TermExecutor.RETRY_MILLIS, () -> settle(uncertain));
                     }
                 }));
     }

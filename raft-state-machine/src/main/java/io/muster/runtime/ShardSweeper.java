@@ -29,7 +29,7 @@ final class ShardSweeper {
 
     private static final int MAX_HISTORIES_PER_SWEEP = 500;
 
-    private final Term term;
+    private final TermExecutor term;
     private final CoordinatorConfig config;
     private final ShardPorts ports;
     private final GroupMailboxes mailboxes;
@@ -37,7 +37,7 @@ final class ShardSweeper {
     /** The groups that do not exist, but have a claim or an expired history. */
     private record Remnants(List<String> claimed, List<String> expired) {}
 
-    ShardSweeper(Term term, CoordinatorConfig config, ShardPorts ports, GroupMailboxes mailboxes) {
+    ShardSweeper(TermExecutor term, CoordinatorConfig config, ShardPorts ports, GroupMailboxes mailboxes) {
         this.term = term;
         this.config = config;
         this.ports = ports;
@@ -55,7 +55,7 @@ final class ShardSweeper {
                         .addKeyValue("shard", term.inbox().shard())
                         .setCause(e)
                         .log("the shard's groups cannot be read");
-                term.execute(() -> term.schedule(Term.RETRY_MILLIS, () -> scan(scan, then)));
+                term.execute(() -> term.schedule(TermExecutor.RETRY_MILLIS, () -> scan(scan, then)));
             }
         });
     }
@@ -111,6 +111,6 @@ final class ShardSweeper {
         boolean more = remnants.expired().size() == MAX_HISTORIES_PER_SWEEP;
         long intervalMillis =
                 Math.min(MAX_SWEEP_INTERVAL_MILLIS, config.retention().historyMillis() / 10);
-        term.schedule(Math.max(Term.RETRY_MILLIS, more ? 0 : intervalMillis), this::sweep);
+        term.schedule(Math.max(TermExecutor.RETRY_MILLIS, more ? 0 : intervalMillis), this::sweep);
     }
 }

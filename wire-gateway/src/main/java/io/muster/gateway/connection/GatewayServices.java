@@ -11,7 +11,7 @@ import io.muster.gateway.frame.ClientMemory;
 import io.muster.gateway.kafka.ApiDispatcher;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
-import io.muster.gateway.kafka.offsets.GroupCoordinator;
+import io.muster.gateway.kafka.offsets.CommitCoordinator;
 import io.muster.gateway.kafka.offsets.OffsetRequests;
 import io.muster.gateway.kafka.offsets.TopicNames;
 import io.muster.gateway.kafka.order.ConnectionThread;
@@ -39,12 +39,12 @@ public record GatewayServices(
     public record Offsets(Coordinator coordinator, TopicNames topicNames) {
         /** @param fresh see {@link ClientSession#isFresh} */
         OffsetRequests of(ClientUpstream upstream, ConnectionThread thread, BooleanSupplier fresh) {
-            return new OffsetRequests(new CommitCoordinator(coordinator, fresh), upstream, topicNames, thread);
+            return new OffsetRequests(new WhileFresh(coordinator, fresh), upstream, topicNames, thread);
         }
     }
 
     /** Decides on commits. */
-    private record CommitCoordinator(Coordinator coordinator, BooleanSupplier fresh) implements GroupCoordinator {
+    private record WhileFresh(Coordinator coordinator, BooleanSupplier fresh) implements CommitCoordinator {
         @Override
         public CompletableFuture<Response> ask(Command command) {
             return coordinator.submit(command, () -> isWanted(command));

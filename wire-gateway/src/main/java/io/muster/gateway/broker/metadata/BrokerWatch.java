@@ -10,6 +10,7 @@ import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.support.Scheduler;
+import io.muster.support.ThreadOwner;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,7 @@ public final class BrokerWatch implements AutoCloseable {
     private final OutageLog outages;
     private final long periodMillis;
     private final Scheduler thread = new Scheduler("broker-watch");
+    private final ThreadOwner owner = new ThreadOwner();
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final Listener listener;
     private long answeredNanos = System.nanoTime();
@@ -96,6 +98,7 @@ public final class BrokerWatch implements AutoCloseable {
     }
 
     private void refresh() {
+        assert owner.isCurrent();
         Optional<ClusterView> view = Optional.empty();
         try {
             Optional<Answer> answer = askAny();

@@ -11,6 +11,7 @@ import io.muster.gateway.coordinator.TopicWatcher;
 import io.muster.runtime.port.TopicReport;
 import io.muster.support.RepeatFilter;
 import io.muster.support.Scheduler;
+import io.muster.support.ThreadOwner;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,6 +48,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     private static final long[] POLL_DELAYS_MILLIS = {0, 50, 150, 400, 1_000};
 
     private final Scheduler thread = new Scheduler("topic-poller");
+    private final ThreadOwner owner = new ThreadOwner();
     private final Map<TopicLease, Watch> watches = new HashMap<>();
     /** The portions that the current poll of all topics has yet to ask about. */
     private final Queue<List<String>> round = new ArrayDeque<>();
@@ -107,6 +109,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     }
 
     private void pollAll() {
+        assert owner.isCurrent();
         if (round.isEmpty()) {
             Set<String> names = new TreeSet<>();
             watches.values().forEach(watch -> names.addAll(watch.names()));
@@ -146,6 +149,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     }
 
     private void poll(TopicLease lease, List<String> portion, Set<String> deleted) {
+        assert owner.isCurrent();
         Watch watch = watches.get(lease);
         List<String> names = watch == null ? List.of() : watch.among(portion);
         if (watch == null || names.isEmpty()) {

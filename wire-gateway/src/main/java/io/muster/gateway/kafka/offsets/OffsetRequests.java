@@ -33,7 +33,7 @@ public final class OffsetRequests {
     private final ConnectionAdmissions admissions;
 
     public OffsetRequests(
-            GroupCoordinator coordinator, ClientUpstream upstream, TopicNames names, ConnectionThread thread) {
+            CommitCoordinator coordinator, ClientUpstream upstream, TopicNames names, ConnectionThread thread) {
         this.connectionId = thread.newId();
         this.coordinator = new RetryingCoordinator(coordinator, thread);
         this.admissions = new ConnectionAdmissions(

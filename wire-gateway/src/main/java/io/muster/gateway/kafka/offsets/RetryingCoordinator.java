@@ -25,10 +25,10 @@ final class RetryingCoordinator {
             new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, "The coordinator could not be asked.");
     private static final Backoff BACKOFF = new Backoff(20, 1_280);
 
-    private final GroupCoordinator coordinator;
+    private final CommitCoordinator coordinator;
     private final ConnectionThread thread;
 
-    RetryingCoordinator(GroupCoordinator coordinator, ConnectionThread thread) {
+    RetryingCoordinator(CommitCoordinator coordinator, ConnectionThread thread) {
         this.coordinator = coordinator;
         this.thread = thread;
     }

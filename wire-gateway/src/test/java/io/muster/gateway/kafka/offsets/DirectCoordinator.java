@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** A coordinator for a connection whose requests are always fresh, and that has no shard times. */
-public record DirectCoordinator(Function<Command, CompletableFuture<Response>> answers) implements GroupCoordinator {
+public record DirectCoordinator(Function<Command, CompletableFuture<Response>> answers) implements CommitCoordinator {
     @Override
     public CompletableFuture<Response> ask(Command command) {
         return answers.apply(command);

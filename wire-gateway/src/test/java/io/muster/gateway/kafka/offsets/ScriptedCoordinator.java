@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Holds admissions back until the test answers them. */
-final class ScriptedCoordinator implements GroupCoordinator {
+final class ScriptedCoordinator implements CommitCoordinator {
     private record Asked(CommitCommand.Admit admit, CompletableFuture<Response> answer) {}
 
     final List<CommitCommand.Settled> settled = new ArrayList<>();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Asks the group's coordinator in the Raft cluster. */
-public interface GroupCoordinator {
+public interface CommitCoordinator {
     /** The coordinator's answer. Commands about one group are decided in the order of these calls. */
     CompletableFuture<Response> ask(Command command);
 

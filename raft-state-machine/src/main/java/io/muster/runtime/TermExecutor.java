@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Runs the tasks of one {@link Leadership} on the shard's thread, and drops them once it has ended. Timers and gateways hold only this
  * object, so they do not keep the groups of an ended leadership in memory.
  */
-final class Term {
+final class TermExecutor {
     /** The delay before a failed step is tried again. */
     static final long RETRY_MILLIS = 1_000;
 
@@ -24,7 +24,7 @@ final class Term {
     /** Null once the leadership has ended. */
     private @Nullable GroupMailboxes mailboxes;
 
-    Term(long number, ShardInbox inbox, TimerService service, GroupMailboxes mailboxes) {
+    TermExecutor(long number, ShardInbox inbox, TimerService service, GroupMailboxes mailboxes) {
         this.number = number;
         this.inbox = inbox;
         this.service = service;
