@@ -1,6 +1,12 @@
 package io.muster.support;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -12,8 +18,10 @@ public final class AtomicFile {
     /** Returns when the content is on the disk. It is written to {@code NAME.tmp} first, so one thread may write a file at a time. */
     public static void write(Path file, byte[] content) throws IOException {
         Path unfinished = file.resolveSibling(file.getFileName() + ".tmp");
-        Files.write(unfinished, content);
-        FileTrees.forceOne(unfinished);
+        try (FileChannel out = FileChannel.open(unfinished, CREATE, TRUNCATE_EXISTING, WRITE)) {
+            Channels.newOutputStream(out).write(content);
+            out.force(true);
+        }
         move(unfinished, file);
     }
 

@@ -24,6 +24,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -123,9 +124,10 @@ final class BootstrapPortTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void hungDisk_keepsNoClientWaiting(@TempDir Path directory) throws Exception {
         // Given a write that lasts until the pipe is read
-        Path pipe = directory.resolve("ports.new");
+        Path pipe = directory.resolve("ports.tmp");
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
                 .isZero();
         GatewayLocation location = new GatewayLocation(
