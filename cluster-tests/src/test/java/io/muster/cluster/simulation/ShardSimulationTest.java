@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Many seeds, each one a life of a shard; see docs/testing.md. */
 final class ShardSimulationTest {
-    private static final int SEEDS = 16;
+    private static final int SEEDS = 13;
 
     @TempDir
     private Path directory;

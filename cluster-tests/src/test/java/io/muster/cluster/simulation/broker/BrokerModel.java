@@ -152,7 +152,11 @@ public final class BrokerModel {
         if (request instanceof TxnOffsetCommitRequestData commit) {
             return TxnOffsetCommitRequest.getErrorResponse(commit, error);
         }
-        return parsed(request, version).getErrorResponse(0, error.exception()).data();
+        // The copy has lists that may be changed, as a decoded response has.
+        return (ApiMessage) parsed(request, version)
+                .getErrorResponse(0, error.exception())
+                .data()
+                .duplicate();
     }
 
     private static AbstractRequest parsed(ApiMessage request, short version) {
