@@ -94,7 +94,7 @@ final class ArchitectureTest {
             "cli");
 
     @ArchTest
-    static void packages_importEarlierLayersOnly(JavaClasses classes) {
+    void packages_importEarlierLayersOnly(JavaClasses classes) {
         assertThat(classes.stream()
                         .flatMap(each -> each.getDirectDependenciesFromSelf().stream())
                         .filter(use -> isWritten(use.getOriginClass()) && isWritten(use.getTargetClass()))
@@ -106,7 +106,7 @@ final class ArchitectureTest {
     }
 
     @ArchTest
-    static void layers_nameEveryPackageOnce(JavaClasses classes) {
+    void layers_nameEveryPackageOnce(JavaClasses classes) {
         assertThat(LAYERS.stream().flatMap(ArchitectureTest::packagesOf))
                 .containsExactlyInAnyOrderElementsOf(classes.stream()
                         .filter(ArchitectureTest::isWritten)
@@ -129,7 +129,7 @@ final class ArchitectureTest {
                             .and(not(type(ValueCodec.class))));
 
     @ArchTest
-    static void libraries_areKnownInTheirPackagesOnly(JavaClasses classes) {
+    void libraries_areKnownInTheirPackagesOnly(JavaClasses classes) {
         checkUsers(classes, "org.rocksdb..", "storage");
         checkUsers(classes, "org.apache.ratis..", "raft..");
         checkUsers(classes, "org.apache.kafka..", "gateway.. quickstart");
