@@ -268,7 +268,12 @@ abstract class NewProtocolsContract {
     }
 
     private NumberedTopic topic(String name) throws Exception {
-        return new NumberedTopic(muster.bootstrap(), name, PARTITIONS, brokers().count());
+        NumberedTopic topic = new NumberedTopic(
+                muster.bootstrap(), name, PARTITIONS, brokers().count());
+        // Streams gives up on a missing source topic after two heartbeat intervals, which here is before Muster's next
+        // poll.
+        brokers().awaitTopic(name, PARTITIONS);
+        return topic;
     }
 
     private int gatewayPort(int brokerId) {

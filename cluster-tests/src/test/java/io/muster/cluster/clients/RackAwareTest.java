@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
-import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.rpc.proto.AdminWire.GroupHistoryEntry;
@@ -22,10 +21,6 @@ import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.message.MetadataRequestData;
-import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
-import org.apache.kafka.common.message.MetadataResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -54,7 +49,7 @@ class RackAwareTest {
                 KafkaConsumer<String, String> second = consumer(muster, "rack-1")) {
             // Given
             admin.createTopics(List.of(new NewTopic(TOPIC, REPLICAS))).all().get();
-            awaitTopicOnEachBroker();
+            KAFKA.brokers().awaitTopic(TOPIC, REPLICAS.size());
             first.subscribe(List.of(TOPIC));
             awaitPartitions(List.of(first), List.of(Set.of(0, 1, 2, 3)));
 
@@ -93,28 +88,6 @@ class RackAwareTest {
             assertThat(history)
                     .extracting(GroupHistoryEntry::getReason, GroupHistoryEntry::getDetail)
                     .contains(tuple("TOPICS_CHANGED", TOPIC + " has replicas in other racks"));
-        }
-    }
-
-    /** The controller answers first. A member that joined before a broker has the topic would add an entry to the history. */
-    private static void awaitTopicOnEachBroker() {
-        MetadataRequestData request = new MetadataRequestData()
-                .setAllowAutoTopicCreation(false)
-                .setTopics(List.of(new MetadataRequestTopic().setName(TOPIC)));
-        for (int id = 0; id < KAFKA.brokers().count(); id++) {
-            try (RawKafka broker = new RawKafka(KAFKA.brokers().port(id))) {
-                Awaitility.await("broker " + id + " has the topic")
-                        .atMost(LIMIT)
-                        .until(
-                                () -> broker.call(ApiKeys.METADATA, 12, request, MetadataResponseData.class),
-                                answer -> answer.brokers().size()
-                                                == KAFKA.brokers().count()
-                                        && answer.topics()
-                                                        .find(TOPIC)
-                                                        .partitions()
-                                                        .size()
-                                                == REPLICAS.size());
-            }
         }
     }
 

@@ -21,6 +21,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
+import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.utils.Utils;
 import org.awaitility.Awaitility;
@@ -106,6 +109,27 @@ public final class KafkaBrokers implements AutoCloseable {
 
     public long pid(int id) {
         return process(id).pid();
+    }
+
+    /** Waits until each broker has a new topic. The controller answers first, and a member that joins sooner finds it missing. */
+    public void awaitTopic(String name, int partitions) {
+        MetadataRequestData request = new MetadataRequestData()
+                .setAllowAutoTopicCreation(false)
+                .setTopics(List.of(new MetadataRequestTopic().setName(name)));
+        for (int id = 0; id < count(); id++) {
+            try (RawKafka broker = new RawKafka(port(id))) {
+                Awaitility.await("broker " + id + " has the topic " + name)
+                        .atMost(START_LIMIT)
+                        .until(
+                                () -> broker.call(ApiKeys.METADATA, 9, request, MetadataResponseData.class),
+                                answer -> answer.brokers().size() == count()
+                                        && answer.topics()
+                                                        .find(name)
+                                                        .partitions()
+                                                        .size()
+                                                == partitions);
+            }
+        }
     }
 
     /** The broker that is the active controller. */
