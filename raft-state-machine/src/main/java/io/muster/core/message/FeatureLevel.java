@@ -43,8 +43,11 @@ public final class FeatureLevel {
     /** The level from which a Streams group remembers the tasks of processes that have left. */
     public static final int FORMER_PROCESSES = 6;
 
+    /** The level from which Muster numbers the topologies of a Streams group whose clients send no topology epoch. */
+    public static final int TOPOLOGY_VERSIONS = 7;
+
     /** The highest level that this version reads. */
-    public static final int SUPPORTED = 6;
+    public static final int SUPPORTED = 7;
 
     private FeatureLevel() {}
 
