@@ -5,11 +5,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Measures the longest time in which a consumer got no record of some partition. Any thread. */
-final class ReadGaps {
+public final class ReadGaps {
     private final Map<Integer, Long> lastReadNanos = new HashMap<>();
     private long longestNanos;
 
-    synchronized void read(int partition) {
+    public synchronized void read(int partition) {
         long now = System.nanoTime();
         Long last = lastReadNanos.put(partition, now);
         if (last != null) {
@@ -22,7 +22,7 @@ final class ReadGaps {
     }
 
     /** The longest gap that has ended since the last call. */
-    synchronized Duration takeLongest() {
+    public synchronized Duration takeLongest() {
         Duration longest = Duration.ofNanos(longestNanos);
         longestNanos = 0;
         return longest;

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The older releases of Kafka Streams that have the streams protocol. The profile {@code full} copies their jars to {@code target}. */
-enum StreamsRelease {
+public enum StreamsRelease {
     /** Has the protocol as early access. */
     V4_1("4.1"),
     V4_2("4.2"),
@@ -21,12 +21,12 @@ enum StreamsRelease {
     }
 
     /** For example {@code 4.1}. */
-    String number() {
+    public String number() {
         return number;
     }
 
     /** The tests' class path, with this release in place of all of Kafka's jars. */
-    String classPath() throws IOException {
+    public String classPath() throws IOException {
         Path directory = Path.of("target", "streams-" + number).toAbsolutePath();
         if (!Files.isDirectory(directory)) {
             throw new IOException(directory + " is missing: build with -Pfull");

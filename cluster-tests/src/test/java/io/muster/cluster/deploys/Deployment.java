@@ -1,0 +1,316 @@
+package io.muster.cluster.deploys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.cluster.clients.NumberedTopic;
+import io.muster.cluster.nodes.AdminRun;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.StreamsGroupDescription;
+import org.apache.kafka.common.GroupState;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.awaitility.core.ConditionTimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An application under {@link Load}, with the steps of a deploy. Pods of the same name share a state directory, as in a StatefulSet.
+ * Their journals and logs stay in {@code target/deploys}.
+ */
+final class Deployment implements AutoCloseable {
+    /** The nodes' settings. */
+    static final String SETTINGS = """
+            coordinator:
+              streams:
+                sessionTimeout: 10s
+                minSessionTimeout: 10s
+                heartbeatInterval: 500ms
+                minHeartbeatInterval: 500ms
+                initialRebalanceDelay: 0ms
+                numStandbyReplicas: 1
+                taskOffsetInterval: 1s
+            """;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Deployment.class);
+    private static final Duration LIMIT = Duration.ofSeconds(Long.getLong("deploys.limitSeconds", 120));
+    private static final Pattern APPROVE = Pattern.compile("muster (groups topology approve \\S+ \\d+)");
+
+    private final String id;
+    private final Operator operator;
+    private final Path stateDir;
+    private final Path journals;
+    private final Load load;
+    private final Admin admin;
+    private final Map<String, Pod> pods = new TreeMap<>();
+    private final List<Pod> started = new ArrayList<>();
+    private Function<String, Pod.Launcher> launchers = name -> Pod.Launcher.IN_THIS_JVM;
+    private boolean isStatic;
+
+    Deployment(String id, String brokers, Operator operator, Path stateDir)
+            throws ExecutionException, InterruptedException, IOException {
+        this.id = id;
+        this.operator = operator;
+        this.stateDir = stateDir;
+        this.journals = Files.createTempDirectory(
+                Files.createDirectories(Path.of("target", "deploys").toAbsolutePath()), id + "-");
+        for (String topic : List.of(topics().input(), topics().secondInput(), topics().output())) {
+            NumberedTopic.create(brokers, topic, Release.PARTITIONS, 1);
+        }
+        this.load = new Load(brokers, topics());
+        this.admin = Admin.create(Map.of("bootstrap.servers", operator.bootstrap()));
+    }
+
+    Release.Topics topics() {
+        return new Release.Topics(id);
+    }
+
+    Load load() {
+        return load;
+    }
+
+    /** Chooses by its name how each later pod runs. */
+    void launchWith(Function<String, Pod.Launcher> launchers) {
+        this.launchers = launchers;
+    }
+
+    /** Later pods have their name as {@code group.instance.id}. */
+    void useStaticMembers() {
+        isStatic = true;
+    }
+
+    /** Starts the first release, and waits until it is settled. Pauses count from then on. */
+    void begin(String... names) {
+        List.of(names).forEach(name -> start(name, Release.FIRST));
+        awaitSettled(Release.FIRST);
+        load.takeLongestPause();
+    }
+
+    /** Returns at once. */
+    void start(String name, Release release) {
+        assertThat(pods).doesNotContainKey(name);
+        Map<String, String> settings = new HashMap<>();
+        settings.put("application.id", id);
+        settings.put("bootstrap.servers", operator.bootstrap());
+        settings.put("client.id", id + "-" + name);
+        settings.put("state.dir", stateDir.resolve(name).toString());
+        if (isStatic) {
+            settings.put("group.instance.id", name);
+        }
+        Journal journal = new Journal(journals.resolve("%02d-%s-%s".formatted(started.size(), name, release)));
+        Pod pod = launchers.apply(name).start(release, journal, settings);
+        pods.put(name, pod);
+        started.add(pod);
+    }
+
+    void stop(String name) {
+        Pod pod = pods.remove(name);
+        pod.stop();
+        assertThat(pod.failure()).as("failure of %s", pod).isEmpty();
+        if (isStatic) {
+            // A client does not wait for the answer to its leave, and its successor must not overtake it.
+            await(
+                    name + " is away",
+                    () -> describe().members().stream()
+                            .filter(member -> member.instanceId().orElseThrow().startsWith(name))
+                            .allMatch(member -> member.memberEpoch() < 0));
+        }
+    }
+
+    void kill(String name) {
+        pods.remove(name).kill();
+    }
+
+    /** Replaces one pod after the other, each as soon as the previous one is ready and every partition has made progress. */
+    void roll(Release release, String... names) {
+        for (String name : names) {
+            stop(name);
+            start(name, release);
+            awaitReady();
+        }
+    }
+
+    /** Replaces a pod, and kills Muster's leader while its tasks move. */
+    void rollThroughFailOver(Release release, String name) {
+        stop(name);
+        start(name, release);
+        operator.killLeader();
+        awaitReady();
+    }
+
+    /** Starts a pod that Muster must refuse, and returns what it died of. */
+    String startRefused(String name, Release release) {
+        start(name, release);
+        String failure = awaitFailure(name);
+        assertThat(started.get(started.size() - 1).tenures()).isEmpty();
+        return failure;
+    }
+
+    String awaitFailure(String name) {
+        Pod pod = pods.remove(name);
+        await(name + " fails", () -> pod.failure().isPresent());
+        pod.stop();
+        LOG.warn("{}", pod);
+        return pod.failure().orElseThrow();
+    }
+
+    /** Runs the command that a refusal names. */
+    void approve(String refusal) {
+        Matcher command = APPROVE.matcher(refusal);
+        assertThat(command.find()).as(refusal).isTrue();
+        succeed(command.group(1));
+    }
+
+    void rollBack() {
+        succeed("groups topology rollback " + id);
+    }
+
+    /** What {@code muster groups topology} shows. */
+    JsonNode topology() {
+        try {
+            return new ObjectMapper()
+                    .readTree(operator.run("groups topology " + id + " -o json").output());
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    int currentVersion() {
+        return topology().required("currentVersion").asInt();
+    }
+
+    /** Waits until all pods run, and then until a record that is written to each partition has been counted. */
+    void awaitReady() {
+        await("all pods run", () -> pods.values().stream().allMatch(Pod::isRunning));
+        int next = load.rounds() + 1;
+        await("every partition makes progress", () -> load.hasReached(next));
+    }
+
+    /** Waits until the pod works on a partition of this topic. */
+    void awaitReading(String name, String topic) {
+        await(
+                name + " reads " + topic,
+                () -> pods.get(name).partitions().stream().anyMatch(partition -> partition.startsWith(topic)));
+    }
+
+    /** Waits until the group is stable, each partition of the release has a reader, and each store a standby if there are two pods. */
+    void awaitSettled(Release release) {
+        List<String> partitions = release.sources(topics()).stream()
+                .flatMap(topic -> IntStream.range(0, Release.PARTITIONS).mapToObj(number -> topic + "-" + number))
+                .toList();
+        await(
+                release + " is settled",
+                () -> pods.values().stream()
+                                .flatMap(pod -> pod.partitions().stream())
+                                .toList()
+                                .containsAll(partitions)
+                        && isStable());
+        awaitReady();
+    }
+
+    private boolean isStable() throws ExecutionException, InterruptedException {
+        StreamsGroupDescription group = describe();
+        int standbys = group.members().stream()
+                .flatMap(member -> member.assignment().standbyTasks().stream())
+                .mapToInt(tasks -> tasks.partitions().size())
+                .sum();
+        return group.groupState() == GroupState.STABLE
+                && group.members().size() == pods.size()
+                && (pods.size() == 1 || standbys == Release.PARTITIONS);
+    }
+
+    private StreamsGroupDescription describe() throws ExecutionException, InterruptedException {
+        return admin.describeStreamsGroups(List.of(id)).all().get().get(id);
+    }
+
+    /** Pauses the load, and waits until all of it is counted. */
+    void awaitExactCounts() {
+        load.pause();
+        await("the last round is counted", () -> load.hasReached(load.rounds()));
+        load.assertExact();
+    }
+
+    /** Checks the whole deploy, which must have ended with this release and version, and prints its longest pause. */
+    void finish(Release release, int version) {
+        awaitSettled(release);
+        awaitExactCounts();
+        assertOneOwnerAtATime();
+        assertThat(currentVersion()).isEqualTo(version);
+        LOG.warn(
+                "{}: {} records counted exactly, longest pause of a partition {} ms",
+                id,
+                load.rounds() * Load.KEYS,
+                load.takeLongestPause().toMillis());
+    }
+
+    /** No two pods read a partition, or wrote a partition of a changelog, at the same time. */
+    private void assertOneOwnerAtATime() {
+        started.stream()
+                .flatMap(pod -> pod.tenures().stream())
+                .sorted(Comparator.comparing(Pod.Tenure::from))
+                .collect(Collectors.groupingBy(Pod.Tenure::partition))
+                .forEach((partition, tenures) -> {
+                    for (int i = 1; i < tenures.size(); i++) {
+                        assertThat(tenures.get(i).from())
+                                .as("%s follows %s", tenures.get(i), tenures.get(i - 1))
+                                .isAfterOrEqualTo(tenures.get(i - 1).to());
+                    }
+                });
+    }
+
+    private void succeed(String command) {
+        AdminRun run = operator.run(command);
+        assertThat(run.exit()).as(run.output()).isZero();
+    }
+
+    void await(String what, Callable<Boolean> condition) {
+        ConditionFactory wait = Awaitility.await(what)
+                .atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(100))
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .ignoreException(ExecutionException.class)
+                .failFast(() -> pods.values()
+                        .forEach(pod -> assertThat(pod.failure())
+                                .as("failure of %s", pod)
+                                .isEmpty()));
+        try {
+            wait.until(condition);
+        } catch (ConditionTimeoutException e) {
+            throw new AssertionError(id + ": timed out until " + what + "\n" + diagnosis(), e);
+        }
+    }
+
+    private String diagnosis() {
+        return pods.values().stream().map(pod -> pod + "\n").collect(Collectors.joining())
+                + operator.run("groups explain " + id).output()
+                + operator.run("groups history " + id).output();
+    }
+
+    @Override
+    public void close() {
+        started.forEach(Pod::kill);
+        load.close();
+        admin.close(Duration.ZERO);
+    }
+}

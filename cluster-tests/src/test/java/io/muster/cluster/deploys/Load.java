@@ -1,0 +1,175 @@
+package io.muster.cluster.deploys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.cluster.clients.ReadGaps;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/**
+ * Feeds an application 400 records a second and follows its committed output, both directly on the brokers. The input comes in
+ * rounds: one record for each key, whose value is the round's number. A key has the same partition number in every topic.
+ */
+final class Load implements AutoCloseable {
+    static final int KEYS = 20;
+
+    private static final long ROUND_MILLIS = 50;
+
+    private record Output(int round, int count) {}
+
+    private final String brokers;
+    private final Release.Topics topics;
+    private final KafkaProducer<String, String> producer;
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(2);
+    private final ScheduledFuture<?> writing;
+    private final CompletableFuture<Void> reading;
+    private final AtomicInteger rounds = new AtomicInteger();
+    private final Map<String, List<Output>> outputs = new TreeMap<>();
+    private final ReadGaps gaps = new ReadGaps();
+    private boolean isPaused;
+
+    Load(String brokers, Release.Topics topics) {
+        this.brokers = brokers;
+        this.topics = topics;
+        this.producer = producer(Map.of());
+        this.writing = threads.scheduleWithFixedDelay(this::write, 0, ROUND_MILLIS, TimeUnit.MILLISECONDS);
+        this.reading = CompletableFuture.runAsync(this::read, threads);
+    }
+
+    /** How many rounds have been written. */
+    int rounds() {
+        return rounds.get();
+    }
+
+    void pause() {
+        synchronized (producer) {
+            isPaused = true;
+        }
+    }
+
+    void resume() {
+        synchronized (producer) {
+            isPaused = false;
+        }
+    }
+
+    /** Writes a round to the repartition topic, as subtopology 0 would, and leaves its transaction open. */
+    Producer<String, String> beginRepartitionedRound() {
+        KafkaProducer<String, String> writer = producer(Map.of("transactional.id", topics.applicationId() + "-load"));
+        writer.initTransactions();
+        writer.beginTransaction();
+        writeRound(writer, topics.repartition());
+        writer.flush();
+        return writer;
+    }
+
+    /** Whether every key has an output for this round or a later one. */
+    synchronized boolean hasReached(int round) {
+        if (reading.isDone()) {
+            reading.join();
+        }
+        assertThat(writing.isDone()).as("the writer has failed").isFalse();
+        return outputs.size() == KEYS
+                && outputs.values().stream()
+                        .allMatch(ofKey -> ofKey.stream().anyMatch(output -> output.round() >= round));
+    }
+
+    /** Every key has each round once, and its counts go up by one from 1. */
+    synchronized void assertExact() {
+        List<Integer> expected = IntStream.rangeClosed(1, rounds()).boxed().toList();
+        assertThat(outputs).hasSize(KEYS);
+        outputs.forEach((key, ofKey) -> {
+            assertSequence(
+                    "rounds of " + key,
+                    ofKey.stream().map(Output::round).sorted().toList(),
+                    expected);
+            assertSequence("counts of " + key, ofKey.stream().map(Output::count).toList(), expected);
+        });
+    }
+
+    private static void assertSequence(String what, List<Integer> actual, List<Integer> expected) {
+        for (int i = 0; i < Math.min(actual.size(), expected.size()); i++) {
+            assertThat(actual.get(i)).as(what).isEqualTo(expected.get(i));
+        }
+        assertThat(actual.size()).as("number of " + what).isEqualTo(expected.size());
+    }
+
+    /** The longest time without committed output of some partition, since the last call. */
+    Duration takeLongestPause() {
+        return gaps.takeLongest();
+    }
+
+    private void write() {
+        synchronized (producer) {
+            if (!isPaused) {
+                writeRound(producer, topics.input());
+            }
+        }
+    }
+
+    private void writeRound(Producer<String, String> writer, String topic) {
+        String round = Integer.toString(rounds.incrementAndGet());
+        for (int key = 0; key < KEYS; key++) {
+            var unused = writer.send(new ProducerRecord<>(topic, "key-" + key, round));
+        }
+    }
+
+    private void read() {
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
+                Map.of(
+                        "bootstrap.servers", brokers,
+                        "isolation.level", "read_committed",
+                        "auto.offset.reset", "earliest"),
+                new StringDeserializer(),
+                new StringDeserializer())) {
+            consumer.assign(IntStream.range(0, Release.PARTITIONS)
+                    .mapToObj(partition -> new TopicPartition(topics.output(), partition))
+                    .toList());
+            while (!threads.isShutdown()) {
+                consumer.poll(Duration.ofMillis(100)).forEach(this::onOutput);
+            }
+        }
+    }
+
+    private synchronized void onOutput(ConsumerRecord<String, String> record) {
+        String[] numbers = record.value().split(":");
+        outputs.computeIfAbsent(record.key(), key -> new ArrayList<>())
+                .add(new Output(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1])));
+        gaps.read(record.partition());
+    }
+
+    /** One batch at a time, because a broker may refuse the first one of a new topic. */
+    private KafkaProducer<String, String> producer(Map<String, String> more) {
+        Map<String, Object> settings = new HashMap<>(more);
+        settings.put("bootstrap.servers", brokers);
+        settings.put("max.in.flight.requests.per.connection", 1);
+        return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+    }
+
+    @Override
+    public void close() {
+        pause();
+        threads.shutdown();
+        producer.close();
+        reading.join();
+    }
+}

@@ -1,0 +1,174 @@
+package io.muster.cluster.deploys;
+
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.Topology;
+import org.apache.kafka.streams.kstream.KStream;
+import org.apache.kafka.streams.kstream.Materialized;
+import org.apache.kafka.streams.kstream.Repartitioned;
+import org.apache.kafka.streams.processor.api.FixedKeyProcessor;
+import org.apache.kafka.streams.processor.api.FixedKeyProcessorContext;
+import org.apache.kafka.streams.processor.api.FixedKeyRecord;
+import org.apache.kafka.streams.state.KeyValueStore;
+import org.apache.kafka.streams.state.Stores;
+
+/**
+ * The releases of an application that counts the records of each key. For each record it writes {@code VALUE:COUNT}. All releases
+ * are described by how they differ from the first, and use only what Kafka Streams 4.1 has.
+ */
+enum Release {
+    /** Subtopology 0 writes the input to a repartition topic, and subtopology 1 counts it. */
+    FIRST,
+    /** Wants other configs for its internal topics. */
+    OTHER_TOPIC_CONFIGS,
+    /** Adds a store to subtopology 1, and subtopology 2 for a second input. */
+    EXTENDED,
+    /** Has the topology of {@link #EXTENDED}, and throws once it has counted some records. */
+    FAULTY,
+    /** Reads the second input in subtopology 0, so the other ids shift. */
+    SHIFTED,
+    RENAMED_STORE,
+    /** Counts in subtopology 0, with the same store. */
+    WITHOUT_REPARTITION,
+    /** Wants more partitions than the repartition topic has. */
+    MORE_PARTITIONS;
+
+    static final int PARTITIONS = 3;
+    static final String FAULT = "a bug in the new release";
+
+    private static final int RECORDS_BEFORE_FAULT = 50;
+
+    /** Has the names of one application's topics. */
+    record Topics(String applicationId) {
+        String input() {
+            return applicationId + ".input";
+        }
+
+        String secondInput() {
+            return applicationId + ".second-input";
+        }
+
+        String output() {
+            return applicationId + ".output";
+        }
+
+        String repartition() {
+            return applicationId + "-by-key-repartition";
+        }
+
+        String changelog(String store) {
+            return applicationId + "-" + store + "-changelog";
+        }
+    }
+
+    Map<String, String> settings() {
+        return this == OTHER_TOPIC_CONFIGS ? Map.of("topic.segment.ms", "3600000") : Map.of();
+    }
+
+    /** The topics of which each partition needs a reader. */
+    List<String> sources(Topics topics) {
+        return switch (this) {
+            case FIRST, OTHER_TOPIC_CONFIGS, RENAMED_STORE, MORE_PARTITIONS ->
+                List.of(topics.input(), topics.repartition());
+            case EXTENDED, FAULTY, SHIFTED -> List.of(topics.input(), topics.repartition(), topics.secondInput());
+            case WITHOUT_REPARTITION -> List.of(topics.input());
+        };
+    }
+
+    /** @param journal is told when a task starts and stops to read a partition or to write a changelog */
+    Topology topology(Topics topics, Journal journal) {
+        StreamsBuilder builder = new StreamsBuilder();
+        if (this == SHIFTED) {
+            readSecondInput(builder, topics, journal);
+        }
+        KStream<String, String> records =
+                builder.<String, String>stream(topics.input()).processValues(() -> new Watch(topics.input(), journal));
+        if (this != WITHOUT_REPARTITION) {
+            Repartitioned<String, String> byKey = Repartitioned.as("by-key");
+            records = records.repartition(
+                            this == MORE_PARTITIONS ? byKey.withNumberOfPartitions(PARTITIONS + 2) : byKey)
+                    .processValues(() -> new Watch(topics.repartition(), journal));
+        }
+        String store = this == RENAMED_STORE ? "totals" : "counts";
+        builder.addStateStore(
+                Stores.keyValueStoreBuilder(Stores.persistentKeyValueStore(store), Serdes.String(), Serdes.Long()));
+        records.processValues(() -> new Watch(topics.changelog(store), journal))
+                .processValues(() -> new Count(store, this == FAULTY), store)
+                .to(topics.output());
+        if (this == EXTENDED || this == FAULTY) {
+            records.groupByKey().reduce((earlier, later) -> later, Materialized.as("latest"));
+            readSecondInput(builder, topics, journal);
+        }
+        return builder.build();
+    }
+
+    private static void readSecondInput(StreamsBuilder builder, Topics topics, Journal journal) {
+        builder.<String, String>stream(topics.secondInput())
+                .processValues(() -> new Watch(topics.secondInput(), journal));
+    }
+
+    /** Streams initializes a processor when its task starts to run, and closes it before the task is given up. */
+    private static final class Watch implements FixedKeyProcessor<String, String, String> {
+        private final String topic;
+        private final Journal journal;
+        private FixedKeyProcessorContext<String, String> context;
+
+        Watch(String topic, Journal journal) {
+            this.topic = topic;
+            this.journal = journal;
+        }
+
+        @Override
+        public void init(FixedKeyProcessorContext<String, String> context) {
+            this.context = context;
+            journal.write(Journal.Kind.OPENED, partition());
+        }
+
+        @Override
+        public void process(FixedKeyRecord<String, String> record) {
+            context.forward(record);
+        }
+
+        @Override
+        public void close() {
+            if (context != null) {
+                journal.write(Journal.Kind.CLOSED, partition());
+            }
+        }
+
+        private String partition() {
+            return topic + "-" + context.taskId().partition();
+        }
+    }
+
+    private static final class Count implements FixedKeyProcessor<String, String, String> {
+        private final String store;
+        private final boolean isFaulty;
+        private FixedKeyProcessorContext<String, String> context;
+        private int processed;
+
+        Count(String store, boolean isFaulty) {
+            this.store = store;
+            this.isFaulty = isFaulty;
+        }
+
+        @Override
+        public void init(FixedKeyProcessorContext<String, String> context) {
+            this.context = context;
+        }
+
+        @Override
+        public void process(FixedKeyRecord<String, String> record) {
+            KeyValueStore<String, Long> counts = context.getStateStore(store);
+            Long before = counts.get(record.key());
+            long count = before == null ? 1 : before + 1;
+            counts.put(record.key(), count);
+            context.forward(record.withValue(record.value() + ":" + count));
+            if (isFaulty && ++processed > RECORDS_BEFORE_FAULT) {
+                throw new IllegalStateException(FAULT);
+            }
+        }
+    }
+}

@@ -1,0 +1,202 @@
+package io.muster.cluster.deploys;
+
+import static io.muster.cluster.deploys.Release.EXTENDED;
+import static io.muster.cluster.deploys.Release.FAULTY;
+import static io.muster.cluster.deploys.Release.FIRST;
+import static io.muster.cluster.deploys.Release.MORE_PARTITIONS;
+import static io.muster.cluster.deploys.Release.OTHER_TOPIC_CONFIGS;
+import static io.muster.cluster.deploys.Release.RENAMED_STORE;
+import static io.muster.cluster.deploys.Release.SHIFTED;
+import static io.muster.cluster.deploys.Release.WITHOUT_REPARTITION;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.cluster.kafka.KafkaBrokers;
+import io.muster.cluster.nodes.MusterCluster;
+import java.nio.file.Path;
+import org.apache.kafka.clients.producer.Producer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * An application with state, standbys and {@code exactly_once_v2} gets each kind of new release by a rolling deploy, under load and
+ * while Muster's leader is killed. {@link Deployment#finish} checks that the counts are exact and that no partition had two readers.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class RollingDeployContract {
+    private static final String REFUSED = "StreamsInvalidTopologyEpochException";
+
+    private MusterCluster muster;
+    private Operator operator;
+
+    abstract KafkaBrokers brokers();
+
+    /** How the pod of this name runs. */
+    Pod.Launcher launcher(String name) {
+        return Pod.Launcher.IN_THIS_JVM;
+    }
+
+    @BeforeAll
+    void start() {
+        muster = MusterCluster.start(brokers(), Deployment.SETTINGS);
+        operator = new Operator(muster);
+    }
+
+    @AfterAll
+    void stop() {
+        muster.close();
+    }
+
+    @Test
+    void otherTopicConfigs_areTheSameVersion(@TempDir Path stateDir) throws Exception {
+        try (Deployment deployment = begin("topic-configs", stateDir, "a", "b")) {
+            deployment.rollThroughFailOver(OTHER_TOPIC_CONFIGS, "a");
+            deployment.roll(OTHER_TOPIC_CONFIGS, "b");
+
+            deployment.finish(OTHER_TOPIC_CONFIGS, 0);
+        }
+    }
+
+    @Test
+    void compatibleRelease_withAnOldPodThatRestartsInMidRoll_becomesTheNextVersion(@TempDir Path stateDir)
+            throws Exception {
+        try (Deployment deployment = begin("compatible", stateDir, "a", "b", "c")) {
+            deployment.roll(EXTENDED, "a");
+            deployment.awaitReading("a", deployment.topics().secondInput());
+
+            deployment.roll(FIRST, "c");
+            assertThat(deployment.currentVersion()).isOne();
+
+            deployment.rollThroughFailOver(EXTENDED, "b");
+            deployment.roll(EXTENDED, "c");
+            deployment.finish(EXTENDED, 1);
+        }
+    }
+
+    @Test
+    void canary_thatThrows_leavesItsTasksToTheOldPods(@TempDir Path stateDir) throws Exception {
+        try (Deployment deployment = begin("canary-throws", stateDir, "a", "b")) {
+            deployment.stop("a");
+            deployment.start("a", FAULTY);
+            assertThat(deployment.awaitFailure("a")).contains(Release.FAULT);
+            operator.killLeader();
+
+            deployment.awaitReady();
+            deployment.await("the group goes back", () -> deployment.currentVersion() == 0);
+            deployment.finish(FIRST, 0);
+        }
+    }
+
+    @Test
+    void canary_thatIsKilled_leavesItsTasksToTheOldPods(@TempDir Path stateDir) throws Exception {
+        try (Deployment deployment = begin("canary-killed", stateDir, "a", "b")) {
+            deployment.launchWith(name -> Pod.Launcher.IN_OWN_JVM);
+            deployment.start("canary", EXTENDED);
+            deployment.awaitReading("canary", deployment.topics().repartition());
+            deployment.awaitReady();
+
+            deployment.kill("canary");
+            operator.killLeader();
+
+            deployment.awaitReady();
+            deployment.await("the group goes back", () -> deployment.currentVersion() == 0);
+            deployment.finish(FIRST, 0);
+        }
+    }
+
+    @Test
+    void shiftedIds_areRefusedUntilApproved(@TempDir Path stateDir) throws Exception {
+        try (Deployment deployment = begin("shifted", stateDir, "a", "b", "c")) {
+            deployment.stop("a");
+            String refusal = deployment.startRefused("a", SHIFTED);
+            assertThat(refusal).contains(REFUSED);
+            deployment.awaitReady();
+            assertThat(deployment.currentVersion()).isZero();
+
+            deployment.approve(refusal);
+            deployment.start("a", SHIFTED);
+            deployment.awaitReading("a", deployment.topics().secondInput());
+            deployment.rollThroughFailOver(SHIFTED, "b");
+            deployment.roll(SHIFTED, "c");
+
+            deployment.finish(SHIFTED, 1);
+        }
+    }
+
+    @Test
+    void removedRepartitionTopic_withUnreadRecords_isRefusedWithTheirNumber(@TempDir Path stateDir) throws Exception {
+        try (Deployment deployment = begin("repartition", stateDir, "a", "b")) {
+            // Given an open transaction, behind which records pile up
+            String refusal;
+            try (Producer<String, String> writer = deployment.load().beginRepartitionedRound()) {
+                refusal = deployment.startRefused("c", WITHOUT_REPARTITION);
+                writer.commitTransaction();
+            }
+            assertThat(refusal)
+                    .contains(REFUSED, deployment.topics().repartition())
+                    .containsPattern("[1-9]\\d+ unread record");
+
+            // When the input has been paused until the topic is drained
+            deployment.awaitExactCounts();
+            deployment.approve(refusal);
+            deployment.load().resume();
+            deployment.awaitReady();
+            deployment.load().takeLongestPause();
+            deployment.start("c", WITHOUT_REPARTITION);
+            deployment.awaitReady();
+            deployment.rollThroughFailOver(WITHOUT_REPARTITION, "a");
+            deployment.stop("b");
+
+            deployment.finish(WITHOUT_REPARTITION, 1);
+        }
+    }
+
+    @Test
+    void renamedStoreAndImpossiblePartitions_areRefusedWhileTheOldPodsGoOn(@TempDir Path stateDir) throws Exception {
+        try (Deployment deployment = begin("refused", stateDir, "a", "b")) {
+            Release.Topics topics = deployment.topics();
+            deployment.stop("a");
+            assertThat(deployment.startRefused("a", MORE_PARTITIONS))
+                    .contains(REFUSED, topics.repartition())
+                    .doesNotContain("topology approve");
+            operator.killLeader();
+            assertThat(deployment.startRefused("a", RENAMED_STORE))
+                    .contains(REFUSED, topics.changelog("counts"), topics.changelog("totals"), "topology approve");
+
+            deployment.start("a", FIRST);
+            deployment.finish(FIRST, 0);
+        }
+    }
+
+    @Test
+    void rollback_makesTheOldVersionCurrentAndBarsTheNewOne(@TempDir Path stateDir) throws Exception {
+        try (Deployment deployment = begin("rollback", stateDir, "a", "b")) {
+            deployment.roll(EXTENDED, "a", "b");
+            deployment.awaitSettled(EXTENDED);
+
+            deployment.rollBack();
+            assertThat(deployment.currentVersion()).isZero();
+            deployment.awaitReady();
+            assertThat(deployment.startRefused("c", EXTENDED)).contains(REFUSED);
+            deployment.rollThroughFailOver(FIRST, "a");
+            deployment.roll(FIRST, "b");
+
+            deployment.finish(FIRST, 0);
+        }
+    }
+
+    private Deployment begin(String name, Path stateDir, String... pods) throws Exception {
+        Deployment deployment = new Deployment(
+                getClass().getSimpleName() + "-" + name, brokers().bootstrap(), operator, stateDir);
+        try {
+            deployment.launchWith(this::launcher);
+            deployment.begin(pods);
+            return deployment;
+        } catch (RuntimeException | AssertionError e) {
+            deployment.close();
+            throw e;
+        }
+    }
+}

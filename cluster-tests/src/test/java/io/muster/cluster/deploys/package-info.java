@@ -1,0 +1,5 @@
+/** New releases of a real Kafka Streams application are deployed while it works. */
+@NullMarked
+package io.muster.cluster.deploys;
+
+import org.jspecify.annotations.NullMarked;
