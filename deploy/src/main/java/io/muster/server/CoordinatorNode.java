@@ -9,6 +9,7 @@ import io.muster.capacity.DiskWatch;
 import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.metadata.BrokerRefresh;
 import io.muster.gateway.broker.metadata.GroupOffsetReader;
+import io.muster.gateway.broker.metadata.TopicSettingsReader;
 import io.muster.gateway.metrics.Meters;
 import io.muster.node.NodeConfig;
 import io.muster.node.NodeShards;
@@ -105,7 +106,8 @@ final class CoordinatorNode implements AutoCloseable {
         NodeEnvironment environment = new NodeEnvironment(
                 config.cluster().sharedSettings(),
                 this::certificateExpiries,
-                host.brokers().map(GroupOffsetReader::new));
+                host.brokers().map(GroupOffsetReader::new),
+                host.brokers().map(TopicSettingsReader::new));
         this.admin = new AdminService(identity, shards, shards, peers, shards.gateways(), environment);
         this.refusals = RefusalFile.open(
                 config.node().dataDirectory(), shards.gateways().refusals());

@@ -69,7 +69,9 @@ public final class AdminService implements BindableService, AutoCloseable {
         new NodeCalls(self, node, states, leaders, peers).addTo(methods);
         new DoctorCalls(peers, gateways, environment).addTo(methods, states);
         new WatchCalls(states, leaders, groups, watchThread).addTo(methods);
-        new ExplainCalls(node, leaders, gateways.refusals(), lag, pool("admin-explain", 1), pool("admin-what-if", 1))
+        Executor explainThread = pool("admin-explain", 1);
+        TopicDriftCalls drifts = new TopicDriftCalls(environment.topicSettings(), explainThread);
+        new ExplainCalls(node, leaders, gateways.refusals(), lag, drifts, explainThread, pool("admin-what-if", 1))
                 .addTo(methods);
         methods.add(AdminServiceGrpc.getClusterStatusMethod(), request -> states.ofCluster(request.getDigests()))
                 .add(AdminServiceGrpc.getNodeStatusMethod(), request -> states.ofThisNode(request.getDigests()))

@@ -2,6 +2,7 @@ package io.muster.admin;
 
 import io.grpc.Status;
 import io.muster.admin.explain.Explanations;
+import io.muster.admin.explain.TopicDrift;
 import io.muster.admin.explain.WhatIf;
 import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.AdminServiceGrpc;
@@ -33,6 +34,7 @@ record ExplainCalls(
         LeaderCalls leaders,
         RefusalTable refusals,
         Function<GroupRequest, CompletableFuture<GroupLagResponse>> lags,
+        TopicDriftCalls drifts,
         Executor explainThread,
         Executor assignorThread) {
     private static final long LAG_TIMEOUT_MILLIS = 3_000;
@@ -48,10 +50,22 @@ record ExplainCalls(
                 AdminServiceGrpc.getExplainGroupMethod(),
                 leaders.shardOf(request.getGroupId()),
                 request,
-                led -> withSnapshot(led.getGroupId(), Explanations::of, explainThread));
+                led -> withSnapshot(led.getGroupId(), this::begin, explainThread)
+                        .thenCompose(Begun::withDrift));
         return LeaderCalls.isForwarded(request)
                 ? ofLeader
                 : ofLeader.thenComposeAsync(explanation -> complete(request, explanation), CallDeadlines.sameCall());
+    }
+
+    /** The leader's explanation, while the brokers are asked about the internal topics. */
+    private record Begun(CompletableFuture<TopicDrift> drift, GroupExplanation explanation) {
+        CompletableFuture<GroupExplanation> withDrift() {
+            return drift.thenApply(found -> Explanations.withDrift(explanation, found));
+        }
+    }
+
+    private Begun begin(LeaderSnapshot leader) {
+        return new Begun(drifts.of(leader.snapshot()), Explanations.of(leader));
     }
 
     private CompletableFuture<GroupExplanation> complete(GroupRequest request, GroupExplanation ofLeader) {

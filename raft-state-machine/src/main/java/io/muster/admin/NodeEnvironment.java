@@ -3,6 +3,7 @@ package io.muster.admin;
 import io.muster.core.collection.SafeCopies;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse.Certificate;
 import io.muster.session.BrokerOffsets;
+import io.muster.session.BrokerTopicSettings;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -14,11 +15,13 @@ import java.util.function.Supplier;
  * @param settings the configuration's keys that should be equal on all nodes, with the values in force; never a password
  * @param certificates when those in use at the moment expire; must not block
  * @param offsets empty if the node knows no brokers
+ * @param topicSettings empty if the node knows no brokers
  */
 public record NodeEnvironment(
         Map<String, String> settings,
         Supplier<Map<Certificate.Kind, Instant>> certificates,
-        Optional<BrokerOffsets> offsets) {
+        Optional<BrokerOffsets> offsets,
+        Optional<BrokerTopicSettings> topicSettings) {
 
     public NodeEnvironment {
         settings = SafeCopies.mapOf(settings);

@@ -74,7 +74,7 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
                 this,
                 new AdminPeers(List.of(peers), null),
                 new ConnectedGateways(this, timer),
-                new NodeEnvironment(Map.of(), Map::of, Optional.empty()));
+                new NodeEnvironment(Map.of(), Map::of, Optional.empty(), Optional.empty()));
         this.server = new RpcServer(0, List.of(service));
         this.channel = Grpc.newChannelBuilderForAddress("127.0.0.1", server.port(), InsecureChannelCredentials.create())
                 .build();

@@ -99,7 +99,7 @@ final class LeaderCallsTest {
                 new NoNode(),
                 new AdminPeers(peers, null),
                 new ConnectedGateways(shards, timer),
-                new NodeEnvironment(Map.of(), Map::of, Optional.empty()));
+                new NodeEnvironment(Map.of(), Map::of, Optional.empty(), Optional.empty()));
         RpcServer server = new RpcServer(0, List.of(service));
         opened.add(server);
         opened.add(service);

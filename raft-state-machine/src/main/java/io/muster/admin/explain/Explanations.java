@@ -80,6 +80,13 @@ public final class Explanations {
                         .build();
     }
 
+    /** Adds how the internal topics differ from the topology. */
+    public static GroupExplanation withDrift(GroupExplanation explanation, TopicDrift drift) {
+        GroupExplanation.Builder found = with(explanation, DriftFindings.of(drift)).toBuilder();
+        drift.gap().ifPresent(found::addGaps);
+        return found.build();
+    }
+
     private static GroupExplanation with(GroupExplanation explanation, List<Finding.Builder> more) {
         List<Finding> findings = Stream.concat(
                         explanation.getFindingsList().stream(), more.stream().map(Finding.Builder::build))

@@ -30,6 +30,7 @@ enum FindingKind {
     OLD_TOPOLOGY,
     TOO_FEW_INSTANCES,
     COLD_MOVES,
+    TOPIC_CONFIG_DRIFT,
     LAGGING,
     GROUP_LAG,
     REFUSED;

@@ -143,7 +143,7 @@ public final class TopologyConfiguration {
 
     /** Compares the required internal topics with the existing ones. */
     private static ConfiguredTopology compare(Topology counted, KnownTopics topics) {
-        SortedMap<String, InternalTopic> wanted = internalTopics(counted);
+        SortedMap<String, InternalTopic> wanted = counted.internalTopics();
         for (InternalTopic topic : inKafkasOrder(counted, wanted)) {
             int existing = topics.partitions(topic.name());
             if (existing != 0 && existing != topic.partitions()) {
@@ -179,15 +179,6 @@ public final class TopologyConfiguration {
         return names.stream()
                 .flatMap(name -> Optional.ofNullable(internal.get(name)).stream())
                 .toList();
-    }
-
-    private static SortedMap<String, InternalTopic> internalTopics(Topology topology) {
-        TreeMap<String, InternalTopic> internal = new TreeMap<>();
-        for (Subtopology subtopology : topology.subtopologies()) {
-            subtopology.repartitionSourceTopics().forEach(topic -> internal.put(topic.name(), topic));
-            subtopology.stateChangelogTopics().forEach(topic -> internal.put(topic.name(), topic));
-        }
-        return internal;
     }
 
     private static SortedMap<String, Integer> taskCounts(Topology topology, KnownTopics topics) {

@@ -36,6 +36,16 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
         return topics;
     }
 
+    /** The repartition topics that it reads and its changelogs, by name. */
+    public SortedMap<String, InternalTopic> internalTopics() {
+        TreeMap<String, InternalTopic> internal = new TreeMap<>();
+        for (Subtopology subtopology : subtopologies) {
+            subtopology.repartitionSourceTopics().forEach(topic -> internal.put(topic.name(), topic));
+            subtopology.stateChangelogTopics().forEach(topic -> internal.put(topic.name(), topic));
+        }
+        return internal;
+    }
+
     /** All topics that a topology reads or writes by name; none without a topology. */
     public static Set<String> namedTopics(@Nullable Topology topology) {
         if (topology == null) {

@@ -1,0 +1,65 @@
+package io.muster.admin;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.muster.admin.explain.TopicDrift;
+import io.muster.core.GroupSnapshot;
+import io.muster.core.value.Topology;
+import io.muster.session.BrokerTopicSettings;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares a group's internal topics with its topology. The brokers are asked only when an operator asks, and nothing is stored.
+ *
+ * @param brokers empty if this node knows no brokers
+ * @param thread compares, which the thread of Muster's Kafka client must not do
+ */
+record TopicDriftCalls(Optional<BrokerTopicSettings> brokers, Executor thread) {
+    private static final long TIMEOUT_MILLIS = 2_000;
+
+    /** Needs the call's gRPC context, and costs O(members). Never fails: what cannot be read is the result's gap. */
+    CompletableFuture<TopicDrift> of(GroupSnapshot snapshot) {
+        return snapshot.inspect()
+                .flatMap(inspection -> inspection
+                        .description()
+                        .match(
+                                consumer -> Optional.<Topology>empty(),
+                                streams -> Optional.ofNullable(streams.topology())))
+                .map(this::of)
+                .orElseGet(() -> completedFuture(TopicDrift.NONE));
+    }
+
+    private CompletableFuture<TopicDrift> of(Topology topology) {
+        Map<String, Set<String>> configNames = TopicDrift.configNames(topology);
+        if (configNames.isEmpty()) {
+            return completedFuture(TopicDrift.NONE);
+        }
+        if (brokers.isEmpty()) {
+            return completedFuture(TopicDrift.unknown("the node that leads the group knows no brokers"));
+        }
+        // Half of the caller's time is left for the lag, which is read afterwards.
+        long timeoutMillis = CallDeadlines.partMillis(2 * TIMEOUT_MILLIS) / 2;
+        return brokers.get()
+                .read(configNames)
+                .orTimeout(timeoutMillis, TimeUnit.MILLISECONDS)
+                .handleAsync(
+                        (existing, failure) -> existing != null
+                                ? TopicDrift.of(topology, existing)
+                                : TopicDrift.unknown(reason(failure)),
+                        thread);
+    }
+
+    private static String reason(@Nullable Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return Objects.requireNonNullElse(
+                cause == null ? null : cause.getMessage(), "the brokers did not answer in time");
+    }
+}
