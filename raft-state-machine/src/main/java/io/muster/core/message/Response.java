@@ -80,8 +80,12 @@ public sealed interface Response
                     MemberSettings.NONE,
                     List.of(),
                     null,
-                    new EndpointInformation(0, null),
+                    EndpointInformation.NONE,
                     FollowUps.NONE);
+        }
+
+        public StreamsHeartbeatResponse withEndpointInformation(EndpointInformation next) {
+            return new StreamsHeartbeatResponse(memberId, memberEpoch, settings, status, assignment, next, followUps);
         }
 
         public StreamsHeartbeatResponse withStatus(List<StreamsStatus> next) {
@@ -100,9 +104,11 @@ public sealed interface Response
      * Where interactive queries are answered.
      *
      * @param epoch the group's endpoint information epoch
-     * @param endpoints by member; null if the member knows this epoch
+     * @param endpoints by host; null if the member knows this epoch
      */
-    record EndpointInformation(int epoch, @Nullable List<EndpointPartitions> endpoints) {}
+    record EndpointInformation(int epoch, @Nullable List<EndpointPartitions> endpoints) {
+        public static final EndpointInformation NONE = new EndpointInformation(0, null);
+    }
 
     /**
      * Work that a heartbeat response requests.
@@ -139,7 +145,7 @@ public sealed interface Response
         }
     }
 
-    /** The source partitions that one member serves at its endpoint, by topic name, for each subtopology of which it has tasks. */
+    /** The source partitions that the members at one endpoint serve, by topic name, for each subtopology. */
     record EndpointPartitions(Endpoint endpoint, List<Partitions<String>> active, List<Partitions<String>> standby) {
         public EndpointPartitions {
             active = List.copyOf(active);

@@ -4,6 +4,7 @@ import io.muster.core.value.CoordinatorConfig;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,17 +16,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CachedDerivation<I, T> {
     private final BiFunction<GroupDraft, I, T> compute;
+    private final BiPredicate<I, I> isAlike;
 
     /** @param compute may read only its input, the draft's {@link KnownTopics} and the configs */
     public CachedDerivation(BiFunction<GroupDraft, I, T> compute) {
+        this(compute, CachedDerivation::isSame);
+    }
+
+    /** @param isAlike whether two inputs are sure to give the same value; must be cheap */
+    public CachedDerivation(BiFunction<GroupDraft, I, T> compute, BiPredicate<I, I> isAlike) {
         this.compute = compute;
+        this.isAlike = isAlike;
     }
 
     /** Returns the remembered value if it is still valid; otherwise computes and remembers it. */
     @SuppressWarnings("unchecked") // Only this method stores a result under this key.
     public T of(GroupDraft draft, I input) {
         Result known = draft.memory().derived().validFor(draft).get(this);
-        if (known != null && isSame(known.input(), input)) {
+        if (known != null && isAlike.test((I) known.input(), input)) {
             return (T) known.value();
         }
         T value = compute.apply(draft, input);

@@ -4,6 +4,7 @@ import io.muster.core.collection.Partitions;
 import io.muster.core.collection.PersistentMap;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.Response.EndpointInformation;
 import io.muster.core.message.StreamsGroupRecord;
 import io.muster.core.value.OffsetsDigest;
 import io.muster.core.value.TaskOffset;
@@ -302,7 +303,7 @@ public record LeaderMemory(
      * What the streams logic remembers.
      *
      * @param creation the state of internal topic creation
-     * @param endpointEpoch the group's endpoint information epoch
+     * @param endpoints the endpoint information that was last published; without a list if none was
      * @param delayEndsAtMillis when the initial rebalance delay is over; {@link #NEVER} if none runs
      * @param descriptionAskedAtMillis when a member was last asked to describe the topology; {@link #NEVER} if none was
      * @param reading the state of reading changelog end offsets
@@ -310,47 +311,53 @@ public record LeaderMemory(
      */
     public record StreamsMemory(
             TopicCreation creation,
-            int endpointEpoch,
+            EndpointInformation endpoints,
             long delayEndsAtMillis,
             long descriptionAskedAtMillis,
             EndOffsetReading reading,
             boolean justCreated,
             CopyProgress progress) {
-        public static final StreamsMemory EMPTY =
-                new StreamsMemory(TopicCreation.IDLE, 0, NEVER, NEVER, EndOffsetReading.IDLE, false, CopyProgress.NONE);
+        public static final StreamsMemory EMPTY = new StreamsMemory(
+                TopicCreation.IDLE,
+                EndpointInformation.NONE,
+                NEVER,
+                NEVER,
+                EndOffsetReading.IDLE,
+                false,
+                CopyProgress.NONE);
 
         public StreamsMemory withCreation(TopicCreation next) {
             return new StreamsMemory(
-                    next, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, reading, justCreated, progress);
+                    next, endpoints, delayEndsAtMillis, descriptionAskedAtMillis, reading, justCreated, progress);
         }
 
-        public StreamsMemory withEndpointEpoch(int next) {
+        public StreamsMemory withEndpoints(EndpointInformation next) {
             return new StreamsMemory(
                     creation, next, delayEndsAtMillis, descriptionAskedAtMillis, reading, justCreated, progress);
         }
 
         public StreamsMemory withDelayEndsAtMillis(long next) {
             return new StreamsMemory(
-                    creation, endpointEpoch, next, descriptionAskedAtMillis, reading, justCreated, progress);
+                    creation, endpoints, next, descriptionAskedAtMillis, reading, justCreated, progress);
         }
 
         public StreamsMemory withDescriptionAskedAtMillis(long next) {
-            return new StreamsMemory(creation, endpointEpoch, delayEndsAtMillis, next, reading, justCreated, progress);
+            return new StreamsMemory(creation, endpoints, delayEndsAtMillis, next, reading, justCreated, progress);
         }
 
         public StreamsMemory withJustCreated(boolean next) {
             return new StreamsMemory(
-                    creation, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, reading, next, progress);
+                    creation, endpoints, delayEndsAtMillis, descriptionAskedAtMillis, reading, next, progress);
         }
 
         public StreamsMemory withReading(EndOffsetReading next) {
             return new StreamsMemory(
-                    creation, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, next, justCreated, progress);
+                    creation, endpoints, delayEndsAtMillis, descriptionAskedAtMillis, next, justCreated, progress);
         }
 
         public StreamsMemory withProgress(CopyProgress next) {
             return new StreamsMemory(
-                    creation, endpointEpoch, delayEndsAtMillis, descriptionAskedAtMillis, reading, justCreated, next);
+                    creation, endpoints, delayEndsAtMillis, descriptionAskedAtMillis, reading, justCreated, next);
         }
     }
 

@@ -1,100 +1,64 @@
 package io.muster.core.streams;
 
-import io.muster.core.collection.Partitions;
 import io.muster.core.message.Response.EndpointInformation;
 import io.muster.core.message.Response.EndpointPartitions;
+import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.CachedDerivation;
 import io.muster.core.state.GroupDraft;
-import io.muster.core.state.KnownTopics;
-import io.muster.core.value.Endpoint;
-import io.muster.core.value.TaskAssignment;
-import io.muster.core.value.Topology;
-import io.muster.core.value.Topology.Subtopology;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
-/** Builds the endpoint information for interactive queries (KIP-1071). Lives while one decision answers its heartbeats. */
+/**
+ * The endpoint information for interactive queries (KIP-1071). Its epoch changes whenever its content does, whatever the cause, and
+ * lives in the leader's memory.
+ */
 final class MemberEndpoints {
-    private static final CachedDerivation<StreamsGroup, Served> ENDPOINTS =
-            new CachedDerivation<>(MemberEndpoints::endpoints);
+    /** Leaves as many epochs again before an overflow. */
+    private static final int FIRST_EPOCHS = 1 << 30;
 
-    /** The ids of the members that have an endpoint, and what they serve; null until an answer needs them. */
-    private @Nullable Served served;
+    private static final CachedDerivation<StreamsGroup, List<EndpointPartitions>> HOSTS =
+            new CachedDerivation<>(HostPartitions::of, MemberEndpoints::serveAlike);
 
-    private record Served(List<String> memberIds, List<EndpointPartitions> endpoints) {}
+    private MemberEndpoints() {}
 
-    /** Follows a change of one member's tasks, so that the next answer need not look at all members again. */
-    void onTasksChanged(GroupDraft draft, StreamsMember member) {
-        Endpoint endpoint = member.profile().userEndpoint();
-        if (served != null && endpoint != null) {
-            List<EndpointPartitions> next = new ArrayList<>(served.endpoints());
-            next.set(Collections.binarySearch(served.memberIds(), member.id()), served(draft, member, endpoint));
-            served = new Served(served.memberIds(), Collections.unmodifiableList(next));
+    /** Reports of task offsets change nothing here, and must not cost a walk through all members. */
+    @SuppressWarnings("ReferenceEquality") // Both are immutable, and equals would be that walk.
+    private static boolean serveAlike(StreamsGroup one, StreamsGroup other) {
+        return one.members().index() == other.members().index() && one.topologies() == other.topologies();
+    }
+
+    /** The information as the draft stands. Call it once per decision, after all members have taken their steps. */
+    @SuppressWarnings(
+            "ReferenceEquality") // An equal list is remembered too, so that the next decision need not compare them.
+    static EndpointInformation publish(GroupDraft draft) {
+        StreamsGroup group = StreamsGroup.of(draft);
+        List<EndpointPartitions> hosts = group.members().endpoints().isEmpty() ? List.of() : HOSTS.of(draft, group);
+        EndpointInformation last = draft.memory().streams().endpoints();
+        if (hosts == last.endpoints()) {
+            return last;
         }
-    }
-
-    private List<EndpointPartitions> all(GroupDraft draft) {
-        if (served == null) {
-            served = ENDPOINTS.of(draft, StreamsGroup.of(draft));
+        boolean takesOver =
+                last.endpoints() == null && !StreamsGroup.of(draft.before()).isEmpty();
+        if (takesOver && hosts.isEmpty()) {
+            return new EndpointInformation(0, hosts);
         }
-        return served.endpoints();
+        EndpointInformation next = new EndpointInformation(takesOver ? unusedEpoch(draft) : epoch(last, hosts), hosts);
+        draft.remember(draft.memory().withStreams(draft.memory().streams().withEndpoints(next)));
+        return next;
     }
 
-    /**
-     * The endpoint information for one heartbeat response.
-     *
-     * @param knownEpoch the epoch that the member has
-     * @param raises whether this heartbeat changed the member's endpoint or the tasks that it serves
-     * @param createsGroup whether this is the join that created the group: its epoch is 0 and stays so
-     */
-    EndpointInformation inform(GroupDraft draft, int knownEpoch, boolean raises, boolean createsGroup) {
-        int epoch = draft.memory().streams().endpointEpoch() + (raises ? 1 : 0);
-        List<EndpointPartitions> endpoints = epoch == knownEpoch ? null : all(draft);
-        if (createsGroup) {
-            return new EndpointInformation(0, endpoints);
-        }
-        if (raises) {
-            draft.remember(draft.memory().withStreams(draft.memory().streams().withEndpointEpoch(epoch)));
-        }
-        return new EndpointInformation(epoch, endpoints);
+    private static int epoch(EndpointInformation last, List<EndpointPartitions> hosts) {
+        return last.endpoints() == null || hosts.equals(last.endpoints()) ? last.epoch() : last.epoch() + 1;
     }
 
-    private static Served endpoints(GroupDraft draft, StreamsGroup group) {
-        List<EndpointPartitions> endpoints = new ArrayList<>();
-        group.members()
-                .endpoints()
-                .forEach((id, endpoint) ->
-                        endpoints.add(served(draft, group.members().get(id), endpoint)));
-        return new Served(List.copyOf(group.members().endpoints().keys()), List.copyOf(endpoints));
+    /** A new leader must not count from 0 again: a member may know one of those epochs with other content. */
+    private static int unusedEpoch(GroupDraft draft) {
+        return Math.floorMod(draft.clock().wallMillis(), FIRST_EPOCHS);
     }
 
-    private static EndpointPartitions served(GroupDraft draft, StreamsMember member, Endpoint endpoint) {
-        Topology topology = StreamsGroup.of(draft).topologyOf(member);
-        TaskAssignment assigned = member.current().assigned();
-        return new EndpointPartitions(
-                endpoint,
-                partitions(draft, topology, assigned.active()),
-                partitions(draft, topology, assigned.standby().plus(assigned.warmup())));
-    }
-
-    /** The source partitions of tasks, by topic name, for each subtopology that has any. */
-    private static List<Partitions<String>> partitions(GroupDraft draft, Topology topology, Partitions<String> tasks) {
-        KnownTopics topics = KnownTopics.of(draft);
-        List<Partitions<String>> served = new ArrayList<>();
-        tasks.byKey().forEach((id, numbers) -> {
-            TreeMap<String, SortedSet<Integer>> byTopic = new TreeMap<>();
-            for (String topic : topology.find(id).map(Subtopology::allSources).orElse(List.of())) {
-                byTopic.put(topic, numbers.headSet(topics.partitions(topic)));
-            }
-            Partitions<String> partitions = new Partitions<>(byTopic);
-            if (!partitions.isEmpty()) {
-                served.add(partitions);
-            }
-        });
-        return served;
+    /** What to send in answer to a heartbeat. The epoch in a join may be that of an earlier group. */
+    static EndpointInformation forMember(EndpointInformation published, StreamsHeartbeat heartbeat) {
+        boolean isKnown = heartbeat.endpointInformationEpoch() == published.epoch()
+                && (!heartbeat.joins() || List.of().equals(published.endpoints()));
+        return isKnown ? new EndpointInformation(published.epoch(), null) : published;
     }
 }

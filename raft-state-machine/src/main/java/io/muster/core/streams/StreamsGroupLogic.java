@@ -24,7 +24,6 @@ import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.TimerKey;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 
 /** Decides for Streams groups (KIP-1071). */
@@ -113,12 +112,7 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
             StreamsGroupEpoch.raiseIfDue(draft, readiness.inForce());
             assign(draft, readiness.inForce());
         }
-        StreamsHeartbeatResponses answers = new StreamsHeartbeatResponses(claims);
-        boolean createsGroup = !draft.before().exists();
-        for (Map.Entry<Integer, Arrival> entry : open.entrySet()) {
-            answers.answer(draft, entry.getKey(), entry.getValue(), readiness, createsGroup);
-            createsGroup = false;
-        }
+        new StreamsHeartbeatResponses(claims).answer(draft, open, readiness);
         rememberCreation(draft, open.size());
     }
 

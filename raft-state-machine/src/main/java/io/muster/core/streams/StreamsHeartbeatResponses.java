@@ -11,33 +11,43 @@ import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.ClaimRules;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
-import io.muster.core.value.Endpoint;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.Topology.InternalTopic;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /** Moves members that sent heartbeats towards their targets, and answers them. Lives within one decision. */
 final class StreamsHeartbeatResponses {
     private final ClaimRules claims;
     private final StreamsHandOvers handOvers;
-    private final MemberEndpoints memberEndpoints = new MemberEndpoints();
+    private final List<Prepared> prepared = new ArrayList<>();
 
     /** One check per decision is enough, as only one gateway is asked at a time. */
     private boolean endOffsetsChecked;
+
+    /** A response that lacks only its endpoint information. */
+    private record Prepared(int index, StreamsHeartbeat heartbeat, StreamsHeartbeatResponse response) {}
 
     StreamsHeartbeatResponses(ClaimRules claims) {
         this.claims = claims;
         this.handOvers = new StreamsHandOvers(claims);
     }
 
-    /**
-     * Answers one heartbeat, or leaves it to wait for a task that is about to be free.
-     *
-     * @param createsGroup whether it is the join that created the group
-     */
-    void answer(GroupDraft draft, int index, Arrival arrival, TopologyReadiness topologies, boolean createsGroup) {
+    /** Answers the heartbeats, except those that wait for a task that is about to be free. */
+    void answer(GroupDraft draft, SortedMap<Integer, Arrival> open, TopologyReadiness topologies) {
+        open.forEach((index, arrival) -> prepare(draft, index, arrival, topologies));
+        if (prepared.isEmpty()) {
+            return;
+        }
+        Response.EndpointInformation published = MemberEndpoints.publish(draft);
+        prepared.forEach(each -> draft.reply(
+                each.index(),
+                each.response().withEndpointInformation(MemberEndpoints.forMember(published, each.heartbeat()))));
+    }
+
+    private void prepare(GroupDraft draft, int index, Arrival arrival, TopologyReadiness topologies) {
         StreamsHeartbeat heartbeat = (StreamsHeartbeat) arrival.command();
         Optional<StreamsMember> found = StreamsGroup.of(draft).members().find(heartbeat.memberId());
         if (found.isEmpty()) {
@@ -49,7 +59,7 @@ final class StreamsHeartbeatResponses {
         boolean waits = step.withheld() && arrival.mayWait() && isUntouched(draft, before, heartbeat);
         CurrentSet after = TaskEpochs.afterStep(draft, before.current(), step.current());
         if (MemberSteps.take(draft, index, before, after, waits)) {
-            draft.reply(index, answer(draft, heartbeat, before, topologies, createsGroup));
+            prepared.add(new Prepared(index, heartbeat, response(draft, heartbeat, before, topologies)));
         }
     }
 
@@ -90,26 +100,13 @@ final class StreamsHeartbeatResponses {
                         .isPresent();
     }
 
-    private StreamsHeartbeatResponse answer(
-            GroupDraft draft,
-            StreamsHeartbeat heartbeat,
-            StreamsMember before,
-            TopologyReadiness topologies,
-            boolean createsGroup) {
+    private StreamsHeartbeatResponse response(
+            GroupDraft draft, StreamsHeartbeat heartbeat, StreamsMember before, TopologyReadiness topologies) {
         boolean changed = draft.group().typed() != draft.before().typed();
         StreamsMember member = changed ? StreamsGroup.of(draft).members().get(before.id()) : before;
         CurrentSet current = member.current();
         boolean tasksChanged = !current.assigned().equals(before.current().assigned());
         boolean moved = heartbeat.joins() || tasksChanged;
-        if (tasksChanged) {
-            memberEndpoints.onTasksChanged(draft, member);
-        }
-        Response.EndpointInformation endpoints = memberEndpoints.inform(
-                draft,
-                heartbeat.endpointInformationEpoch(),
-                (changed && endpointChanged(draft, member))
-                        || (tasksChanged && member.profile().userEndpoint() != null),
-                createsGroup);
         List<InternalTopic> topicsToCreate = InternalTopics.request(draft, topologies, member);
         return new StreamsHeartbeatResponse(
                 member.id(),
@@ -121,7 +118,7 @@ final class StreamsHeartbeatResponses {
                                 draft.group(), draft.context().config())),
                 HeartbeatStatus.of(draft, heartbeat, member, topologies),
                 moved || heartbeat.repeated() || isBehind(heartbeat, before) ? current.assigned() : null,
-                endpoints,
+                Response.EndpointInformation.NONE,
                 new Response.FollowUps(
                         TopologyDescriptions.ask(draft, heartbeat, member), topicsToCreate, endOffsetsToRead(draft)));
     }
@@ -146,14 +143,5 @@ final class StreamsHeartbeatResponses {
                         ? !owned.equals(has)
                         : !owned.intersect(givesUp).isEmpty())
                 .isPresent();
-    }
-
-    /** Whether the member's endpoint differs from its previous one, or from its static predecessor's. */
-    private static boolean endpointChanged(GroupDraft draft, StreamsMember member) {
-        StreamsMembers members = StreamsGroup.of(draft.before()).members();
-        Endpoint before = members.findOrStatic(member.id(), member.profile().instanceId())
-                .map(old -> old.profile().userEndpoint())
-                .orElse(null);
-        return !Objects.equals(before, member.profile().userEndpoint());
     }
 }
