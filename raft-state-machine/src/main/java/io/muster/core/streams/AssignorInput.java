@@ -6,28 +6,56 @@ import io.muster.core.state.GroupDraft;
 import io.muster.core.topology.ConfiguredTopology;
 import io.muster.core.value.TaskAssignment;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** All that the assignor's input is built from. Cheap to take and immutable, so the building can be left to another thread. */
+/**
+ * All that the assignor's input is built from. Cheap to take and immutable, so the building can be left to another thread.
+ *
+ * @param topologies the ready topologies that tasks are assigned from; not empty
+ */
 record AssignorInput(
-        StreamsGroup group, ConfiguredTopology configured, LocalStates states, TaskAssignor.Replicas copies) {
-    static AssignorInput of(GroupDraft draft, ConfiguredTopology configured) {
+        StreamsGroup group, List<ConfiguredTopology> topologies, LocalStates states, TaskAssignor.Replicas copies) {
+    /** Empty if no tasks can be assigned. */
+    static Optional<AssignorInput> of(GroupDraft draft, ConfiguredTopology inForce) {
         StreamsGroup group = StreamsGroup.of(draft);
+        List<ConfiguredTopology> topologies = readyTopologies(draft, inForce);
+        if (topologies.isEmpty()) {
+            return Optional.empty();
+        }
         TaskAssignor.Replicas copies = new TaskAssignor.Replicas(
                 group.status().numStandbyReplicas(),
                 draft.config(GroupConfigs.STREAMS_NUM_WARMUP_REPLICAS),
                 GroupConfigs.rackAwareTags(draft.group()));
-        return new AssignorInput(group, configured, LocalStates.of(draft), copies);
+        return Optional.of(new AssignorInput(group, topologies, LocalStates.of(draft), copies));
     }
 
+    /** Every version that has members gets work. Of the clients' own topology epochs, only the one in force does (KIP-1071). */
+    static List<ConfiguredTopology> readyTopologies(GroupDraft draft, ConfiguredTopology inForce) {
+        StreamsGroup group = StreamsGroup.of(draft);
+        Stream<ConfiguredTopology> candidates = group.isVersioned()
+                ? group.runningTopologies().stream().map(topology -> group.configured(draft, topology))
+                : Stream.of(inForce);
+        return candidates.filter(ConfiguredTopology::isReady).toList();
+    }
+
+    /** A member that is left out gets no tasks. */
+    SortedMap<String, TaskAssignment> assign(TaskAssignor assignor) {
+        return group.runsSeveralVersions() ? new MixedVersionTarget(this).assign(assignor) : assignor.assign(tasks());
+    }
+
+    /** The input of a group that does not run several versions. */
     TaskAssignor.Tasks tasks() {
+        ConfiguredTopology configured = topologies.get(0);
         TreeMap<String, TaskAssignor.Member> members = new TreeMap<>();
         group.members().all().forEach(member -> members.put(member.id(), assignable(member)));
         List<TaskAssignor.Subtopology> subtopologies = configured.topology().subtopologies().stream()
                 .map(subtopology -> new TaskAssignor.Subtopology(
                         subtopology.id(),
                         configured.taskCounts().getOrDefault(subtopology.id(), 0),
-                        !subtopology.stateChangelogTopics().isEmpty()))
+                        subtopology.isStateful()))
                 .toList();
         return new TaskAssignor.Tasks(members, subtopologies, copies);
     }
@@ -35,7 +63,7 @@ record AssignorInput(
     /** Members of an older topology keep what they have and get nothing new; those of a newer one can run nothing yet. */
     private TaskAssignor.Member assignable(StreamsMember member) {
         int epoch = member.profile().topologyEpoch();
-        int epochInForce = configured.topology().epoch();
+        int epochInForce = topologies.get(0).topology().epoch();
         TaskAssignment previous = epoch > epochInForce ? TaskAssignment.EMPTY : member.target();
         return new TaskAssignor.Member(
                 member.profile().processId(),

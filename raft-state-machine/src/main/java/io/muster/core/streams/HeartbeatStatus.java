@@ -20,7 +20,7 @@ final class HeartbeatStatus {
 
     static List<StreamsStatus> of(
             GroupDraft draft, StreamsHeartbeat heartbeat, StreamsMember member, TopologyReadiness readiness) {
-        ConfiguredTopology configured = readiness.reportedTo(member.profile().topologyEpoch());
+        ConfiguredTopology configured = readiness.reportedTo(draft, member);
         List<StreamsStatus> status = new ArrayList<>();
         addStaleTopology(status, StreamsGroup.of(draft), member);
         configured.problem().ifPresent(problem -> status.add(withFailures(draft, configured, problem)));

@@ -31,7 +31,7 @@ final class InternalTopics {
 
     /** The topics that the gateway of the member's heartbeat should create now. */
     static List<InternalTopic> request(GroupDraft draft, TopologyReadiness readiness, StreamsMember member) {
-        ConfiguredTopology configured = readiness.reportedTo(member.profile().topologyEpoch());
+        ConfiguredTopology configured = readiness.reportedTo(draft, member);
         TopicCreation creation = creation(draft);
         if (creation.inFlight()) {
             return List.of();

@@ -2,6 +2,7 @@ package io.muster.core.streams;
 
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.HistoryMessages;
+import io.muster.core.state.KnownTopics;
 import io.muster.core.topology.ConfiguredTopology;
 import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.HistoryEntry.Reason;
@@ -10,18 +11,31 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Tasks that no member may take, since no member of the topology in force is left (KIP-1071). They wait for one. */
+/**
+ * Work that no member may take. With the clients' own topology epochs, tasks wait when no member of the topology in force is left
+ * (KIP-1071). With versions that Muster numbers, the other members take them, and only {@link UnreadTopics} remain.
+ */
 final class OrphanedTasks {
 
     private static final String NONE = "no longer: all tasks have an owner again";
 
     private OrphanedTasks() {}
 
+    /** Empty if there is none. */
+    static Optional<String> describe(StreamsGroup group, ConfiguredTopology inForce, KnownTopics topics) {
+        return group.isVersioned()
+                ? UnreadTopics.describe(group, topics)
+                : Optional.of(of(group, inForce))
+                        .filter(tasks -> !tasks.isEmpty())
+                        .map(tasks -> sentence(tasks, inForce));
+    }
+
     /** The names of the tasks of a ready topology that are in no member's target. */
-    static SortedSet<String> of(StreamsGroup group, ConfiguredTopology configured) {
+    private static SortedSet<String> of(StreamsGroup group, ConfiguredTopology configured) {
         TreeSet<String> tasks = new TreeSet<>();
         int epoch = configured.topology().epoch();
         if (group.members().topologyEpochs().byKey().keys().stream().allMatch(any -> any == epoch)) {
@@ -47,16 +61,16 @@ final class OrphanedTasks {
 
     /** Adds a history entry if the set of orphaned tasks changed. */
     static void note(GroupDraft draft, ConfiguredTopology configured) {
-        SortedSet<String> tasks = of(StreamsGroup.of(draft), configured);
         String last =
                 draft.group().history().lastOrphaned().map(HistoryEntry::detail).orElse(NONE);
-        String now = tasks.isEmpty() ? NONE : sentence(tasks, configured);
+        String now = describe(StreamsGroup.of(draft), configured, KnownTopics.of(draft))
+                .orElse(NONE);
         if (!now.equals(last)) {
             draft.history(Reason.TASKS_ORPHANED, "", now);
         }
     }
 
-    static String sentence(Collection<String> tasks, ConfiguredTopology configured) {
+    private static String sentence(Collection<String> tasks, ConfiguredTopology configured) {
         return "tasks " + HistoryMessages.abbreviated(tasks) + " wait for a member of topology epoch "
                 + configured.topology().epoch();
     }

@@ -13,40 +13,48 @@ import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The tasks held by all members except one. During a topology update, different tasks of two topologies may read the same partition;
- * that partition also counts as held.
+ * that partition also counts as held. Between the versions that Muster numbers, ids mean nothing: two tasks conflict if they share a
+ * partition of a source or changelog topic.
  *
  * @param memberId the member that is left out
  */
 record OtherMembersTasks(StreamsGroup group, String memberId) {
-    /** Tests whether an active task is blocked: another member runs it or reads its partitions, or this process has a copy. */
+    /** Tests whether an active task is blocked: another member runs it or uses its partitions, or this process has a copy. */
     BiPredicate<String, Integer> blocksActive(String processId, Topology topology) {
-        Predicate<TaskId> isReadByOther = group.topologies().areMany() ? readByOthers(topology) : task -> false;
+        Predicate<TaskId> isUsedByOther = group.topologies().areMany() ? usedByOthers(topology) : task -> false;
+        Predicate<MemberSet> alike = numbersTasksLike(topology);
+        Predicate<MemberSet> local = alike.and(member -> member.processId().equals(processId));
         return (subtopology, partition) -> {
             TaskId task = new TaskId(subtopology, partition);
-            return isRun(task, member -> true) || isKept(task, processId) || isReadByOther.test(task);
+            return isRun(task, alike) || isKept(task, local) || isUsedByOther.test(task);
         };
     }
 
     /** Tests whether a standby or warm-up is blocked because this process already has the task. */
-    BiPredicate<String, Integer> blocksStandby(String processId) {
+    BiPredicate<String, Integer> blocksStandby(String processId, Topology topology) {
+        Predicate<MemberSet> local =
+                numbersTasksLike(topology).and(member -> member.processId().equals(processId));
         return (subtopology, partition) -> {
             TaskId task = new TaskId(subtopology, partition);
-            return isRun(task, member -> member.processId().equals(processId)) || isKept(task, processId);
+            return isRun(task, local) || isKept(task, local);
         };
+    }
+
+    /** A process runs one version at a time, so its members of another version are from before a restart and hold no state. */
+    private Predicate<MemberSet> numbersTasksLike(Topology topology) {
+        return group.isVersioned() ? member -> member.topologyEpoch() == topology.epoch() : member -> true;
     }
 
     private boolean isRun(TaskId task, Predicate<MemberSet> by) {
         return isHeld(group.members().holders().active(), task, by);
     }
 
-    private boolean isKept(TaskId task, String processId) {
-        return isHeld(
-                group.members().holders().standby(),
-                task,
-                member -> member.processId().equals(processId));
+    private boolean isKept(TaskId task, Predicate<MemberSet> by) {
+        return isHeld(group.members().holders().standby(), task, by);
     }
 
     private boolean isHeld(PersistentMap<TaskId, List<String>> holders, TaskId task, Predicate<MemberSet> by) {
@@ -59,47 +67,57 @@ record OtherMembersTasks(StreamsGroup group, String memberId) {
         return false;
     }
 
-    /** Tests whether a different task of another topology is reading any of a task's partitions. Looks at each partition once. */
-    private Predicate<TaskId> readByOthers(Topology topology) {
+    /** Tests whether a task of another topology is using any of a task's partitions. Looks at each partition once. */
+    private Predicate<TaskId> usedByOthers(Topology topology) {
         IndexedTopology own = group.topologies().indexOf(topology);
-        Map<String, MovedTopic> byTopic = new HashMap<>();
-        Map<String, List<MovedTopic>> bySubtopology = new HashMap<>();
-        Function<String, List<MovedTopic>> movedSources =
-                id -> topology.find(id).map(Subtopology::allSources).orElse(List.of()).stream()
-                        .map(topic -> byTopic.computeIfAbsent(topic, name -> moved(own, name)))
-                        .filter(topic -> !topic.readers().isEmpty())
+        Map<String, SharedTopic> byTopic = new HashMap<>();
+        Map<String, List<SharedTopic>> bySubtopology = new HashMap<>();
+        Function<Subtopology, List<String>> topicsOf =
+                group.isVersioned() ? Subtopology::sourcesAndChangelogs : Subtopology::allSources;
+        Function<String, List<SharedTopic>> sharedTopics =
+                id -> topology.find(id).map(topicsOf).orElse(List.of()).stream()
+                        .map(topic -> byTopic.computeIfAbsent(topic, name -> shared(own, name)))
+                        .filter(topic -> !topic.users().isEmpty())
                         .toList();
-        return task -> bySubtopology.computeIfAbsent(task.subtopologyId(), movedSources).stream()
+        return task -> bySubtopology.computeIfAbsent(task.subtopologyId(), sharedTopics).stream()
                 .anyMatch(topic ->
-                        topic.isRead().computeIfAbsent(task.partition(), partition -> isRead(topic, partition)));
+                        topic.isUsed().computeIfAbsent(task.partition(), partition -> isUsed(own, topic, partition)));
     }
 
     /**
-     * A topic and the subtopologies that read it in other topologies only.
+     * A topic and the subtopologies that use it in other topologies.
      *
-     * @param readers the highest running task of each such subtopology, the highest first
-     * @param isRead what is known so far, by partition
+     * @param users the highest running task of each such subtopology, the highest first
+     * @param isUsed what is known so far, by partition
      */
-    private record MovedTopic(String name, List<TaskId> readers, Map<Integer, Boolean> isRead) {}
+    private record SharedTopic(String name, List<TaskId> users, Map<Integer, Boolean> isUsed) {}
 
-    private MovedTopic moved(IndexedTopology own, String topic) {
-        List<TaskId> readers = group.topologies().byEpoch().values().stream()
+    private SharedTopic shared(IndexedTopology own, String topic) {
+        List<TaskId> users = group.topologies().byEpoch().values().stream()
                 .filter(other -> other.topology().epoch() != own.topology().epoch())
-                .flatMap(other -> other.readers(topic).stream())
-                .filter(id -> !own.reads(id, topic))
+                .flatMap(other -> group.isVersioned()
+                        ? Stream.concat(other.readers(topic).stream(), other.writers(topic).stream())
+                        : other.readers(topic).stream().filter(id -> !own.reads(id, topic)))
                 .distinct()
                 .map(id -> new TaskId(id, group.members().holders().highestActive(id)))
                 .sorted(Comparator.comparingInt(TaskId::partition).reversed())
                 .toList();
-        return new MovedTopic(topic, readers, new HashMap<>());
+        return new SharedTopic(topic, users, new HashMap<>());
     }
 
-    private boolean isRead(MovedTopic topic, int partition) {
-        return topic.readers().stream()
+    private boolean isUsed(IndexedTopology own, SharedTopic topic, int partition) {
+        return topic.users().stream()
                 .takeWhile(highest -> highest.partition() >= partition)
                 .map(TaskId::subtopologyId)
-                .anyMatch(id -> isRun(
-                        new TaskId(id, partition),
-                        member -> group.indexedTopologyOf(member).reads(id, topic.name())));
+                .anyMatch(id -> isRun(new TaskId(id, partition), member -> usesBeside(own, member, id, topic.name())));
+    }
+
+    private boolean usesBeside(IndexedTopology own, MemberSet member, String subtopologyId, String topic) {
+        IndexedTopology its = group.indexedTopologyOf(member);
+        if (!group.isVersioned()) {
+            return its.reads(subtopologyId, topic);
+        }
+        return member.topologyEpoch() != own.topology().epoch()
+                && (its.reads(subtopologyId, topic) || its.writes(subtopologyId, topic));
     }
 }

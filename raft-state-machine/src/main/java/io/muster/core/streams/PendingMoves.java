@@ -53,7 +53,10 @@ final class PendingMoves {
         if (members.stream().anyMatch(member -> !member.target().warmup().isEmpty())) {
             return false;
         }
-        if (members.isEmpty() || group.topologies().areMany() || !StreamsTargetAssignments.followsLag(draft)) {
+        boolean isMixed = group.isVersioned()
+                ? group.runsSeveralVersions()
+                : group.topologies().areMany();
+        if (members.isEmpty() || isMixed || !StreamsTargetAssignments.followsLag(draft)) {
             return true;
         }
         Set<String> stateful = group.indexedTopologyOf(members.get(0).profile()).stateful();

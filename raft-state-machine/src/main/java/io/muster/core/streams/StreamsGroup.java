@@ -138,6 +138,23 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
         return own == null ? Objects.requireNonNull(all.get(all.lastKey())) : own;
     }
 
+    /** Whether Muster has numbered several topologies of this group itself, so that its topology epochs are versions. */
+    boolean isVersioned() {
+        return false;
+    }
+
+    boolean runsSeveralVersions() {
+        return isVersioned() && members.topologyEpochs().size() > 1;
+    }
+
+    /** The topologies that members run, by ascending epoch. */
+    List<Topology> runningTopologies() {
+        return members.topologyEpochs().byKey().keys().stream()
+                .flatMap(epoch -> Optional.ofNullable(topologies.byEpoch().get(epoch)).stream())
+                .map(IndexedTopology::topology)
+                .toList();
+    }
+
     /** The older topology that stays in force until the newest is ready, provided that a member still uses it. */
     Optional<Topology> olderInForce() {
         int epoch = status.topologyInForce();

@@ -10,9 +10,12 @@ import io.muster.core.state.GroupDraft;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.state.KnownTopics;
 import io.muster.core.topology.ConfiguredTopology;
+import io.muster.core.topology.IndexedTopology;
+import io.muster.core.topology.Topologies;
 import io.muster.core.value.HistoryEntry.Reason;
 import io.muster.core.value.TopicInfo;
 import io.muster.core.value.Topology;
+import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -26,6 +29,11 @@ final class StreamsGroupEpoch {
 
     private static final CachedDerivation<Topology, Boolean> TOPICS_CHANGED =
             new CachedDerivation<>(StreamsGroupEpoch::topicsChanged);
+    private static final CachedDerivation<Topologies, List<Topology>> WITH_CHANGED_TOPICS =
+            new CachedDerivation<>((draft, all) -> all.byEpoch().values().stream()
+                    .map(IndexedTopology::topology)
+                    .filter(topology -> topicsChanged(draft, topology))
+                    .toList());
     private static final CachedDerivation<GroupSet, String> CONFIG_CHANGES =
             new CachedDerivation<>(StreamsGroupEpoch::configChanges);
 
@@ -90,16 +98,27 @@ final class StreamsGroupEpoch {
 
         if (inForce.validatedEpoch() != status.validatedTopologyEpoch()
                 || TOPICS_CHANGED.of(draft, inForce.topology())) {
-            String reason = inForce.whyNotReady()
-                    .map(problem -> "; not ready: " + problem)
-                    .orElse("");
-            raise(draft, Reason.TOPICS_CHANGED, "", topicChanges(draft, inForce) + reason);
+            raiseForTopics(draft, inForce);
+            return;
+        }
+        StreamsGroup group = StreamsGroup.of(draft);
+        List<Topology> changed = group.isVersioned() ? WITH_CHANGED_TOPICS.of(draft, group.topologies()) : List.of();
+        if (!changed.isEmpty()) {
+            raiseForTopics(draft, group.configured(draft, changed.get(0)));
             return;
         }
         String changes = CONFIG_CHANGES.of(draft, status);
         if (!changes.isEmpty()) {
             raise(draft, Reason.CONFIGURATION_CHANGED, "", changes);
         }
+    }
+
+    private static void raiseForTopics(GroupDraft draft, ConfiguredTopology configured) {
+        String reason = configured
+                .whyNotReady()
+                .map(problem -> "; not ready: " + problem)
+                .orElse("");
+        raise(draft, Reason.TOPICS_CHANGED, "", topicChanges(draft, configured) + reason);
     }
 
     private static boolean topicsChanged(GroupDraft draft, Topology topology) {

@@ -156,10 +156,10 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
     @Override
     public List<String> describeWaits(Group group, DecisionContext context) {
         StreamsGroup streams = StreamsGroup.of(group);
+        KnownTopics topics = KnownTopics.of(group, context);
         return streams.isEmpty()
                 ? List.of()
-                : TopologyReadiness.of(streams, KnownTopics.of(group, context))
-                        .describeWaits(streams, context.memory());
+                : TopologyReadiness.of(streams, topics).describeWaits(streams, topics, context.memory());
     }
 
     private static void assign(GroupDraft draft, ConfiguredTopology configured) {

@@ -73,7 +73,7 @@ final class StreamsHeartbeatResponses {
         String process = member.profile().processId();
         TaskReconciliation.Rules rules = new TaskReconciliation.Rules(
                 others.blocksActive(process, group.topologyOf(member)),
-                others.blocksStandby(process),
+                others.blocksStandby(process, group.topologyOf(member)),
                 handOvers.to(draft, member.id(), group.topologyOf(member)));
         return new TaskReconciliation(
                         member.current(),

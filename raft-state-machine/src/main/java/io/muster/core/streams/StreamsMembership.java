@@ -181,7 +181,7 @@ record StreamsMembership(ClaimRules claims) {
             // The member may now run in another process, which will report its own offsets.
             draft.emit(TaskOffsetsSet.none(member.id()));
         }
-        TaskAssignment target = TopologyUpdates.kept(draft, heartbeat, member, member.target());
+        TaskAssignment target = InheritedTasks.kept(draft, heartbeat, member, member.target());
         if (!target.equals(member.target())) {
             draft.emit(new TargetSet(member.id(), target));
         }
@@ -213,7 +213,7 @@ record StreamsMembership(ClaimRules claims) {
         MemberRemoval.forget(draft, predecessor);
         draft.emit(renamed);
         draft.emit(new TargetSet(
-                heartbeat.memberId(), TopologyUpdates.kept(draft, heartbeat, predecessor, predecessor.target())));
+                heartbeat.memberId(), InheritedTasks.kept(draft, heartbeat, predecessor, predecessor.target())));
         CurrentSet current = new CurrentSet(
                 heartbeat.memberId(),
                 0,
@@ -234,14 +234,16 @@ record StreamsMembership(ClaimRules claims) {
         String process =
                 StreamsMemberProfiles.updated(predecessor.profile(), heartbeat).processId();
         OtherMembersTasks others = new OtherMembersTasks(StreamsGroup.of(draft), predecessor.id());
-        TaskAssignment assigned = TopologyUpdates.kept(
+        TaskAssignment assigned = InheritedTasks.kept(
                 draft, heartbeat, predecessor, predecessor.current().assigned());
+        Topology sent = StreamsGroup.of(draft)
+                .topologies()
+                .indexOf(Objects.requireNonNull(heartbeat.topology()))
+                .topology();
         return new TaskAssignment(
-                assigned.active()
-                        .filter(others.blocksActive(process, Objects.requireNonNull(heartbeat.topology()))
-                                .negate()),
-                assigned.standby().filter(others.blocksStandby(process).negate()),
-                assigned.warmup().filter(others.blocksStandby(process).negate()));
+                assigned.active().filter(others.blocksActive(process, sent).negate()),
+                assigned.standby().filter(others.blocksStandby(process, sent).negate()),
+                assigned.warmup().filter(others.blocksStandby(process, sent).negate()));
     }
 
     private static void applyChanges(GroupDraft draft, StreamsHeartbeat heartbeat) {

@@ -68,14 +68,15 @@ final class StreamsTargetAssignments {
     /** The assignor's work, counted in tasks without copies. */
     private static long shares(GroupDraft draft, ConfiguredTopology configured) {
         StreamsGroup group = StreamsGroup.of(draft);
-        long standbys = configured.taskCount()
+        List<ConfiguredTopology> ready = AssignorInput.readyTopologies(draft, configured);
+        long tasks = ready.stream().mapToLong(ConfiguredTopology::taskCount).sum();
+        long standbys = tasks
                 * group.status().numStandbyReplicas()
                 * (1 + GroupConfigs.rackAwareTags(draft.group()).size());
         long rounds = followsLag(draft) && standbys > 0 ? USUAL_ROUNDS : 1;
-        return rounds
-                * (configured.taskCount()
-                        + standbys
-                        + (configured.isReady() ? group.members().reported().size() : 0));
+        // The assignor runs once for each set of versions that share tasks, and reads the reports each time.
+        long reports = ((1L << ready.size()) - 1) * group.members().reported().size();
+        return rounds * (tasks + standbys + reports);
     }
 
     private static StreamsTargetComputation computation(
@@ -83,7 +84,7 @@ final class StreamsTargetAssignments {
         return new StreamsTargetComputation(
                 StreamsGroup.of(draft),
                 assignor,
-                configured.isReady() ? Optional.of(AssignorInput.of(draft, configured)) : Optional.empty(),
+                AssignorInput.of(draft, configured),
                 draft.group().freeze());
     }
 
@@ -122,12 +123,25 @@ final class StreamsTargetAssignments {
         StreamsGroupRecord.GroupSet now = StreamsGroup.of(draft).status();
         boolean sameTasks = target.computedFor() instanceof StreamsGroup then
                 && then.status().topologyInForce() == now.topologyInForce()
-                && then.status().validatedTopologyEpoch() == now.validatedTopologyEpoch();
+                && then.status().validatedTopologyEpoch() == now.validatedTopologyEpoch()
+                && haveSameTopologies(then.members(), StreamsGroup.of(draft).members());
         if (sameTasks && target.adopt(draft)) {
             draft.emit(now.assignedAt(target.groupEpoch(), draft.clock().wallMillis()));
             OrphanedTasks.note(draft, configured);
             PendingMoves.watch(draft);
         }
+    }
+
+    /** A member or its static successor may have come back with a topology that numbers its tasks differently. */
+    @SuppressWarnings("ReferenceEquality") // A target that was computed in place needs no comparison.
+    private static boolean haveSameTopologies(StreamsMembers then, StreamsMembers now) {
+        return then == now
+                || then.all().stream()
+                        .allMatch(member -> now.findOrStatic(
+                                        member.id(), member.profile().instanceId())
+                                .filter(successor -> successor.profile().topologyEpoch()
+                                        != member.profile().topologyEpoch())
+                                .isEmpty());
     }
 
     /** Whether the group's assignor takes lag into account. */
@@ -141,14 +155,14 @@ final class StreamsTargetAssignments {
      */
     static boolean wouldChange(GroupDraft draft, Function<TaskAssignment, ?> aspect) {
         ConfiguredTopology configured = TopologyReadiness.of(draft).inForce();
-        if (!configured.isReady() || draft.group().freeze().isFrozen()) {
+        Optional<AssignorInput> input = AssignorInput.of(draft, configured);
+        if (input.isEmpty() || draft.group().freeze().isFrozen()) {
             return false;
         }
         if (LargeTargets.isLarge(draft, shares(draft, configured) * Math.max(1, draft.recordCount()))) {
             return true;
         }
-        SortedMap<String, TaskAssignment> target = assignor(draft.group())
-                .assign(AssignorInput.of(draft, configured).tasks());
+        SortedMap<String, TaskAssignment> target = input.get().assign(assignor(draft.group()));
         return StreamsGroup.of(draft).members().all().stream()
                 .anyMatch(member -> !aspect.apply(target.getOrDefault(member.id(), TaskAssignment.EMPTY))
                         .equals(aspect.apply(member.target())));

@@ -23,7 +23,7 @@ record StreamsTargetComputation(
         implements TargetComputation {
     @Override
     public TargetAssignment<TaskAssignment> compute() {
-        return input.filter(unused -> freeze.isFrozen())
+        return input.filter(unused -> freeze.isFrozen() && !group.runsSeveralVersions())
                 .map(AssignorInput::tasks)
                 .flatMap(this::frozen)
                 .orElseGet(this::byAssignor);
@@ -46,7 +46,7 @@ record StreamsTargetComputation(
     /** The assignor's target, whether or not the group is frozen. */
     TargetAssignment<TaskAssignment> byAssignor() {
         TreeMap<String, TaskAssignment> target = new TreeMap<>();
-        input.ifPresent(some -> target.putAll(assignor.assign(some.tasks())));
+        input.ifPresent(some -> target.putAll(some.assign(assignor)));
         if (target.size() < group.members().size()) {
             group.members().all().forEach(member -> target.putIfAbsent(member.id(), TaskAssignment.EMPTY));
         }

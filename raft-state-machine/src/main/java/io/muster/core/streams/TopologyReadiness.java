@@ -7,7 +7,6 @@ import io.muster.core.topology.ConfiguredTopology;
 import io.muster.core.value.Topology;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
 import java.util.function.Function;
 
 /**
@@ -41,10 +40,15 @@ record TopologyReadiness(ConfiguredTopology newest, ConfiguredTopology inForce) 
     }
 
     /**
-     * The topology whose status and missing topics a member of this epoch receives. A member whose topology is neither the newest nor
-     * in force receives none.
+     * The topology whose status and missing topics a member receives: its own version. A member whose own topology epoch is neither
+     * the newest nor in force receives none.
      */
-    ConfiguredTopology reportedTo(int topologyEpoch) {
+    ConfiguredTopology reportedTo(GroupDraft draft, StreamsMember member) {
+        StreamsGroup group = StreamsGroup.of(draft);
+        if (group.isVersioned()) {
+            return group.configured(draft, group.topologyOf(member));
+        }
+        int topologyEpoch = member.profile().topologyEpoch();
         if (topologyEpoch == newest.topology().epoch()) {
             return newest;
         }
@@ -52,7 +56,7 @@ record TopologyReadiness(ConfiguredTopology newest, ConfiguredTopology inForce) 
     }
 
     /** What the group waits for, for operators. */
-    List<String> describeWaits(StreamsGroup group, LeaderMemory memory) {
+    List<String> describeWaits(StreamsGroup group, KnownTopics topics, LeaderMemory memory) {
         List<String> sentences = new ArrayList<>();
         addProblem(sentences, newest, memory);
         if (isUpdating()) {
@@ -61,10 +65,7 @@ record TopologyReadiness(ConfiguredTopology newest, ConfiguredTopology inForce) 
                     + " stays in force until the topics of topology epoch "
                     + newest.topology().epoch() + " are ready");
         }
-        SortedSet<String> orphaned = OrphanedTasks.of(group, inForce);
-        if (!orphaned.isEmpty()) {
-            sentences.add(OrphanedTasks.sentence(orphaned, inForce));
-        }
+        OrphanedTasks.describe(group, inForce, topics).ifPresent(sentences::add);
         return sentences;
     }
 

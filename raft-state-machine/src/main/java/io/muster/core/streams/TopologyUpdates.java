@@ -5,17 +5,12 @@ import io.muster.core.message.StreamsGroupRecord.TopologyForgotten;
 import io.muster.core.message.StreamsGroupRecord.TopologySet;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.GroupDraft;
-import io.muster.core.state.KnownTopics;
-import io.muster.core.topology.TopologyConfiguration;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.HistoryEntry.Reason;
-import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.Topology;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 
 /** Adds the topologies of joining members and removes unused ones (KIP-1071, "Topology updates"). */
 final class TopologyUpdates {
@@ -52,22 +47,6 @@ final class TopologyUpdates {
     /** The history text for a topology that came into force, with any topic changes that caused it. */
     static String inForceSince(int epoch, String topicChanges) {
         return "topology epoch " + epoch + " is in force" + (topicChanges.isEmpty() ? "" : ": " + topicChanges);
-    }
-
-    /** Filters the tasks that a rejoining member may keep: all of them or, if its topology changed, those that the new one has. */
-    static TaskAssignment kept(GroupDraft draft, StreamsHeartbeat join, StreamsMember before, TaskAssignment tasks) {
-        Topology sent = Objects.requireNonNull(join.topology());
-        if (sent.epoch() == before.profile().topologyEpoch()) {
-            return tasks;
-        }
-        Map<String, Integer> counts =
-                TopologyConfiguration.configure(sent, KnownTopics.of(draft)).taskCounts();
-        BiPredicate<String, Integer> exists =
-                (subtopology, partition) -> partition < counts.getOrDefault(subtopology, 0);
-        return new TaskAssignment(
-                tasks.active().filter(exists),
-                tasks.standby().filter(exists),
-                tasks.warmup().filter(exists));
     }
 
     /** Deletes the topologies of an empty group at an operator's request. */

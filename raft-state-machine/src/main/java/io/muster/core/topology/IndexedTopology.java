@@ -23,19 +23,25 @@ import java.util.stream.Stream;
  * A topology with what follows from it alone, so that small requests need not walk through all of it.
  *
  * @param readersByTopic the ids of the subtopologies that read each topic, ascending
+ * @param writersByChangelog the ids of the subtopologies that write each changelog, ascending
  * @param stateful the ids of the subtopologies that have a changelog
  * @param structuralError see {@link TopologyValidation#structuralError}
  */
 public record IndexedTopology(
         Topology topology,
         Map<String, List<String>> readersByTopic,
+        Map<String, List<String>> writersByChangelog,
         Set<String> stateful,
         Optional<String> structuralError) {
     static IndexedTopology of(Topology topology) {
         Map<String, List<String>> readers = new HashMap<>();
+        Map<String, List<String>> writers = new HashMap<>();
         for (Subtopology subtopology : topology.subtopologies()) {
             for (String topic : new HashSet<>(subtopology.allSources())) {
                 readers.computeIfAbsent(topic, name -> new ArrayList<>(1)).add(subtopology.id());
+            }
+            for (String topic : subtopology.changelogs()) {
+                writers.computeIfAbsent(topic, name -> new ArrayList<>(1)).add(subtopology.id());
             }
         }
         Set<String> stateful = topology.subtopologies().stream()
@@ -45,6 +51,7 @@ public record IndexedTopology(
         return new IndexedTopology(
                 topology,
                 Collections.unmodifiableMap(readers),
+                Collections.unmodifiableMap(writers),
                 Collections.unmodifiableSet(stateful),
                 TopologyValidation.structuralError(topology));
     }
@@ -55,6 +62,15 @@ public record IndexedTopology(
 
     public boolean reads(String subtopologyId, String topic) {
         return Collections.binarySearch(readers(topic), subtopologyId) >= 0;
+    }
+
+    /** The subtopologies that have this topic as a changelog. */
+    public List<String> writers(String changelog) {
+        return writersByChangelog.getOrDefault(changelog, List.of());
+    }
+
+    public boolean writes(String subtopologyId, String changelog) {
+        return Collections.binarySearch(writers(changelog), subtopologyId) >= 0;
     }
 
     /** Tests whether one of the tasks reads a partition. Visits each topic's readers once. */

@@ -1,6 +1,7 @@
 package io.muster.core.value;
 
 import io.muster.core.collection.Partitions;
+import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
 
 /** The tasks of one Streams member, by role. */
@@ -32,6 +33,11 @@ public record TaskAssignment(Partitions<String> active, Partitions<String> stand
 
     public TaskAssignment intersect(TaskAssignment other) {
         return combine(other, Partitions::intersect);
+    }
+
+    /** The tasks that pass a test of their subtopology id and partition number, each in its role. */
+    public TaskAssignment filter(BiPredicate<String, Integer> keep) {
+        return new TaskAssignment(active.filter(keep), standby.filter(keep), warmup.filter(keep));
     }
 
     private TaskAssignment combine(TaskAssignment other, BinaryOperator<Partitions<String>> operator) {

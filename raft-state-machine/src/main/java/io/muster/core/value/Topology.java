@@ -58,10 +58,7 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
 
     /** The names of the changelogs of a subtopology's state; none if there is no such subtopology. */
     public List<String> changelogs(String subtopologyId) {
-        return find(subtopologyId).stream()
-                .flatMap(subtopology -> subtopology.stateChangelogTopics().stream())
-                .map(InternalTopic::name)
-                .toList();
+        return find(subtopologyId).map(Subtopology::changelogs).orElse(List.of());
     }
 
     /** Finds a subtopology in logarithmic time. */
@@ -112,6 +109,22 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
             List<String> sources = new ArrayList<>(sourceTopics);
             repartitionSourceTopics.forEach(topic -> sources.add(topic.name()));
             return sources;
+        }
+
+        public boolean isStateful() {
+            return !stateChangelogTopics.isEmpty();
+        }
+
+        /** The names of its changelog topics. */
+        public List<String> changelogs() {
+            return stateChangelogTopics.stream().map(InternalTopic::name).toList();
+        }
+
+        /** The topics of which only one task at a time may use a partition. */
+        public List<String> sourcesAndChangelogs() {
+            List<String> topics = allSources();
+            topics.addAll(changelogs());
+            return topics;
         }
 
         public Subtopology withInternalTopics(List<InternalTopic> changelogs, List<InternalTopic> repartitionSources) {

@@ -1,0 +1,135 @@
+package io.muster.core.streams;
+
+import io.muster.core.topology.ConfiguredTopology;
+import io.muster.core.value.Topology.InternalTopic;
+import io.muster.core.value.Topology.Subtopology;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Decides which versions may run a range of tasks. Versions that read and write the same topics there share it. Otherwise these rules
+ * narrow the choice, in this order:
+ *
+ * <ol>
+ *   <li>A repartition topic that the leading version has removed keeps its readers: its records are lost with the last of them.
+ *   <li>Once the leading version runs on half of the processes, nothing more is written to such a topic, so that it drains.
+ *   <li>All that a version reads is read if it runs on half of the processes. With fewer, such as a canary, it gets only its share.
+ *   <li>Nothing is written to a repartition topic that lacks readers.
+ * </ol>
+ *
+ * <p>A rule that no remaining version meets is passed over. The leading version is the current one, or else the highest that runs.
+ */
+final class VersionPreferences {
+    private final int leading;
+    private final Set<String> removed = new HashSet<>();
+
+    /** The versions that run on at least half of the processes, the leading one first. */
+    private final List<Integer> widespread;
+
+    /** @param versions the ready versions that have members, ascending; not empty */
+    VersionPreferences(StreamsGroup group, List<ConfiguredTopology> versions) {
+        Map<Integer, Set<String>> processes = new TreeMap<>();
+        versions.forEach(version -> processes.put(version.topology().epoch(), new HashSet<>()));
+        for (StreamsMember member : group.members().all()) {
+            Set<String> some = processes.get(member.profile().topologyEpoch());
+            if (some != null) {
+                some.add(member.profile().processId());
+            }
+        }
+        int current = group.topology().orElseThrow().epoch();
+        leading = processes.containsKey(current) ? current : Collections.max(processes.keySet());
+        int total = processes.values().stream().mapToInt(Set::size).sum();
+        widespread = processes.entrySet().stream()
+                .filter(version -> 2 * version.getValue().size() >= total)
+                .map(Map.Entry::getKey)
+                .sorted((one, other) -> Boolean.compare(other == leading, one == leading))
+                .toList();
+        versions.forEach(
+                version -> removed.addAll(repartitionTopics(version.topology().subtopologies())));
+        versions.stream()
+                .filter(version -> version.topology().epoch() == leading)
+                .forEach(version ->
+                        removed.removeAll(repartitionTopics(version.topology().subtopologies())));
+    }
+
+    /** The ranges, each with the versions that may run it. */
+    List<TaskRange> narrow(List<TaskRange> ranges) {
+        Set<String> lackingReaders = new HashSet<>();
+        List<TaskRange> read = ranges.stream().map(this::narrowByReaders).toList();
+        for (int place = 0; place < ranges.size(); place++) {
+            lackingReaders.addAll(notAlwaysRead(ranges.get(place), read.get(place)));
+        }
+        return read.stream().map(range -> notWriting(range, lackingReaders)).toList();
+    }
+
+    private TaskRange narrowByReaders(TaskRange range) {
+        if (range.byVersion().size() == 1) {
+            return range;
+        }
+        Map<Integer, Set<String>> sources = new HashMap<>();
+        Function<Integer, Set<String>> sourcesOf =
+                version -> sources.computeIfAbsent(version, unused -> sources(range.subtopologies(version)));
+        Set<String> toDrain = new HashSet<>(repartitionTopics(range));
+        toDrain.retainAll(removed);
+        TaskRange narrowed = reading(range, toDrain, sourcesOf);
+        if (widespread.contains(leading)) {
+            narrowed = notWriting(narrowed, removed);
+        }
+        for (int version : widespread) {
+            narrowed = reading(narrowed, sourcesOf.apply(version), sourcesOf);
+        }
+        return narrowed;
+    }
+
+    /** Prefers the versions that read the most of these topics. */
+    private static TaskRange reading(TaskRange range, Set<String> topics, Function<Integer, Set<String>> sourcesOf) {
+        Function<Integer, Long> covered = version ->
+                topics.stream().filter(sourcesOf.apply(version)::contains).count();
+        long most = range.byVersion().keySet().stream()
+                .mapToLong(covered::apply)
+                .max()
+                .orElseThrow();
+        return range.preferring(version -> covered.apply(version) == most);
+    }
+
+    private static TaskRange notWriting(TaskRange range, Set<String> topics) {
+        return range.preferring(version -> range.subtopologies(version).stream()
+                .flatMap(subtopology -> subtopology.repartitionSinkTopics().stream())
+                .noneMatch(topics::contains));
+    }
+
+    /** The repartition topics of a range that one of its remaining versions does not read. */
+    private static Set<String> notAlwaysRead(TaskRange whole, TaskRange narrowed) {
+        List<Set<String>> sources = narrowed.byVersion().values().stream()
+                .map(VersionPreferences::sources)
+                .toList();
+        Set<String> topics = new HashSet<>(repartitionTopics(whole));
+        topics.removeIf(topic -> sources.stream().allMatch(some -> some.contains(topic)));
+        return topics;
+    }
+
+    private static Set<String> sources(List<Subtopology> subtopologies) {
+        return subtopologies.stream()
+                .flatMap(subtopology -> subtopology.allSources().stream())
+                .collect(Collectors.toSet());
+    }
+
+    private static Set<String> repartitionTopics(TaskRange range) {
+        return repartitionTopics(
+                range.byVersion().values().stream().flatMap(List::stream).toList());
+    }
+
+    private static Set<String> repartitionTopics(List<Subtopology> subtopologies) {
+        return subtopologies.stream()
+                .flatMap(subtopology -> subtopology.repartitionSourceTopics().stream())
+                .map(InternalTopic::name)
+                .collect(Collectors.toSet());
+    }
+}
