@@ -108,6 +108,8 @@ public final class GroupRecordCodec {
                 StreamsGroupRecordCodec.decode(Section.textOf(key), message.getStreamsCurrentSet());
             case STREAMS_FORMER_PROCESS_SET ->
                 StreamsGroupRecordCodec.decode(Section.textOf(key), message.getStreamsFormerProcessSet());
+            case STREAMS_SHUTDOWN_EXEMPTION_SET ->
+                new StreamsGroupRecord.ShutdownExemptionSet(Section.textOf(key), true);
             case RECORD_NOT_SET ->
                 throw new UnknownRecordException(
                         "a record of a kind that this version does not know; a newer version wrote it");

@@ -54,6 +54,14 @@ record StreamsGroupRecordCodec(StoreBatch writes) implements RecordWriter, Strea
     }
 
     @Override
+    public StoreBatch on(StreamsGroupRecord.ShutdownExemptionSet set) {
+        byte[] key = Section.SHUTDOWN_EXEMPTION.key(set.memberId());
+        return set.exempt()
+                ? put(key, record().setStreamsShutdownExemptionSet(Records.StreamsShutdownExemptionSet.newBuilder()))
+                : writes.delete(key);
+    }
+
+    @Override
     public StoreBatch on(StreamsGroupRecord.MemberRemoved removed) {
         return GroupRecordCodec.removeMember(writes, removed.memberId());
     }

@@ -22,6 +22,7 @@ import io.muster.core.message.StreamsCommand;
 import io.muster.core.state.ClaimRules;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.state.MemberConnections;
 import io.muster.core.value.GroupError;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -127,6 +128,14 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
         @Override
         public Optional<GroupLogic<?, ?>> on(GroupCommand.ShortenSession shorten) {
             return answerAndConclude(logic -> MemberTimers.shortenSession(draft, index, shorten));
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(GroupCommand.ConnectionClosed closed) {
+            if (MemberConnections.markClosed(draft, closed, arrival.arrivedAtMillis())) {
+                ifExists(logic -> logic.onDisconnected(draft, closed.memberId()));
+            }
+            return reply(new Response.Done());
         }
 
         @Override

@@ -66,6 +66,7 @@ public final class CommandCodec {
             case RESET_TOPOLOGY -> new StreamsCommand.ResetTopology(groupId);
             case REMOVE_MEMBERS -> removeMembers(groupId, message.getRemoveMembers());
             case SHORTEN_SESSION -> new GroupCommand.ShortenSession(groupId, message.getShortenSession());
+            case CONNECTION_CLOSED -> new GroupCommand.ConnectionClosed(groupId, message.getConnectionClosed());
             case FREEZE ->
                 new GroupCommand.Freeze(
                         groupId,

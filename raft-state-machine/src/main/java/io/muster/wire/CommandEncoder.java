@@ -130,6 +130,11 @@ record CommandEncoder(Wire.Command.Builder message)
     }
 
     @Override
+    public Wire.Command.Builder on(GroupCommand.ConnectionClosed command) {
+        return message.setConnectionClosed(command.memberId());
+    }
+
+    @Override
     public Wire.Command.Builder on(GroupCommand.AlterConfigs command) {
         return message.setAlterConfigs(encode(command));
     }

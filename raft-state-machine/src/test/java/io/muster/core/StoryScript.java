@@ -156,6 +156,7 @@ public abstract class StoryScript {
                         options.getOrDefault("note", ""));
             case "thaw" -> new GroupCommand.Thaw(group);
             case "shorten" -> new GroupCommand.ShortenSession(group, words.get(1));
+            case "closed" -> new GroupCommand.ConnectionClosed(group, words.get(1));
             case "delete" -> new GroupCommand.Delete(group);
             case "delete-offsets" -> new CommitCommand.AdmitDelete(group, words.get(1), Set.of(words.get(2)));
             case "commit" -> commit(words, options);

@@ -10,6 +10,7 @@ import io.muster.gateway.kafka.ApiDispatcher;
 import io.muster.gateway.kafka.CachedCoordinators;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.kafka.ConnectedMember;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.message.KafkaRequest;
@@ -49,6 +50,7 @@ final class GatewayConnection implements ClientSession, ClientUpstream {
     private static final RequestOrder.Begun NOTHING =
             new RequestOrder.Begun(false, CompletableFuture.completedFuture(null));
 
+    private final ConnectedMember connectedMember = new ConnectedMember();
     private final SimulatedCluster cluster;
     private final ApiDispatcher dispatcher;
     private final SimulatedLoop loop;
@@ -291,6 +293,11 @@ final class GatewayConnection implements ClientSession, ClientUpstream {
     @Override
     public Permissions permissions() {
         return permissions;
+    }
+
+    @Override
+    public ConnectedMember member() {
+        return connectedMember;
     }
 
     @Override

@@ -142,7 +142,7 @@ record HistoryFindings(GroupType type, List<HistoryEntry> recent, long nowMillis
                                                 "See its log for why it stops. For planned restarts, set group.instance.id or use muster groups freeze.")));
     }
 
-    /** The request stays in force until the group has been empty. */
+    /** The request stays in force until the members that were there have gone. */
     private Optional<Finding.Builder> shutdown() {
         Optional<HistoryEntry> request = Optional.empty();
         for (HistoryEntry entry : recent) {
@@ -150,7 +150,9 @@ record HistoryFindings(GroupType type, List<HistoryEntry> recent, long nowMillis
                     && entry.detail().endsWith(HistoryMessages.ASKED_FOR_SHUTDOWN)) {
                 request = Optional.of(entry);
             }
-            if (entry.ending().kind() == Ending.Kind.EMPTY || entry.ending().equals(Ending.NOT_RECORDED)) {
+            if (entry.ending().kind() == Ending.Kind.EMPTY
+                    || entry.ending().equals(Ending.NOT_RECORDED)
+                    || entry.detail().equals(HistoryMessages.SHUTDOWN_IS_OVER)) {
                 request = Optional.empty();
             }
         }
@@ -161,9 +163,9 @@ record HistoryFindings(GroupType type, List<HistoryEntry> recent, long nowMillis
                                 .problem(
                                         "Member " + entry.memberId() + " had a fatal error "
                                                 + Phrases.ago(nowMillis - entry.atMillis())
-                                                + " and asked the whole application to shut down. Every member is told so until the group is empty.")
+                                                + " and asked the whole application to shut down. Every member of that time is told so until it has gone.")
                                 .setAdvice(
-                                        "See that instance's log for the exception. Stop all instances before you start any again.")));
+                                        "See that instance's log for the exception. Then start the instances again; below feature level 7, only once the group is empty.")));
     }
 
     private static Optional<Finding.Builder> frequent(List<Rebalance> rebalances) {

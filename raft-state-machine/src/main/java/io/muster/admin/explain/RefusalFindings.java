@@ -30,7 +30,7 @@ final class RefusalFindings {
                     "A transaction with offsets of this group is open. If this lasts, look for a producer that hangs."));
 
     private static final String SAME_INSTANCE =
-            "Two processes use the same group.instance.id, or one was killed and its session has not ended yet. Give each its own id.";
+            "Two processes use the same group.instance.id, or one vanished without closing its connection and its session has not ended yet. Give each its own id.";
 
     private static final Map<String, String> ADVICE = Map.ofEntries(
             entry(

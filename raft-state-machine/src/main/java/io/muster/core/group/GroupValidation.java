@@ -8,6 +8,7 @@ import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
 import io.muster.core.state.GroupMembers;
 import io.muster.core.state.KnownTopics;
+import io.muster.core.state.MemberConnections;
 import io.muster.core.state.TypedGroup;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
@@ -82,7 +83,7 @@ public final class GroupValidation {
         boolean isKnown = group.members()
                 .findOrStatic(heartbeat.memberId(), heartbeat.instanceId())
                 .isPresent();
-        return sizeRefusal(draft, heartbeat.groupType(), isKnown).or(() -> unreleasedRefusal(group, heartbeat));
+        return sizeRefusal(draft, heartbeat.groupType(), isKnown).or(() -> unreleasedRefusal(draft, heartbeat));
     }
 
     /** @param isKnown whether the group has the joining member, by its id or its instance id */
@@ -112,9 +113,17 @@ public final class GroupValidation {
                 .map(message -> new Refused(GroupError.COORDINATOR_NOT_AVAILABLE, message));
     }
 
-    private static Optional<Refused> unreleasedRefusal(TypedGroup group, MemberHeartbeat heartbeat) {
-        return group.findStatic(heartbeat.instanceId())
-                .filter(owner -> owner.epoch() != MemberHeartbeat.TEMPORARY_LEAVE_EPOCH && !owner.isClassic())
+    /** Whether a static member has left for a while, or seems dead. Kafka knows only the first, and waits for the session to end. */
+    public static boolean hasReleasedInstanceId(GroupDraft draft, GroupMember owner) {
+        return owner.epoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH
+                || MemberConnections.isDisconnected(draft, owner.id());
+    }
+
+    private static Optional<Refused> unreleasedRefusal(GroupDraft draft, MemberHeartbeat heartbeat) {
+        return draft.group()
+                .typed()
+                .findStatic(heartbeat.instanceId())
+                .filter(owner -> !hasReleasedInstanceId(draft, owner) && !owner.isClassic())
                 .map(owner -> new Refused(
                         GroupError.UNRELEASED_INSTANCE_ID,
                         "Static member " + heartbeat.memberId() + " with instance id " + heartbeat.instanceId()

@@ -70,7 +70,7 @@ public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember
     }
 
     /** Removes members, and raises the group epoch once if there are any. */
-    private void remove(GroupDraft draft, List<? extends GroupMember> members, Reason reason, String detail) {
+    public void remove(GroupDraft draft, List<? extends GroupMember> members, Reason reason, String detail) {
         for (GroupMember member : members) {
             beforeRemoval.accept(draft, member);
             Freezes.onRemoval(draft, member, reason);

@@ -26,16 +26,21 @@ public final class MemberTimers {
         armSession(draft, memberId, memberEpoch, sessionTimeoutMillis(draft, memberId));
     }
 
-    /** Shortens a session to two heartbeat intervals. A live member's next heartbeat restores the full timeout. */
+    /** Shortens the member's session, and answers. */
     public static void shortenSession(GroupDraft draft, int index, ShortenSession command) {
         Optional<GroupMember> member = draft.findMember(command.memberId());
         if (member.isEmpty()) {
             draft.reply(index, GroupValidation.unknownMember(draft, command.memberId()));
             return;
         }
-        int intervals = 2 * draft.config(GroupConfigs.heartbeatInterval(typeOf(draft)));
-        armSession(draft, command.memberId(), member.get().epoch(), Math.min(sessionTimeoutMillis(draft), intervals));
+        shortenSession(draft, member.get());
         draft.reply(index, new Response.Done());
+    }
+
+    /** Shortens a session to two heartbeat intervals. A live member's next heartbeat restores the full timeout. */
+    public static void shortenSession(GroupDraft draft, GroupMember member) {
+        int intervals = 2 * draft.config(GroupConfigs.heartbeatInterval(typeOf(draft)));
+        armSession(draft, member.id(), member.epoch(), Math.min(sessionTimeoutMillis(draft), intervals));
     }
 
     /**

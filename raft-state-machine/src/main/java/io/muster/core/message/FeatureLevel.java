@@ -46,6 +46,9 @@ public final class FeatureLevel {
     /** The level from which Muster numbers the topologies of a Streams group whose clients send no topology epoch. */
     public static final int TOPOLOGY_VERSIONS = 7;
 
+    /** The level from which a Streams application's shutdown spares the members that join later. */
+    public static final int SHUTDOWN_EXEMPTIONS = 7;
+
     /** The highest level that this version reads. */
     public static final int SUPPORTED = 7;
 
@@ -75,6 +78,9 @@ public final class FeatureLevel {
         if (record instanceof StreamsGroupRecord.FormerProcessSet
                 || record instanceof StreamsGroupRecord.FormerProcessForgotten) {
             return FORMER_PROCESSES;
+        }
+        if (record instanceof StreamsGroupRecord.ShutdownExemptionSet) {
+            return SHUTDOWN_EXEMPTIONS;
         }
         boolean hasRacks = record instanceof CommonRecord.TopicBasisSet basis
                 && basis.topics().values().stream()

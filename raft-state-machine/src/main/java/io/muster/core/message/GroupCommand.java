@@ -23,6 +23,8 @@ public sealed interface GroupCommand extends Command {
 
         T on(ShortenSession command);
 
+        T on(ConnectionClosed command);
+
         T on(AlterConfigs command);
 
         T on(DescribeConfigs command);
@@ -123,6 +125,27 @@ public sealed interface GroupCommand extends Command {
         @Override
         public ShortenSession withConnection(Connection current) {
             return new ShortenSession(groupId, memberId, current);
+        }
+
+        @Override
+        public <T> T accept(GroupCommand.Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * A healthy gateway reports that the client's side has closed the connection of a member's heartbeats (ADR 4). The member may be dead,
+     * or about to reconnect. Answered with {@link Response.Done}, also if there is no such member.
+     */
+    record ConnectionClosed(String groupId, String memberId, MemberRequest.Connection connection)
+            implements GroupCommand, MemberRequest {
+        public ConnectionClosed(String groupId, String memberId) {
+            this(groupId, memberId, Connection.UNKNOWN);
+        }
+
+        @Override
+        public ConnectionClosed withConnection(Connection current) {
+            return new ConnectionClosed(groupId, memberId, current);
         }
 
         @Override

@@ -9,7 +9,8 @@ public sealed interface MemberRequest extends Command
                 ClassicCommand,
                 CommitCommand.Admit,
                 GroupCommand.RemoveMembers,
-                GroupCommand.ShortenSession {
+                GroupCommand.ShortenSession,
+                GroupCommand.ConnectionClosed {
     /**
      * A client's connection to a gateway.
      *

@@ -29,6 +29,8 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
 
         T on(TaskOffsetsSet record);
 
+        T on(ShutdownExemptionSet record);
+
         T on(MemberRemoved record);
 
         T on(TargetSet record);
@@ -58,7 +60,7 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
      * @param numStandbyReplicas the number of standby replicas that the group epoch was raised with
      * @param assignmentConfigs other configs of the assignment that the group epoch was raised with, see
      *     {@code GroupConfigs.ofAssignment}
-     * @param shutdownMemberId the member that asked all to shut down, empty if none did since the group was empty
+     * @param shutdownMemberId the member that asked all to shut down, empty if that concerns no member any more
      */
     record GroupSet(
             int groupEpoch,
@@ -178,6 +180,14 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
             return new TaskOffsetsSet(memberId, List.of(), List.of());
         }
 
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Whether the member joined after the group's shutdown request, which is therefore not for it. It is cleared before a {@link MemberRemoved}, which leaves it. */
+    record ShutdownExemptionSet(String memberId, boolean exempt) implements StreamsGroupRecord, GroupRecord.OfMember {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

@@ -23,6 +23,9 @@ public final class HistoryMessages {
     /** The detail for a Streams member's request to stop the application. */
     public static final String ASKED_FOR_SHUTDOWN = "asked for a shutdown of the whole application";
 
+    /** The detail for the end of that request in a group that is not empty. */
+    public static final String SHUTDOWN_IS_OVER = "all members that were asked to shut down are gone";
+
     private static final int MAX_LISTED = 10;
 
     private static final Set<Reason> MEMBERSHIP_CHANGES = EnumSet.of(

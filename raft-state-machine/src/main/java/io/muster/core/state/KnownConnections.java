@@ -35,11 +35,21 @@ public record KnownConnections(
      * @param firstUsedAtMillis when its first request arrived
      * @param firstUsedAt the logical time of the decision on that request
      * @param replacedId the connection before it; empty if there was none
+     * @param closed whether its gateway has reported that the client's side closed it
      */
     public record Newest(
-            String id, long openedAtMillis, long firstUsedAtMillis, ShardTime firstUsedAt, String replacedId) {
+            String id,
+            long openedAtMillis,
+            long firstUsedAtMillis,
+            ShardTime firstUsedAt,
+            String replacedId,
+            boolean closed) {
         Newest openedAt(long millis) {
-            return new Newest(id, millis, firstUsedAtMillis, firstUsedAt, replacedId);
+            return new Newest(id, millis, firstUsedAtMillis, firstUsedAt, replacedId, closed);
+        }
+
+        Newest asClosed() {
+            return new Newest(id, openedAtMillis, firstUsedAtMillis, firstUsedAt, replacedId, true);
         }
     }
 

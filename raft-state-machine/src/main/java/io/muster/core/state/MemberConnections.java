@@ -5,6 +5,7 @@ import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.message.MemberRequest.Connection;
@@ -46,6 +47,29 @@ public final class MemberConnections {
         return request.connection().isKnown()
                 && !new MemberConnections(draft, request.connection(), arrivedAtMillis)
                         .accept(RequestUses.of(draft.group().typed(), request));
+    }
+
+    /**
+     * Notes that a connection is closed, unless its member is gone or has another one. A leader that knows none takes this one.
+     *
+     * @param report not {@linkplain #isSuperseded superseded}
+     * @return whether the member {@link #isDisconnected} now, and was not before
+     */
+    public static boolean markClosed(GroupDraft draft, GroupCommand.ConnectionClosed report, long arrivedAtMillis) {
+        return report.connection().isKnown()
+                && draft.findMember(report.memberId()).isPresent()
+                && new MemberConnections(draft, report.connection(), arrivedAtMillis)
+                        .markClosed(new ConnectionUse(report.memberId(), ConnectionUse.HEARTBEATS));
+    }
+
+    /** Whether this leader was told that the member's client closed its connection, and has had no heartbeat on another one since. */
+    public static boolean isDisconnected(GroupDraft draft, String memberId) {
+        return draft.memory()
+                .connections()
+                .newest()
+                .find(new ConnectionUse(memberId, ConnectionUse.HEARTBEATS))
+                .filter(Newest::closed)
+                .isPresent();
     }
 
     /** Writes the connection of an accepted request to the log, unless it is there, so that the next leader knows it too. */
@@ -94,6 +118,16 @@ public final class MemberConnections {
 
     private static RecordedConnections recordedOf(GroupDraft draft, String memberId) {
         return draft.group().commitConnections().find(memberId).orElse(RecordedConnections.NONE);
+    }
+
+    private boolean markClosed(ConnectionUse use) {
+        if (!known().newest().containsKey(use)) {
+            becomeNewest(use);
+        }
+        Optional<Newest> open =
+                known().newest().find(use).filter(newest -> newest.id().equals(connection.id()) && !newest.closed());
+        open.ifPresent(newest -> remember(known().with(use, newest.asClosed())));
+        return open.isPresent();
     }
 
     private boolean accept(RequestUses uses) {
@@ -168,7 +202,7 @@ public final class MemberConnections {
                     .orElse("");
             ShardTime now = draft.context().time();
             remember(known().boundedFor(members)
-                    .with(use, new Newest(connection.id(), openedAtMillis, arrivedAtMillis, now, replacedId))
+                    .with(use, new Newest(connection.id(), openedAtMillis, arrivedAtMillis, now, replacedId, false))
                     .announcing(now));
         }
     }

@@ -29,6 +29,8 @@ record RequestUses(List<ConnectionUse> own, List<ConnectionUse> borrowed) {
             return of(commit);
         } else if (request instanceof GroupCommand.RemoveMembers leave) {
             return of(group, leave);
+        } else if (request instanceof GroupCommand.ConnectionClosed closed) {
+            return leaving(closed.memberId());
         }
         return leaving(((GroupCommand.ShortenSession) request).memberId());
     }

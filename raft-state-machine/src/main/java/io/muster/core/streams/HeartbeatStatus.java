@@ -24,7 +24,7 @@ final class HeartbeatStatus {
         List<StreamsStatus> status = new ArrayList<>();
         addStaleTopology(status, StreamsGroup.of(draft), member);
         configured.problem().ifPresent(problem -> status.add(withFailures(draft, configured, problem)));
-        addShutdown(status, StreamsGroup.of(draft));
+        addShutdown(status, StreamsGroup.of(draft), member);
         addDelay(status, draft);
         if (heartbeat.apiVersion() >= 1) {
             addMissingTags(status, draft, member);
@@ -48,12 +48,11 @@ final class HeartbeatStatus {
                 problem.code(), problem.detail() + InternalTopics.failures(draft.memory(), configured));
     }
 
-    private static void addShutdown(List<StreamsStatus> status, StreamsGroup group) {
-        String member = group.status().shutdownMemberId();
-        if (!member.isEmpty()) {
+    private static void addShutdown(List<StreamsStatus> status, StreamsGroup group, StreamsMember member) {
+        if (ApplicationShutdown.isOrdered(group, member.id())) {
             status.add(new StreamsStatus(
                     Code.SHUTDOWN_APPLICATION,
-                    "Streams group member " + member
+                    "Streams group member " + group.status().shutdownMemberId()
                             + " encountered a fatal error and requested a shutdown for the entire application."));
         }
     }

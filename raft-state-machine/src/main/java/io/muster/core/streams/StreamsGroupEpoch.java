@@ -7,6 +7,7 @@ import io.muster.core.message.StreamsGroupRecord.GroupSet;
 import io.muster.core.state.CachedDerivation;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.state.GroupMember;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.state.KnownTopics;
 import io.muster.core.topology.ConfiguredTopology;
@@ -25,7 +26,8 @@ import java.util.TreeSet;
 /** Raises the group epoch, which makes a new target due. */
 final class StreamsGroupEpoch {
     /** Removal that raises the epoch. */
-    static final MemberRemoval REMOVAL = new MemberRemoval(StreamsGroupEpoch::raiseWithout, FormerProcesses::onRemoval);
+    static final MemberRemoval REMOVAL =
+            new MemberRemoval(StreamsGroupEpoch::raiseWithout, StreamsGroupEpoch::beforeRemoval);
 
     private static final CachedDerivation<Topology, Boolean> TOPICS_CHANGED =
             new CachedDerivation<>(StreamsGroupEpoch::topicsChanged);
@@ -43,6 +45,11 @@ final class StreamsGroupEpoch {
     static void raise(GroupDraft draft, Reason reason, String memberId, String detail) {
         int standbys = draft.config(GroupConfigs.STREAMS_NUM_STANDBY_REPLICAS);
         raise(draft, reason, memberId, detail, standbys, assignmentConfigs(draft));
+    }
+
+    private static void beforeRemoval(GroupDraft draft, GroupMember member) {
+        FormerProcesses.onRemoval(draft, member);
+        ApplicationShutdown.onRemoval(draft, member);
     }
 
     /** Raises the epoch after a removal. As in Kafka, config changes are left for the next heartbeat to detect. */

@@ -35,6 +35,11 @@ record StreamsGroupEvolver(StreamsGroup group) implements StreamsGroupRecord.Han
     }
 
     @Override
+    public StreamsGroup on(StreamsGroupRecord.ShutdownExemptionSet set) {
+        return group.withMembers(group.members().with(set));
+    }
+
+    @Override
     public StreamsGroup on(StreamsGroupRecord.MemberRemoved removed) {
         return group.withMembers(group.members().without(removed.memberId()));
     }

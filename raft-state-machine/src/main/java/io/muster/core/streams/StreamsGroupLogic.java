@@ -80,6 +80,11 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
     }
 
     @Override
+    public void onDisconnected(GroupDraft draft, String memberId) {
+        ApplicationShutdown.onDisconnected(draft, draft.findMember(memberId).orElseThrow());
+    }
+
+    @Override
     public void onTimer(GroupDraft draft, TimerFired fired) {
         if (fired.timer().kind() == TimerKey.Kind.INTERNAL_TOPICS) {
             InternalTopics.onTimeout(draft, fired.epoch());
@@ -103,6 +108,7 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
     protected void answerOpen(GroupDraft draft, SortedMap<Integer, Arrival> open, Collection<Arrival> accepted) {
         TopologyUpdates.forgetUnused(draft);
         PendingMoves.endIfEmpty(draft);
+        ApplicationShutdown.endIfObeyed(draft);
 
         if (open.isEmpty() && !isDelayOver(draft, accepted)) {
             return;

@@ -6,6 +6,7 @@ import io.muster.core.group.MemberIndex;
 import io.muster.core.group.MemberIndex.Parts;
 import io.muster.core.message.StreamsGroupRecord.CurrentSet;
 import io.muster.core.message.StreamsGroupRecord.MemberSet;
+import io.muster.core.message.StreamsGroupRecord.ShutdownExemptionSet;
 import io.muster.core.message.StreamsGroupRecord.TaskOffsetsSet;
 import io.muster.core.state.GroupMembers;
 import io.muster.core.value.Endpoint;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param topologyEpochs how many members have the topology of each epoch
  * @param holders who holds each task
  * @param endpoints the user endpoint of each member that has one
+ * @param exempt the members that joined after the shutdown request
  */
 record StreamsMembers(
         MemberIndex<MemberSet, CurrentSet, TaskAssignment> index,
@@ -30,7 +32,8 @@ record StreamsMembers(
         ReportedTasks reported,
         Counts<Integer> topologyEpochs,
         TaskHolders holders,
-        PersistentMap<String, Endpoint> endpoints)
+        PersistentMap<String, Endpoint> endpoints,
+        PersistentMap<String, ShutdownExemptionSet> exempt)
         implements GroupMembers<StreamsMember> {
     static final StreamsMembers NONE = new StreamsMembers(
             MemberIndex.empty(CurrentSet::atJoin, TaskAssignment.EMPTY),
@@ -38,6 +41,7 @@ record StreamsMembers(
             ReportedTasks.NONE,
             Counts.none(),
             TaskHolders.NONE,
+            PersistentMap.empty(),
             PersistentMap.empty());
 
     @Override
@@ -70,18 +74,20 @@ record StreamsMembers(
                 reported,
                 epochsWithout(id).add(set.topologyEpoch(), 1),
                 holders,
-                endpoint == null ? endpoints.without(id) : endpoints.with(id, endpoint));
+                endpoint == null ? endpoints.without(id) : endpoints.with(id, endpoint),
+                exempt);
     }
 
     StreamsMembers with(CurrentSet set) {
         String id = set.memberId();
 
         TaskHolders held = holders.replace(id, heldBy(id), set.assigned().plus(set.pendingRevocation()));
-        return new StreamsMembers(index.withCurrent(set), offsets, reported, topologyEpochs, held, endpoints);
+        return new StreamsMembers(index.withCurrent(set), offsets, reported, topologyEpochs, held, endpoints, exempt);
     }
 
     StreamsMembers withTarget(String id, TaskAssignment tasks) {
-        return new StreamsMembers(index.withTarget(id, tasks), offsets, reported, topologyEpochs, holders, endpoints);
+        return new StreamsMembers(
+                index.withTarget(id, tasks), offsets, reported, topologyEpochs, holders, endpoints, exempt);
     }
 
     StreamsMembers with(TaskOffsetsSet set) {
@@ -91,7 +97,13 @@ record StreamsMembers(
                 reported.replace(offsetsOf(set.memberId()), set),
                 topologyEpochs,
                 holders,
-                endpoints);
+                endpoints,
+                exempt);
+    }
+
+    StreamsMembers with(ShutdownExemptionSet set) {
+        var next = set.exempt() ? exempt.with(set.memberId(), set) : exempt.without(set.memberId());
+        return new StreamsMembers(index, offsets, reported, topologyEpochs, holders, endpoints, next);
     }
 
     StreamsMembers without(String id) {
@@ -101,7 +113,8 @@ record StreamsMembers(
                 reported.replace(offsetsOf(id), TaskOffsetsSet.none(id)),
                 epochsWithout(id),
                 holders.replace(id, heldBy(id), TaskAssignment.EMPTY),
-                endpoints.without(id));
+                endpoints.without(id),
+                exempt);
     }
 
     private StreamsMember member(Parts<MemberSet, CurrentSet, TaskAssignment> parts) {

@@ -59,7 +59,7 @@ record StreamsMembership(ClaimRules claims) {
     /** As in Kafka, a leave's shutdown request counts even if the sender is no longer a member. */
     private static Optional<Refused> groupRefusal(GroupDraft draft, StreamsHeartbeat heartbeat) {
         if (heartbeat.leaves() && !StreamsGroup.of(draft).isEmpty()) {
-            requestShutdown(draft, heartbeat);
+            ApplicationShutdown.onHeartbeat(draft, heartbeat);
         }
         return StreamsGroupValidation.refusal(draft, heartbeat);
     }
@@ -142,13 +142,14 @@ record StreamsMembership(ClaimRules claims) {
             draft.emit(profile);
             Freezes.onJoin(draft, heartbeat.memberId());
             FormerProcesses.onJoin(draft, profile.processId());
-            requestShutdown(draft, heartbeat);
+            ApplicationShutdown.onJoin(draft, heartbeat);
             boolean createsGroup = !draft.before().exists() && wasEmpty;
             StreamsGroupEpoch.raise(
                     draft, Reason.JOINED, heartbeat.memberId(), HistoryMessages.ofFirst(createsGroup, wasEmpty));
+            ReplacedThreads.onJoin(draft, heartbeat.memberId());
         } else {
             change(draft, heartbeat, known.get().profile(), profile);
-            requestShutdown(draft, heartbeat);
+            ApplicationShutdown.onHeartbeat(draft, heartbeat);
         }
         if (updates) {
             TopologyUpdates.note(draft, heartbeat.memberId());
@@ -210,6 +211,7 @@ record StreamsMembership(ClaimRules claims) {
         boolean updates = TopologyUpdates.take(draft, heartbeat);
         MemberSet before = predecessor.profile();
         MemberSet renamed = before.withDetails(before.details().withMemberId(heartbeat.memberId()));
+        ApplicationShutdown.onRemoval(draft, predecessor);
         MemberRemoval.forget(draft, predecessor);
         draft.emit(renamed);
         draft.emit(new TargetSet(
@@ -225,7 +227,7 @@ record StreamsMembership(ClaimRules claims) {
         if (updates) {
             TopologyUpdates.note(draft, heartbeat.memberId());
         }
-        requestShutdown(draft, heartbeat);
+        ApplicationShutdown.onJoin(draft, heartbeat);
         TaskOffsets.applyReport(draft, heartbeat);
     }
 
@@ -250,7 +252,7 @@ record StreamsMembership(ClaimRules claims) {
         MemberSet before =
                 StreamsGroup.of(draft).members().get(heartbeat.memberId()).profile();
         change(draft, heartbeat, before, StreamsMemberProfiles.updated(before, heartbeat));
-        requestShutdown(draft, heartbeat);
+        ApplicationShutdown.onHeartbeat(draft, heartbeat);
         TaskOffsets.applyReport(draft, heartbeat);
     }
 
@@ -266,16 +268,10 @@ record StreamsMembership(ClaimRules claims) {
         }
     }
 
-    private static void requestShutdown(GroupDraft draft, StreamsHeartbeat heartbeat) {
-        GroupSet status = StreamsGroup.of(draft).status();
-        if (heartbeat.shutdownApplication() && status.shutdownMemberId().isEmpty()) {
-            draft.emit(status.withShutdownMemberId(heartbeat.memberId()));
-            draft.history(Reason.MEMBER_CHANGED, heartbeat.memberId(), HistoryMessages.ASKED_FOR_SHUTDOWN);
-        }
-    }
-
     private static void leave(GroupDraft draft, int index, StreamsHeartbeat heartbeat) {
+        StreamsMember before = StreamsGroup.of(draft).members().get(heartbeat.memberId());
         StreamsGroupEpoch.REMOVAL.leave(draft, heartbeat);
+        ReplacedThreads.onLeave(draft, before);
         draft.reply(index, StreamsHeartbeatResponse.left(heartbeat.memberId(), heartbeat.memberEpoch()));
     }
 }

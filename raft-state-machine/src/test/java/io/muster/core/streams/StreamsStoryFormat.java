@@ -33,6 +33,8 @@ final class StreamsStoryFormat implements StoryText.TypeFormat {
                     + set.members().stream()
                             .map(member -> tasks(member.tasks()))
                             .collect(Collectors.joining(", ")));
+        } else if (record instanceof StreamsGroupRecord.ShutdownExemptionSet set) {
+            return Optional.of((set.exempt() ? "exempt from the shutdown: " : "no longer exempt: ") + set.memberId());
         } else if (record instanceof StreamsGroupRecord.TargetSet set) {
             return Optional.of("target: " + set.memberId() + " " + tasks(set.tasks()));
         } else if (record instanceof StreamsGroupRecord.CurrentSet set) {

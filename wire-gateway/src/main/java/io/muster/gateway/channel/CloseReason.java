@@ -2,6 +2,7 @@ package io.muster.gateway.channel;
 
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
@@ -45,7 +46,15 @@ public enum CloseReason {
     private final Level level;
 
     /** The reason of one connection. */
-    public record Noted(CloseReason reason, @Nullable Throwable cause) {}
+    public record Noted(CloseReason reason, @Nullable Throwable cause) {
+        /** Whether the client's side closed the connection. A process that dies with unread bytes resets it. */
+        public boolean isByClient() {
+            return reason == CLIENT_CLOSED
+                    || (reason == NETWORK_ERROR
+                            && cause instanceof IOException
+                            && String.valueOf(cause.getMessage()).contains("Connection reset"));
+        }
+    }
 
     CloseReason(Level level) {
         this.level = level;

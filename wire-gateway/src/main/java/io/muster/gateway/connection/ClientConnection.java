@@ -14,6 +14,7 @@ import io.muster.gateway.kafka.ApiDispatcher;
 import io.muster.gateway.kafka.CachedCoordinators;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.kafka.ConnectedMember;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
@@ -66,6 +67,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private final ClientCalls calls;
     private final OffsetRequests offsets;
     private final CachedCoordinators cachedCoordinators = new CachedCoordinators(System.nanoTime());
+    private final ConnectedMember connectedMember = new ConnectedMember();
     private final Permissions permissions;
     private final ReadGate gate;
     private final RequestOrder order;
@@ -83,6 +85,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private final CompletableFuture<Void> finished = new CompletableFuture<>();
     private ClientSoftware software = ClientSoftware.OTHER;
     private boolean disconnected;
+    /** Whether the client's side ended the connection, and the gateway had given it no cause. */
+    private boolean clientHungUp;
+    /** Set before {@link #draining}, as soon as the gateway means to close the connection. */
+    private volatile boolean toBeDrained;
+
     private boolean draining;
     private boolean tooManyRequests;
     private long arrivals;
@@ -226,6 +233,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     @Override
+    public ConnectedMember member() {
+        return connectedMember;
+    }
+
+    @Override
     public CachedCoordinators cachedCoordinators() {
         return cachedCoordinators;
     }
@@ -349,6 +361,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public void channelInactive(ChannelHandlerContext from) {
+        clientHungUp = CloseReason.of(channel).isByClient() && !toBeDrained && freshness.hasKeptUp();
         orderer.close();
         silence.close();
         handshakes.close();
@@ -374,8 +387,18 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private void finishIfDone() {
         assert channel.eventLoop().inEventLoop();
         if (disconnected && !answered.hasUnanswered() && order.isEmpty()) {
+            reportHangUp();
             upstream.closeOnceIdle();
             var unused = finished.thenRun(this::freeMemory);
+        }
+    }
+
+    /** Follows the connection's last request, and is sent once: if it is lost, the member's session ends as usual. */
+    private void reportHangUp() {
+        if (clientHungUp) {
+            connectedMember.takeReport().ifPresent(report -> {
+                var unused = services.offsets().coordinator().submit(offsets.onThisConnection(report), this::isFresh);
+            });
         }
     }
 
@@ -393,6 +416,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     /** After the delay, reads no more requests and closes the connection once those that were read are answered. Any thread. */
     public void drainAfter(Duration delay) {
+        toBeDrained = true;
         var unused = thread.schedule(delay, () -> {
             draining = true;
             gate.setPaused(ReadGate.PauseReason.DRAINING, true);

@@ -119,6 +119,11 @@ public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
         return !reset;
     }
 
+    /** Whether the gateway has neither just been paused nor kept a request waiting, either of which makes a live client hang up. */
+    boolean hasKeptUp() {
+        return check() && !clock.isCatchingUp();
+    }
+
     /** Whether a command for the client may be sent to the coordinator now. Any thread. */
     boolean isFresh() {
         return !clock.isPaused() && !reset;

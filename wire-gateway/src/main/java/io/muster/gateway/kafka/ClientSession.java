@@ -25,6 +25,9 @@ public interface ClientSession {
     /** Notes the library that the client names in ApiVersions. */
     void onSoftware(ClientSoftware software);
 
+    /** The member whose heartbeats this connection carries. */
+    ConnectedMember member();
+
     /** Whether the brokers require no authentication. */
     boolean isAnonymous();
 

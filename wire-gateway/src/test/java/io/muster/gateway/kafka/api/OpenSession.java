@@ -8,6 +8,7 @@ import io.muster.gateway.kafka.ApiDispatcher;
 import io.muster.gateway.kafka.CachedCoordinators;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.kafka.ConnectedMember;
 import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.VirtualBrokers;
@@ -33,6 +34,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 /** A client's connection, and the broker behind it, which knows all versions. */
 public abstract class OpenSession implements ClientSession, ClientUpstream {
     public final VirtualThread thread = new VirtualThread();
+    private final ConnectedMember connectedMember = new ConnectedMember();
     private final OffsetRequests offsets;
     private final CachedCoordinators cachedCoordinators = new CachedCoordinators(System.nanoTime());
     private final Permissions permissions = new Permissions(
@@ -125,6 +127,11 @@ public abstract class OpenSession implements ClientSession, ClientUpstream {
     @Override
     public Permissions permissions() {
         return permissions;
+    }
+
+    @Override
+    public ConnectedMember member() {
+        return connectedMember;
     }
 
     @Override

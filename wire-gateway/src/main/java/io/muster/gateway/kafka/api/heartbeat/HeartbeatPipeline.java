@@ -100,8 +100,10 @@ final class HeartbeatPipeline {
         Optional<String> live = heartbeat.liveMemberId(answer);
         if (live.isPresent()) {
             authorizer.onSuccess(session, heartbeat, live.get());
+            session.member().onHeartbeat(groupId, live.get());
         } else if (heartbeat.command().leaves()) {
             authorizer.onLeave(heartbeat);
+            session.member().onLeave(heartbeat.command().memberId());
         }
         return heartbeat.followUp(answer);
     }

@@ -1,0 +1,78 @@
+package io.muster.core.streams;
+
+import io.muster.core.group.MemberTimers;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.StreamsGroupRecord.ShutdownExemptionSet;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.GroupMember;
+import io.muster.core.state.HistoryMessages;
+import io.muster.core.value.HistoryEntry.Reason;
+
+/**
+ * A member's request to shut the whole application down. It is for the members that are in the group at that time. Kafka also tells
+ * every later one until the group is empty, so restarted instances keep each other down.
+ */
+final class ApplicationShutdown {
+    private ApplicationShutdown() {}
+
+    static boolean isOrdered(StreamsGroup group, String memberId) {
+        return isRequested(group) && !group.members().exempt().containsKey(memberId);
+    }
+
+    private static boolean isRequested(StreamsGroup group) {
+        return !group.status().shutdownMemberId().isEmpty();
+    }
+
+    /** A member repeats its request in every heartbeat. Only that of a member which the last one spared is a new request. */
+    static void onHeartbeat(GroupDraft draft, StreamsHeartbeat heartbeat) {
+        if (heartbeat.shutdownApplication() && !isOrdered(StreamsGroup.of(draft), heartbeat.memberId())) {
+            request(draft, heartbeat.memberId());
+        }
+    }
+
+    /** Called for a new member id, also that of a static member's successor. */
+    static void onJoin(GroupDraft draft, StreamsHeartbeat join) {
+        StreamsGroup group = StreamsGroup.of(draft);
+        if (join.shutdownApplication()) {
+            if (!isRequested(group) || !group.members().exempt().isEmpty()) {
+                request(draft, join.memberId());
+            }
+        } else if (isRequested(group) && draft.context().featureLevel() >= FeatureLevel.SHUTDOWN_EXEMPTIONS) {
+            draft.emit(new ShutdownExemptionSet(join.memberId(), true));
+        }
+    }
+
+    static void onRemoval(GroupDraft draft, GroupMember member) {
+        if (StreamsGroup.of(draft).members().exempt().containsKey(member.id())) {
+            draft.emit(new ShutdownExemptionSet(member.id(), false));
+        }
+    }
+
+    /** Kafka Streams 4.4 obeys without leaving the group, and would keep its tasks from the restarted instances for a whole session. */
+    static void onDisconnected(GroupDraft draft, GroupMember member) {
+        if (isOrdered(StreamsGroup.of(draft), member.id()) && member.profile().instanceId() == null) {
+            MemberTimers.shortenSession(draft, member);
+        }
+    }
+
+    /** Ends the request once only spared members are left. In an empty group, {@link StreamsGroupEpoch} has ended it. */
+    static void endIfObeyed(GroupDraft draft) {
+        StreamsMembers members = StreamsGroup.of(draft).members();
+        if (!members.exempt().isEmpty() && members.exempt().size() == members.size()) {
+            replaceRequest(draft, "");
+            draft.history(Reason.MEMBER_CHANGED, "", HistoryMessages.SHUTDOWN_IS_OVER);
+        }
+    }
+
+    private static void request(GroupDraft draft, String memberId) {
+        replaceRequest(draft, memberId);
+        draft.history(Reason.MEMBER_CHANGED, memberId, HistoryMessages.ASKED_FOR_SHUTDOWN);
+    }
+
+    private static void replaceRequest(GroupDraft draft, String memberId) {
+        StreamsGroup group = StreamsGroup.of(draft);
+        group.members().exempt().keys().forEach(id -> draft.emit(new ShutdownExemptionSet(id, false)));
+        draft.emit(group.status().withShutdownMemberId(memberId));
+    }
+}

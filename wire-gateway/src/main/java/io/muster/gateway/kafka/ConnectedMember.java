@@ -1,0 +1,35 @@
+package io.muster.gateway.kafka;
+
+import io.muster.core.message.GroupCommand;
+import java.util.Optional;
+
+/**
+ * The member whose heartbeat a connection carried last, so that the coordinator can be told when the client closes it (ADR 4). Kafka's
+ * clients have one member per connection. Confined to the connection's thread.
+ */
+public final class ConnectedMember {
+    private String groupId = "";
+
+    /** Empty if there is none. */
+    private String memberId = "";
+
+    /** The coordinator has accepted a heartbeat of a member that stays in the group. */
+    public void onHeartbeat(String group, String member) {
+        groupId = group;
+        memberId = member;
+    }
+
+    /** A member that has left needs no report. */
+    public void onLeave(String member) {
+        if (memberId.equals(member)) {
+            memberId = "";
+        }
+    }
+
+    /** The report for the coordinator, once. */
+    public Optional<GroupCommand.ConnectionClosed> takeReport() {
+        String member = memberId;
+        memberId = "";
+        return member.isEmpty() ? Optional.empty() : Optional.of(new GroupCommand.ConnectionClosed(groupId, member));
+    }
+}
