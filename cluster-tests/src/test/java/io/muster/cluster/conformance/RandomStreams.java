@@ -141,6 +141,12 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
         return new AnswerSummary("", number);
     }
 
+    /** An existing repartition topic keeps its count, where Kafka stops the group. */
+    @Override
+    boolean growsAsOnKafka() {
+        return topology != RandomTopology.REPARTITIONED;
+    }
+
     @Override
     boolean reads(String topic) {
         boolean read = topology == (topic.equals("foo") ? RandomTopology.STATELESS : RandomTopology.WAITING);

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 /**
  * The partition counts that a topology's internal topics must have. Repartition topics follow from what their writers read,
  * copartition groups make counts equal, changelogs follow from what their subtopology reads. Lives within one configuration.
+ *
+ * <p>Unlike in Kafka, an existing repartition topic keeps its count unless the topology fixes it or a join needs another. Any count
+ * partitions the keys correctly, and the classic protocol derives other counts from the same topology.
  */
 final class PartitionCounts {
     private final Topology topology;
@@ -28,6 +31,7 @@ final class PartitionCounts {
     private final Set<String> fixed;
     private final IntSummaryStatistics fixedCounts;
     private final Set<String> repartition = new HashSet<>();
+    private final Set<String> joined = new HashSet<>();
 
     /**
      * Computes the counts of repartition topics.
@@ -63,6 +67,15 @@ final class PartitionCounts {
         return Optional.empty();
     }
 
+    /** Called last, so that a missing topic gets the same count whichever other topics were created before it. */
+    void keepExisting() {
+        for (String name : repartition) {
+            if (!fixed.contains(name) && !joined.contains(name) && topics.partitions(name) > 0) {
+                decided.put(name, topics.partitions(name));
+            }
+        }
+    }
+
     /** Computes the counts of changelog topics. Every subtopology must have a source. */
     void decideChangelogs() {
         for (Subtopology subtopology : topology.subtopologies()) {
@@ -95,10 +108,16 @@ final class PartitionCounts {
         return names;
     }
 
-    /** As in Kafka, a group of repartition topics follows the fixed counts of the whole topology, not only its own. */
+    /**
+     * As in Kafka, a group of repartition topics follows the fixed counts of the whole topology, not only its own. The classic protocol
+     * has no such rule, so a group whose topics all exist with one count is exempt.
+     */
     private Optional<String> enforce(SortedSet<String> group) {
         SortedMap<String, Integer> internal = counts(group.stream().filter(repartition::contains));
         SortedMap<String, Integer> external = counts(group.stream().filter(name -> !repartition.contains(name)));
+        if (external.isEmpty() && existAlike(internal)) {
+            return Optional.empty();
+        }
         IntSummaryStatistics given = external.isEmpty()
                 ? fixedCounts
                 : external.values().stream().mapToInt(Integer::intValue).summaryStatistics();
@@ -116,9 +135,19 @@ final class PartitionCounts {
                         + topic.getKey() + "] doesn't match number of partitions [" + count
                         + "] of the source topic.");
             }
-            decided.put(topic.getKey(), count);
+            decide(topic.getKey(), count);
         }
         return Optional.empty();
+    }
+
+    private boolean existAlike(SortedMap<String, Integer> counts) {
+        return counts.values().stream().distinct().count() == 1
+                && counts.keySet().stream().allMatch(name -> topics.partitions(name) > 0);
+    }
+
+    private void decide(String name, int count) {
+        decided.put(name, count);
+        joined.add(name);
     }
 
     /** The count that a topic has, or would get if it were created now. */

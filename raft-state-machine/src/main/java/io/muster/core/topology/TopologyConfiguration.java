@@ -114,6 +114,7 @@ public final class TopologyConfiguration {
         if (topology.subtopologies().stream().anyMatch(subtopology -> subtopology.sourceCount() == 0)) {
             return new Fit(ConfiguredTopology.invalid(topology));
         }
+        counts.keepExisting();
         counts.decideChangelogs();
         Topology counted = withCounts(topology, counts);
         return new Fit(compare(counted, topics), TaskVolume.of(counted, topics));
@@ -143,6 +144,12 @@ public final class TopologyConfiguration {
 
     /** Compares the required internal topics with the existing ones. */
     private static ConfiguredTopology compare(Topology counted, KnownTopics topics) {
+        // The counts of changelogs depend on which repartition topics exist.
+        if (counted.subtopologies().stream()
+                .flatMap(subtopology -> subtopology.repartitionSourceTopics().stream())
+                .anyMatch(topic -> topics.isUnknown(topic.name()))) {
+            return ConfiguredTopology.undecided(counted);
+        }
         SortedMap<String, InternalTopic> wanted = counted.internalTopics();
         for (InternalTopic topic : inKafkasOrder(counted, wanted)) {
             int existing = topics.partitions(topic.name());

@@ -13,6 +13,7 @@ import io.muster.core.value.TopicCatalogue.Present;
 import io.muster.core.value.TopicInfo;
 import io.muster.core.value.Topology;
 import io.muster.core.value.Topology.InternalTopic;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -221,7 +222,7 @@ class TopologyConfigurationTest {
         ConfiguredTopology configured = configure(topology(
                 0,
                 subtopology("0", "foo", ">wordcount-count-repartition"),
-                subtopology("1", "*wordcount-count-repartition", "+wordcount-count-changelog")));
+                subtopology("1", "*wordcount-count-repartition=3", "+wordcount-count-changelog")));
 
         // Then
         assertThat(configured.problem().orElseThrow().detail())
@@ -242,6 +243,106 @@ class TopologyConfigurationTest {
                 .contains(new StreamsStatus(
                         Code.INCORRECTLY_PARTITIONED_TOPICS,
                         "Existing topic log has different number of partitions: expected 3, found 2"));
+    }
+
+    @Test
+    void configure_withExistingRepartitionOfAnotherCount_keepsItForItsChangelog() {
+        // Given
+        exists("foo", 3);
+        exists("rep", 2);
+        absent("log", "next");
+
+        // When
+        ConfiguredTopology configured = configure(topology(
+                0,
+                subtopology("0", "foo", ">rep"),
+                subtopology("1", "*rep", "+log", ">next"),
+                subtopology("2", "*next")));
+
+        // Then
+        assertThat(configured.missing().values())
+                .extracting(InternalTopic::name, InternalTopic::partitions)
+                .containsExactly(row("log", 2), row("next", 3));
+    }
+
+    @Test
+    void configure_ofTwentyStepsWithTheClassicProtocolsCounts_isReady() {
+        // Given
+        exists("in0", 3);
+        exists("in10", 1);
+        exists("in16", 2);
+        exists("log", 3);
+        Topology.Subtopology[] steps = new Topology.Subtopology[20];
+        steps[0] = subtopology("0", "in0", ">step1");
+        for (int step = 1; step < 20; step++) {
+            exists("step" + step, 3);
+            String output = step == 19 ? "+log" : ">step" + (step + 1);
+            steps[step] = step == 10 || step == 16
+                    ? subtopology("" + step, "in" + step, "*step" + step, output)
+                    : subtopology("" + step, "*step" + step, output);
+        }
+
+        // When
+        ConfiguredTopology configured = configure(topology(0, steps));
+
+        // Then
+        assertThat(configured.problem()).isEmpty();
+        assertThat(configured.taskCount()).isEqualTo(60);
+    }
+
+    @Test
+    void configure_withExistingRepartitionThatAJoinOrTheTopologyConstrains_isWrong() {
+        // Given
+        exists("foo", 2);
+        exists("bar", 5);
+        exists("rep", 2);
+        exists("other", 5);
+        Topology.Subtopology writer = subtopology("0", "foo", ">rep", ">other");
+
+        // Then
+        assertThat(List.of(
+                        subtopology("1", "bar", "*rep", "*other", "~bar,rep"),
+                        subtopology("1", "*rep", "*other", "~other,rep"),
+                        subtopology("1", "*rep=5", "*other")))
+                .extracting(reader ->
+                        configure(topology(0, writer, reader)).whyNotReady().orElse(""))
+                .containsOnly("Existing topic rep has different number of partitions: expected 5, found 2");
+    }
+
+    @Test
+    void configure_withJoinOfExistingRepartitionsThatFit_ignoresAFixedCountElsewhere() {
+        // Given
+        exists("foo", 2);
+        exists("a", 3);
+        exists("b", 3);
+        exists("fixed", 7);
+
+        // When
+        ConfiguredTopology configured = configure(topology(
+                0,
+                subtopology("0", "foo", ">a", ">b", ">fixed"),
+                subtopology("1", "*a", "*b", "~a,b"),
+                subtopology("2", "*fixed=7")));
+
+        // Then
+        assertThat(configured.taskCounts()).containsEntry("1", 3).containsEntry("2", 7);
+    }
+
+    @Test
+    void configure_withUnknownRepartition_neitherRefusesNorCreatesItsChangelogs() {
+        // Given
+        exists("foo", 3);
+        exists("log1", 2);
+        absent("log2");
+
+        // When
+        ConfiguredTopology configured =
+                configure(topology(0, subtopology("0", "foo", ">rep"), subtopology("1", "*rep", "+log1", "+log2")));
+
+        // Then
+        assertThat(configured.isReady()).isFalse();
+        assertThat(configured.problem()).isEmpty();
+        assertThat(configured.missing()).isEmpty();
     }
 
     @Test
