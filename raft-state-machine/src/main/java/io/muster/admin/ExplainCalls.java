@@ -76,7 +76,9 @@ record ExplainCalls(
                     .handle((lag, failure) ->
                             lag != null ? Explanations.withLag(explanation, lag) : withoutLag(explanation, failure));
         }
-        if (explanation.getRebalancesCount() == 0 && explanation.getRefusalsCount() == 0) {
+        if (explanation.getRebalancesCount() == 0
+                && explanation.getRefusalsCount() == 0
+                && explanation.getWaitsCount() == 0) {
             throw notFound(request.getGroupId());
         }
         return CompletableFuture.completedFuture(explanation);

@@ -216,7 +216,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
         @Override
         public Optional<GroupLogic<?, ?>> on(InternalCommand.TimerFired fired) {
             return switch (fired.timer().kind()) {
-                case CLAIM_HEARTBEAT, CLAIM_RETRY, CLAIM_RELEASE, CLAIM_EARLY_FENCE, CLAIM_SETTLE -> {
+                case CLAIM_HEARTBEAT, CLAIM_RETRY, CLAIM_RELEASE, CLAIM_EARLY_FENCE, CLAIM_SETTLE, CLAIM_WAITERS -> {
                     claims.onTimer(draft, fired.timer().kind());
                     yield Optional.empty();
                 }

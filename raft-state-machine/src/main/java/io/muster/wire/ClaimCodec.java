@@ -270,6 +270,7 @@ public final class ClaimCodec {
             case OTHER_CLASSIC_MEMBERS -> Wire.ClaimOutcome.Occupants.OTHER_CLASSIC_MEMBERS;
             case CLASSIC_CONSUMERS -> Wire.ClaimOutcome.Occupants.CLASSIC_CONSUMERS;
             case UNCONVERTIBLE_CONSUMERS -> Wire.ClaimOutcome.Occupants.UNCONVERTIBLE_CONSUMERS;
+            case CLASSIC_STREAMS -> Wire.ClaimOutcome.Occupants.CLASSIC_STREAMS;
             case OTHER_TYPE -> Wire.ClaimOutcome.Occupants.OTHER_TYPE;
         };
     }
@@ -280,6 +281,7 @@ public final class ClaimCodec {
             case OTHER_CLASSIC_MEMBERS -> ClaimOutcome.Occupants.OTHER_CLASSIC_MEMBERS;
             case CLASSIC_CONSUMERS -> ClaimOutcome.Occupants.CLASSIC_CONSUMERS;
             case UNCONVERTIBLE_CONSUMERS -> ClaimOutcome.Occupants.UNCONVERTIBLE_CONSUMERS;
+            case CLASSIC_STREAMS -> ClaimOutcome.Occupants.CLASSIC_STREAMS;
             case OTHER_TYPE -> ClaimOutcome.Occupants.OTHER_TYPE;
         };
     }

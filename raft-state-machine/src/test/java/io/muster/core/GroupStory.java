@@ -88,6 +88,7 @@ public final class GroupStory {
     private Upstream upstream = Upstream.THERE;
     private boolean open = true;
     private Optional<ClassicGroup> occupants = Optional.empty();
+    private boolean hasClassicStreams;
     private int claimGeneration = 1;
     private OffsetsDigest offsets = OffsetsDigest.EMPTY;
 
@@ -138,7 +139,8 @@ public final class GroupStory {
 
     /** {@code away}, {@code back}, {@code locks} (lists our member and leaves its join unanswered) or {@code drops} (what was asked); {@code opens} when it has no member of ours any more, and others commit;
      * {@code vacant} when the look of an unanswered join finds nobody. While it is away, {@code answers} answers one operation, and {@code lists-us},
-     * {@code has-others}, {@code cannot-convert} and {@code forgets-us} give it another outcome. */
+     * {@code has-others}, {@code cannot-convert} and {@code forgets-us} give it another outcome. A classic Streams application has the group
+     * between {@code has-classic-streams} and {@code loses-classic-streams}. */
     public List<Scene> upstream(String what) {
         switch (what) {
             case "away", "back" -> upstreamAway(what.equals("away"));
@@ -172,6 +174,8 @@ public final class GroupStory {
                 open = true;
                 return report(asked.removeFirst(), new ClaimOutcome.Lost("no member of ours", true));
             }
+            case "has-classic-streams" -> hasClassicStreams = true;
+            case "loses-classic-streams" -> hasClassicStreams = false;
             case "counts-a-generation" -> claimGeneration++;
             case "locks" -> upstream = Upstream.LOCKING;
             case "drops" -> {
@@ -421,6 +425,10 @@ public final class GroupStory {
         } else if (operation instanceof ClaimOperation.TakeOver takeOver) {
             occupants = Optional.empty();
             return outcome(new ClaimOperation.Join(takeOver.sessionTimeoutMillis()));
+        } else if (hasClassicStreams) {
+            return new ClaimOutcome.OwnedElsewhere(
+                    ClaimOutcome.Occupants.CLASSIC_STREAMS,
+                    "the brokers list 1 instance with the classic protocol: old at /10.0.0.2");
         } else if (occupants.isPresent()) {
             return new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.CLASSIC_CONSUMERS, "others");
         }

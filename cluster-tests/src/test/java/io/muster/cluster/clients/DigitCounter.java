@@ -10,6 +10,7 @@ import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 
 /**
@@ -48,20 +49,31 @@ public final class DigitCounter {
     public static void main(String[] args) {
         System.out.println(
                 KafkaStreams.class.getProtectionDomain().getCodeSource().getLocation());
-        StreamsBuilder builder = new StreamsBuilder();
-        builder.<String, String>stream(input(args[1]))
-                .groupBy((key, number) -> number.substring(number.length() - 1))
-                .count()
-                .toStream()
-                .mapValues(count -> count.toString())
-                .to(output(args[1]));
-        KafkaStreams streams = new KafkaStreams(builder.build(), config(args[0], args[1], args[2]));
+        KafkaStreams streams = new KafkaStreams(topology(args[1]), config(args[0], args[1], args[2]));
         streams.setUncaughtExceptionHandler(failure -> {
             failure.printStackTrace();
             Runtime.getRuntime().halt(1);
             return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
         });
         streams.start();
+    }
+
+    /** An instance with the classic protocol in this JVM, not started yet. */
+    static KafkaStreams classic(String bootstrap, String id, Path stateDir) {
+        Properties config = config(bootstrap, id, stateDir.toString());
+        config.put(StreamsConfig.GROUP_PROTOCOL_CONFIG, "classic");
+        return new KafkaStreams(topology(id), config);
+    }
+
+    private static Topology topology(String id) {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.<String, String>stream(input(id))
+                .groupBy((key, number) -> number.substring(number.length() - 1))
+                .count()
+                .toStream()
+                .mapValues(count -> count.toString())
+                .to(output(id));
+        return builder.build();
     }
 
     private static Properties config(String bootstrap, String id, String stateDir) {

@@ -30,11 +30,11 @@ final class ClassicClient {
     private static final int SESSION_MILLIS = 10_000;
     private static final int REBALANCE_MILLIS = 12_000;
     private static final int JOIN_TIMEOUT_MILLIS = 30_000;
-    private static final String PROTOCOL = "sim";
 
     private final String groupId;
     private final String name;
     private final @Nullable String instanceId;
+    private final String assignor;
     private final boolean cooperative;
     private final VirtualTime time;
     private final SimulatedCluster cluster;
@@ -53,7 +53,8 @@ final class ClassicClient {
     private long silentUntil;
 
     /** @param name unique to this process */
-    ClassicClient(String groupId, String name, @Nullable String instanceId, SimulatedCluster cluster) {
+    ClassicClient(String groupId, String name, @Nullable String instanceId, String assignor, SimulatedCluster cluster) {
+        this.assignor = assignor;
         this.groupId = groupId;
         this.name = name;
         this.instanceId = instanceId;
@@ -143,7 +144,7 @@ final class ClassicClient {
                 .setRebalanceTimeoutMs(REBALANCE_MILLIS);
         request.protocols()
                 .add(new JoinGroupRequestProtocol()
-                        .setName(PROTOCOL)
+                        .setName(assignor)
                         .setMetadata(CooperativeAssignment.subscription(owned)));
         send(request, JOIN_TIMEOUT_MILLIS, JoinGroupResponseData.class, this::onJoined);
     }
@@ -168,7 +169,7 @@ final class ClassicClient {
                 .setGroupInstanceId(instanceId)
                 .setGenerationId(generation)
                 .setProtocolType(ConsumerProtocol.PROTOCOL_TYPE)
-                .setProtocolName(PROTOCOL);
+                .setProtocolName(assignor);
         boolean leads = memberId.equals(joined.leader());
         Map<String, Set<TopicPartition>> assigned = leads && !joined.skipAssignment()
                 ? CooperativeAssignment.assign(joined.members(), allPartitions())

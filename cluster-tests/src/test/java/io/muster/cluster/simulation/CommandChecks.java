@@ -1,5 +1,7 @@
 package io.muster.cluster.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.ClassicCommand;
@@ -7,6 +9,7 @@ import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
+import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.OffsetsDigest;
 import java.util.HashSet;
@@ -85,7 +88,12 @@ final class CommandChecks {
                     ? partitions
                     : SimulatedTopics.sources(answer.assignment().active());
         }
-        if (epoch > 0) {
+        checks.migrations().onResponse(heartbeat, response);
+        if (epoch == StreamsHeartbeat.WAITING_EPOCH) {
+            assertThat(partitions)
+                    .as("the partitions of %s, which waits", heartbeat.memberId())
+                    .isEmpty();
+        } else if (epoch > 0) {
             checks.groups()
                     .replied(
                             heartbeat.groupId(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
+import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.value.GroupError;
 import java.util.HashMap;
 import java.util.List;
@@ -61,6 +62,10 @@ final class ConnectionChecks {
             if (response instanceof Response.Refused refusal) {
                 refused += refusal.error() == GroupError.CONNECTION_SUPERSEDED ? 1 : 0;
                 return;
+            }
+            if (response instanceof Response.StreamsHeartbeatResponse answer
+                    && answer.memberEpoch() == StreamsHeartbeat.WAITING_EPOCH) {
+                return; // No member was changed.
             }
             Answered now = new Answered(opened, arrivedAt, time.now(), term);
             boolean sameLeader =

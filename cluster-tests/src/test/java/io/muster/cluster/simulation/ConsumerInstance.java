@@ -12,6 +12,8 @@ final class ConsumerInstance {
     enum Protocol {
         CLASSIC,
         CONSUMER,
+        CLASSIC_STREAMS,
+        STREAMS,
         NONE
     }
 
@@ -57,14 +59,20 @@ final class ConsumerInstance {
         String process = name + ++starts;
         time.trace("%s of %s starts as %s", process, groupId, protocol);
         switch (protocol) {
-            case CLASSIC -> {
-                ClassicClient client = new ClassicClient(groupId, process, instanceId, cluster);
+            case CLASSIC, CLASSIC_STREAMS -> {
+                String assignor = protocol == Protocol.CLASSIC ? "sim" : "stream";
+                ClassicClient client = new ClassicClient(groupId, process, instanceId, assignor, cluster);
                 stop = client::stop;
                 reading = client::reading;
             }
             case CONSUMER -> {
                 List<String> topics = SimulatedTopics.LASTING.subList(0, 1 + time.pick(2));
                 ConsumerClient client = new ConsumerClient(groupId, process, instanceId, cluster, topics);
+                stop = client::stop;
+                reading = client::reading;
+            }
+            case STREAMS -> {
+                StreamsClient client = new StreamsClient(groupId, process, time.chance(50), cluster);
                 stop = client::stop;
                 reading = client::reading;
             }

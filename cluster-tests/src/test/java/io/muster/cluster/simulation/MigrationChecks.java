@@ -7,7 +7,9 @@ import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.GroupRecord;
+import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
+import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.Migration;
 import java.util.HashMap;
@@ -48,6 +50,8 @@ final class MigrationChecks {
     private final SessionChecks sessions;
     private BiConsumer<String, Step> listener = (groupId, step) -> {};
     private boolean harmless;
+    private int waits;
+    private int endedWaits;
 
     MigrationChecks(SessionChecks sessions) {
         this.sessions = sessions;
@@ -57,6 +61,11 @@ final class MigrationChecks {
 
     Map<String, Integer> seen() {
         return seen;
+    }
+
+    /** The situations that a roll of a Streams application must reach. */
+    Map<String, Integer> seenOfStreams() {
+        return Map.of("heartbeats of waiting instances", waits, "waits that ended", endedWaits);
     }
 
     void count(Reached situation) {
@@ -147,10 +156,27 @@ final class MigrationChecks {
                 .isTrue();
     }
 
-    /** Muster itself never refuses a classic member's protocol. */
+    /** While nothing goes wrong, no Streams instance is ended because of the classic ones. */
+    void onResponse(MemberHeartbeat heartbeat, Response response) {
+        GroupError error = response instanceof Response.Refused refused ? refused.error() : null;
+        if (heartbeat.memberEpoch() == StreamsHeartbeat.WAITING_EPOCH) {
+            waits += error == null ? 1 : 0;
+            endedWaits += error == GroupError.FENCED_MEMBER_EPOCH ? 1 : 0;
+        }
+        assertThat(harmless
+                        && heartbeat instanceof StreamsHeartbeat
+                        && !heartbeat.leaves()
+                        && error == GroupError.GROUP_ID_NOT_FOUND)
+                .as("%s is answered with %s", heartbeat, response)
+                .isFalse();
+    }
+
+    /** Muster itself never refuses the protocol of a classic consumer. A Streams group takes no classic members. */
     void onResponse(ClassicCommand command, Response response) {
         assertThat(response instanceof Response.Refused refused
-                        && refused.error() == GroupError.INCONSISTENT_GROUP_PROTOCOL)
+                        && refused.error() == GroupError.INCONSISTENT_GROUP_PROTOCOL
+                        && !(command instanceof ClassicCommand.Join join
+                                && join.subscription().profile().protocols().contains("stream")))
                 .as("%s is answered with %s", command, response)
                 .isFalse();
     }

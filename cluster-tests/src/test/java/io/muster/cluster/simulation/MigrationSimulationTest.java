@@ -21,6 +21,12 @@ final class MigrationSimulationTest {
     }
 
     @Test
+    void streamsApplication_thatRollsFromTheClassicProtocol_losesNoOffset_andHarmsNoClassicInstance() {
+        Seeds.forEachCounted(
+                "simulation of rolls from the classic protocol", 3, seed -> ClassicRollLife.live(seed, directory));
+    }
+
+    @Test
     @Tag("full")
     void life_isRepeatedByItsSeed() {
         assertThat(MigrationLife.live(1, directory, Safeguard.all()))

@@ -1,6 +1,7 @@
 package io.muster.cluster.simulation;
 
 import io.muster.core.collection.Partitions;
+import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.StreamsHeartbeat;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ final class StreamsClient {
     private boolean sendsTasks = true;
     private boolean awaitsHeartbeat;
     private boolean gone;
+    private boolean stopped;
 
     StreamsClient(String groupId, String id, boolean exactlyOnce, SimulatedCluster cluster) {
         this.groupId = groupId;
@@ -35,6 +37,20 @@ final class StreamsClient {
         this.offsets = new OffsetPositions(groupId, id, exactlyOnce, channel, cluster);
         time.after(time.pick(2_000), this::live);
         cluster.prompts().add(groupId, this::commitIfMember);
+    }
+
+    Set<TopicPartition> reading() {
+        return SimulatedTopics.sources(Partitions.copyOf(Map.of(SimulatedTopics.SUBTOPOLOGY, active)));
+    }
+
+    /** Leaves for good. */
+    void stop() {
+        if (epoch > 0) {
+            send(heartbeat(StreamsHeartbeat.LEAVE_EPOCH));
+        }
+        forget();
+        gone = true;
+        stopped = true;
     }
 
     /** A stream thread learns of a new epoch later than the heartbeat does, unless it comes with a task. */
@@ -70,7 +86,7 @@ final class StreamsClient {
         forget();
         gone = true;
         time.after(millis, () -> {
-            gone = false;
+            gone = stopped;
             live();
         });
     }
@@ -155,6 +171,6 @@ final class StreamsClient {
         gainedAt = active.containsAll(nextActive) ? gainedAt : epoch;
         active = nextActive;
         standby = nextStandby;
-        offsets.hold(SimulatedTopics.sources(Partitions.copyOf(Map.of(SimulatedTopics.SUBTOPOLOGY, active))));
+        offsets.hold(reading());
     }
 }

@@ -35,10 +35,13 @@ public final class Explanations {
                 .setObservedAtMillis(leader.atMillis())
                 .addAllRebalances(rebalances);
         Optional<GroupFacts> found = GroupFacts.of(leader);
+        Optional<Finding.Builder> classicWait = ClassicFindings.waitOf(leader);
+        classicWait.ifPresent(explanation::addWaits);
         if (found.isEmpty()) {
             return explanation
                     .setState(GroupState.DEAD.name())
-                    .setSummary(ofAbsent(history, leader.atMillis()))
+                    .setSummary(
+                            classicWait.isPresent() ? ClassicFindings.SUMMARY : ofAbsent(history, leader.atMillis()))
                     .build();
         }
         GroupFacts facts = found.get();

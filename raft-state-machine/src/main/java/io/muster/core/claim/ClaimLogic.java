@@ -19,6 +19,7 @@ import io.muster.core.state.LeaderMemory.ClaimProgress.Wanted;
 import io.muster.core.state.MemberConnections;
 import io.muster.core.value.Claim;
 import io.muster.core.value.ClassicMembers;
+import io.muster.core.value.ClientInfo;
 import io.muster.core.value.Durations;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.Migration;
@@ -69,6 +70,16 @@ public final class ClaimLogic implements ClaimRules {
         } else {
             draft.refuse(index, GroupError.COORDINATOR_NOT_AVAILABLE, message);
         }
+    }
+
+    @Override
+    public boolean isOccupiedByClassicStreams(GroupDraft draft) {
+        return ClassicOccupancy.isKnown(draft);
+    }
+
+    @Override
+    public boolean keepsWaitingForClassicStreams(GroupDraft draft, ClientInfo client) {
+        return ClassicOccupancy.keepsWaiting(draft, client);
     }
 
     @Override
@@ -204,11 +215,12 @@ public final class ClaimLogic implements ClaimRules {
         Wanted wanted = ClaimDraft.of(draft).wanted();
         if (!(draft.group().claim() instanceof Claim.Held held)) {
             if (wanted == Wanted.JOIN || hasMembers(draft)) {
+                // A classic instance may still restart, so its successors are served only once the claim keeps it out.
                 ClaimDraft.start(
                         draft,
                         new ClaimOperation.Join(
                                 draft.context().config().retention().claimSessionTimeoutMillis(),
-                                draft.group().claim() instanceof Claim.None));
+                                draft.group().claim() instanceof Claim.None && !ClassicOccupancy.hasWaiters(draft)));
             } else {
                 ClaimDraft.wantOnly(draft, Wanted.NOTHING);
             }
@@ -347,6 +359,7 @@ public final class ClaimLogic implements ClaimRules {
                         draft,
                         progress -> progress.withDeletion(Optional.empty()).withRetryArmed(false));
             case CLAIM_SETTLE -> AdmissionTimeouts.onTimer(draft);
+            case CLAIM_WAITERS -> ClassicOccupancy.onTimer(draft);
             case CLAIM_RELEASE -> {
                 ClaimDraft.change(draft, progress -> progress.withReleaseArmed(false));
                 if (isIdle(draft)) {

@@ -19,15 +19,22 @@ final class ClaimMessages {
     /** Why a member may not join a group that others live in upstream: with Kafka's message where Kafka refuses it too. */
     static String occupied(GroupDraft draft, Command join) {
         String id = draft.group().id();
-        if (join instanceof StreamsHeartbeat) {
-            return "Group " + id + " is not a streams group.";
-        }
         LeaderMemory.ClaimFailures failures = ClaimDraft.of(draft).failures();
-        return switch (failures.occupants().orElse(Occupants.CONSUMERS)) {
+        Occupants occupants = failures.occupants().orElse(Occupants.CONSUMERS);
+        if (join instanceof StreamsHeartbeat) {
+            return "Group " + id + " is not a streams group."
+                    + (occupants == Occupants.CLASSIC_STREAMS
+                            ? " Waiting for its classic instances to leave needs feature level "
+                                    + FeatureLevel.WAITING_INSTANCES + " of Muster."
+                            : "");
+        }
+        return switch (occupants) {
             case CONSUMERS ->
                 "Group " + id + " is in use on the brokers and cannot be coordinated here: " + failures.detail();
             case CLASSIC_CONSUMERS -> cannotUpgrade(id, whyNotTried(draft));
             case UNCONVERTIBLE_CONSUMERS -> cannotUpgrade(id, failures.detail());
+            case CLASSIC_STREAMS ->
+                cannotUpgrade(id, "an unsupported custom assignor is in use: that of Kafka Streams.");
             case OTHER_CLASSIC_MEMBERS -> cannotUpgrade(id, "the group does not use the consumer embedded protocol.");
             case OTHER_TYPE -> "Group " + id + " is not a consumer group.";
         };

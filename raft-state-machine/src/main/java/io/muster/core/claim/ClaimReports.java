@@ -149,7 +149,9 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
                         ClaimDraft.of(draft).failures().count(),
                         detail,
                         arrivedAtMillis,
-                        Optional.of(answer.occupants())));
+                        Optional.of(answer.occupants()),
+                        ClaimDraft.of(draft).failures().waiter()));
+        ClassicOccupancy.onOccupied(draft);
         ClaimDraft.wantOnly(draft, Wanted.NOTHING);
         draft.cancel(ClaimDraft.HEARTBEAT);
         if (Upgrade.canBeGivenUp(draft)) {

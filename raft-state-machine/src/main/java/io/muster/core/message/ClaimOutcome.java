@@ -184,6 +184,8 @@ public sealed interface ClaimOutcome {
         CLASSIC_CONSUMERS,
         /** Classic consumers whose group cannot be upgraded. The detail says why, as the end of a sentence. */
         UNCONVERTIBLE_CONSUMERS,
+        /** The threads of a Kafka Streams application with the classic protocol. The detail names its instances. */
+        CLASSIC_STREAMS,
         /** Members of a classic group that speak another protocol, for example Connect workers. */
         OTHER_CLASSIC_MEMBERS,
         /** The group is not a classic group. */

@@ -49,6 +49,9 @@ public final class FeatureLevel {
     /** The level from which a Streams application's shutdown spares the members that join later. */
     public static final int SHUTDOWN_EXEMPTIONS = 7;
 
+    /** The level from which Streams instances wait for a classic application to leave their group. */
+    public static final int WAITING_INSTANCES = 7;
+
     /** The highest level that this version reads. */
     public static final int SUPPORTED = 7;
 

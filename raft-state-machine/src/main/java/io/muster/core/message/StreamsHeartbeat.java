@@ -26,6 +26,9 @@ public record StreamsHeartbeat(
         boolean shutdownApplication,
         Delivery delivery)
         implements StreamsCommand, MemberHeartbeat {
+    /** The member epoch of an instance that waits for a classic application to leave the group (ADR 15). No group reaches it. */
+    public static final int WAITING_EPOCH = 2_000_000_000;
+
     /** The member's report about its process. */
     public record ProcessDetails(
             @Nullable String processId,

@@ -4,6 +4,7 @@ import io.muster.core.message.Arrival;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.InternalCommand;
+import io.muster.core.value.ClientInfo;
 import io.muster.core.value.TimerKey;
 
 /**
@@ -16,6 +17,12 @@ public interface ClaimRules {
      * arrival wait. It refuses the arrival if that cannot wait or the group is owned elsewhere. The caller must not answer it again.
      */
     boolean allowsJoin(GroupDraft draft, int index, Arrival arrival);
+
+    /** Whether a Streams instance that joins now must wait without tasks, because a classic application has the group at the brokers. */
+    boolean isOccupiedByClassicStreams(GroupDraft draft);
+
+    /** Whether such an instance goes on waiting; this method then requests the claim. If not, the instance must join again. */
+    boolean keepsWaitingForClassicStreams(GroupDraft draft, ClientInfo client);
 
     /**
      * Lets a classic member's request wait while its group is being read for an upgrade. If it can wait no longer, the upgrade is given

@@ -6,6 +6,7 @@ import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.Response.EndpointInformation;
 import io.muster.core.message.StreamsGroupRecord;
+import io.muster.core.value.ClientInfo;
 import io.muster.core.value.OffsetsDigest;
 import io.muster.core.value.TaskOffset;
 import io.muster.core.value.TopicInfo;
@@ -63,6 +64,7 @@ public record LeaderMemory(
                 && !claim.retryArmed()
                 && claim.isQuiet()
                 && claim.deletion().isEmpty()
+                && claim.failures().waiter().isEmpty()
                 && largeTarget.computingEpoch() == 0
                 && !streams.creation().inFlight();
     }
@@ -289,13 +291,22 @@ public record LeaderMemory(
      * @param detail why the last one failed; empty if it did not
      * @param occupiedAtMillis when upstream last said that others live in the group: joins that arrived before are refused
      * @param occupants who lived there then; empty if upstream never said so
+     * @param waiter the latest of the Streams instances that wait for the occupants to leave; empty if none has waited lately
      */
     public record ClaimFailures(
-            int count, String detail, long occupiedAtMillis, Optional<ClaimOutcome.Occupants> occupants) {
-        public static final ClaimFailures NONE = new ClaimFailures(0, "", NEVER, Optional.empty());
+            int count,
+            String detail,
+            long occupiedAtMillis,
+            Optional<ClaimOutcome.Occupants> occupants,
+            Optional<ClientInfo> waiter) {
+        public static final ClaimFailures NONE = new ClaimFailures(0, "", NEVER, Optional.empty(), Optional.empty());
 
         public ClaimFailures withCount(int count, String why) {
-            return new ClaimFailures(count, why, occupiedAtMillis, occupants);
+            return new ClaimFailures(count, why, occupiedAtMillis, occupants, waiter);
+        }
+
+        public ClaimFailures withWaiter(Optional<ClientInfo> next) {
+            return new ClaimFailures(count, detail, occupiedAtMillis, occupants, next);
         }
     }
 

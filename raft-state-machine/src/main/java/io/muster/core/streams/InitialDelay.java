@@ -11,9 +11,11 @@ final class InitialDelay {
 
     private InitialDelay() {}
 
-    /** Starts the delay if one is configured and none runs; called for the first member of a group. */
+    /** Starts the delay if one is configured or instances have been waiting, and none runs; called for the first member of a group. */
     static void start(GroupDraft draft) {
-        int delay = draft.config(GroupConfigs.STREAMS_INITIAL_REBALANCE_DELAY);
+        int delay = Math.max(
+                draft.config(GroupConfigs.STREAMS_INITIAL_REBALANCE_DELAY),
+                WaitingInstances.exist(draft) ? WaitingInstances.REJOIN_MILLIS : 0);
         if (delay > 0 && !isRunning(draft)) {
             remember(draft, draft.clock().nowMillis() + delay);
             draft.arm(TIMER, delay, StreamsGroup.of(draft).groupEpoch());

@@ -40,6 +40,10 @@ record StreamsMembership(ClaimRules claims) {
         if (StreamsGroupValidation.isValidKeepAlive(StreamsGroup.of(draft), heartbeat)) {
             return;
         }
+        if (WaitingInstances.isSender(draft, heartbeat)) {
+            new WaitingInstances(claims).accept(draft, index, heartbeat);
+            return;
+        }
         Optional<Refused> refusal = StreamsHeartbeatValidation.refusal(
                         heartbeat, StreamsGroup.of(draft).topologies())
                 .or(() -> groupRefusal(draft, heartbeat))
@@ -86,6 +90,10 @@ record StreamsMembership(ClaimRules claims) {
 
     /** Requests the claim and the topic metadata together, and waits for both. */
     private boolean mayJoin(GroupDraft draft, int index, Arrival arrival, StreamsHeartbeat heartbeat) {
+        if (claims.isOccupiedByClassicStreams(draft)) {
+            new WaitingInstances(claims).join(draft, index, arrival, heartbeat);
+            return false;
+        }
         Topology sent = Objects.requireNonNull(heartbeat.topology());
         SortedSet<String> required = StreamsGroup.of(draft).topologies().requiredTopicsWith(sent);
         // The stored topics of an empty group may be days old: the application may have been reset since.

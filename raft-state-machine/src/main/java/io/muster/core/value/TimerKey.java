@@ -30,6 +30,8 @@ public record TimerKey(Kind kind, String subject) implements Comparable<TimerKey
         CLAIM_EARLY_FENCE,
         /** Fences commits in flight that no gateway has settled in time. */
         CLAIM_SETTLE,
+        /** No Streams instance waits for a classic application any more. */
+        CLAIM_WAITERS,
         /** The deadline of waiting commands. Only the runtime arms it. */
         WAIT_DEADLINE
     }

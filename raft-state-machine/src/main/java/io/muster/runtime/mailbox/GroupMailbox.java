@@ -367,7 +367,8 @@ public final class GroupMailbox {
         return isIdle()
                 && !group().exists()
                 && group().claim() instanceof Claim.None
-                && memory.claim().operation().isEmpty();
+                && memory.claim().operation().isEmpty()
+                && memory.claim().failures().waiter().isEmpty();
     }
 
     /** Keeps the group in memory until this time, in monotonic milliseconds. */

@@ -11,6 +11,7 @@ import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.message.ObservedGroup;
 import io.muster.core.message.Response;
+import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.ShardTime;
 import io.muster.gateway.coordinator.PendingRequest.Question;
@@ -269,7 +270,9 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         if (response instanceof Response.ConsumerHeartbeatResponse consumer) {
             return consumer.memberEpoch() > 0;
         }
-        return response instanceof Response.StreamsHeartbeatResponse streams && streams.memberEpoch() > 0;
+        return response instanceof Response.StreamsHeartbeatResponse streams
+                && streams.memberEpoch() > 0
+                && streams.memberEpoch() != StreamsHeartbeat.WAITING_EPOCH;
     }
 
     private static GroupListings merge(GroupListings sum, CoordinatorAnswer answer) {

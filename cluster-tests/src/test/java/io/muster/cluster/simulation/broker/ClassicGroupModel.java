@@ -363,7 +363,7 @@ final class ClassicGroupModel {
                         .map(member -> new DescribedGroupMember()
                                 .setMemberId(member.id)
                                 .setGroupInstanceId(member.instanceId)
-                                .setClientId("sim")
+                                .setClientId(member.supports("stream") ? "sim-StreamThread-1-consumer" : "sim")
                                 .setClientHost("/127.0.0.1")
                                 .setMemberMetadata(stable ? member.metadata(protocol) : new byte[0])
                                 .setMemberAssignment(stable ? member.assignment : new byte[0]))

@@ -14,6 +14,7 @@ import io.muster.gateway.broker.BrokerConnection;
 import io.muster.gateway.broker.BrokerNetwork;
 import io.muster.gateway.broker.ConnectionPool;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -202,6 +203,11 @@ final class BrokerClaims {
 
     CompletableFuture<ClaimOutcome> join(ClaimTask task, int sessionTimeoutMillis, Runnable whenListed) {
         return joins.use(connection -> unlessForeignClaim(task, "", group -> {
+            // Instances that wait for such an application ask again and again, so the refused join is spared.
+            Optional<ClaimOutcome.OwnedElsewhere> application = GroupOccupants.classicStreams(group);
+            if (application.isPresent()) {
+                return completedFuture(application.get());
+            }
             var unused = inspector
                     .await(task.groupId(), this::hasOurMember, task::hasEnded)
                     .thenAccept(listed -> {

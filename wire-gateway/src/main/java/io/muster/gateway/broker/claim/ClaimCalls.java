@@ -4,7 +4,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
-import io.muster.core.message.ClaimOutcome.Occupants;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.GroupCommand.MemberKey;
 import io.muster.core.value.ClaimIdentity;
@@ -311,10 +310,7 @@ final class ClaimCalls {
     private CompletableFuture<ClaimOutcome> refusal(Errors error) {
         return switch (error) {
             case INCONSISTENT_GROUP_PROTOCOL, GROUP_MAX_SIZE_REACHED, GROUP_ID_NOT_FOUND ->
-                inspector
-                        .describe(groupId)
-                        .thenApply(group -> new ClaimOutcome.OwnedElsewhere(
-                                occupants(group), "other members live in it (" + error.name() + ")"));
+                inspector.describe(groupId).thenApply(group -> GroupOccupants.of(group, error));
             case UNKNOWN_MEMBER_ID ->
                 completedFuture(new ClaimOutcome.Lost("upstream has no member of ours any more", true));
             case FENCED_INSTANCE_ID, ILLEGAL_GENERATION, REBALANCE_IN_PROGRESS ->
@@ -333,19 +329,5 @@ final class ClaimCalls {
                 new ClaimOutcome.Unavailable("Muster's own principal may not READ group " + groupId);
             default -> new ClaimOutcome.Unavailable("upstream answered " + error.name() + ": " + error.message());
         };
-    }
-
-    /** The kind of members in the group. A broker reports a protocol type only for a classic group. */
-    private static Occupants occupants(DescribedGroup group) {
-        String protocolType = group.protocolType();
-        if (protocolType.isEmpty()) {
-            return Occupants.OTHER_TYPE;
-        }
-        if (!protocolType.equals(PROTOCOL_TYPE)) {
-            return Occupants.OTHER_CLASSIC_MEMBERS;
-        }
-        return group.protocolData().startsWith(MusterMembers.CLAIM_PREFIX)
-                ? Occupants.CONSUMERS
-                : Occupants.CLASSIC_CONSUMERS;
     }
 }

@@ -1,0 +1,33 @@
+package io.muster.admin.explain;
+
+import io.muster.core.message.ClaimOutcome.Occupants;
+import io.muster.core.state.LeaderMemory.ClaimFailures;
+import io.muster.rpc.proto.AdminWire.Finding;
+import io.muster.runtime.query.LeaderSnapshot;
+import java.util.Optional;
+
+/** Explains the wait of Streams instances for a classic application. Muster does not have such a group yet. */
+final class ClassicFindings {
+    static final String SUMMARY =
+            "The group is moving to the streams protocol. The brokers coordinate it until its last classic instance has left.";
+
+    private ClassicFindings() {}
+
+    static Optional<Finding.Builder> waitOf(LeaderSnapshot leader) {
+        ClaimFailures claim = leader.snapshot().context().memory().claim().failures();
+        if (!claim.occupants().equals(Optional.of(Occupants.CLASSIC_STREAMS))
+                || claim.detail().isEmpty()) {
+            return Optional.empty();
+        }
+        return claim.waiter()
+                .map(
+                        client -> FindingKind.CLASSIC_INSTANCES
+                                .info("Instances with group.protocol=streams, such as "
+                                        + Phrases.client(client.clientId(), client.clientHost())
+                                        + ", wait without tasks, because "
+                                        + claim.detail() + ".")
+                                .setAdvice(
+                                        "Restart the remaining instances with group.protocol=streams. A classic instance that has"
+                                                + " stopped without leaving the group counts until its session.timeout.ms has passed."));
+    }
+}
