@@ -3,6 +3,7 @@ package io.muster.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.muster.core.value.TopologyPolicy;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.value.CoordinatorConfig;
@@ -89,7 +90,7 @@ public final class Sizing {
                 "sizing",
                 defaults.consumer(),
                 defaults.streams(),
-                new CoordinatorConfig.StreamsDefaults(0, 0, 2, 60_000, 10_000),
+                new CoordinatorConfig.StreamsDefaults(0, 0, 2, 60_000, 10_000, TopologyPolicy.COMPATIBLE),
                 new CoordinatorConfig.Retention(
                         1_800_000, 1_000, 600_000, defaults.retention().historyMillis()),
                 defaults.onlyConsumer(),

@@ -98,6 +98,9 @@ public final class GroupRecordCodec {
                 new StreamsGroupRecord.TopologySet(TopologyCodec.decode(message.getStreamsTopologySet()));
             case STREAMS_TOPOLOGY_DESCRIPTION_SET ->
                 StreamsGroupRecordCodec.decode(message.getStreamsTopologyDescriptionSet());
+            case STREAMS_TOPOLOGY_VERSION_SET ->
+                new StreamsGroupRecord.TopologyVersionSet(
+                        TopologyVersionCodec.decode(message.getStreamsTopologyVersionSet()));
             case STREAMS_MEMBER_SET ->
                 StreamsGroupRecordCodec.decode(Section.textOf(key), message.getStreamsMemberSet());
             case STREAMS_TASK_OFFSETS_SET ->

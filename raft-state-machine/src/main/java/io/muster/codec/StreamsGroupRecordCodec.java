@@ -40,6 +40,18 @@ record StreamsGroupRecordCodec(StoreBatch writes) implements RecordWriter, Strea
     }
 
     @Override
+    public StoreBatch on(StreamsGroupRecord.TopologyVersionSet set) {
+        return put(
+                Section.TOPOLOGY_VERSION.key(set.version().number()),
+                record().setStreamsTopologyVersionSet(TopologyVersionCodec.encode(set.version())));
+    }
+
+    @Override
+    public StoreBatch on(StreamsGroupRecord.TopologyVersionForgotten forgotten) {
+        return writes.delete(Section.TOPOLOGY_VERSION.key(forgotten.number()));
+    }
+
+    @Override
     public StoreBatch on(StreamsGroupRecord.MemberSet set) {
         return put(Section.MEMBER.key(set.memberId()), record().setStreamsMemberSet(encode(set)));
     }

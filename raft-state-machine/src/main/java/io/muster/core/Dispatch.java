@@ -220,8 +220,15 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
                     claims.onTimer(draft, fired.timer().kind());
                     yield Optional.empty();
                 }
-                case SESSION, REBALANCE, JOIN, SYNC, INITIAL_DELAY, INTERNAL_TOPICS, PENDING_MOVES, THAW ->
-                    ifExists(logic -> logic.onTimer(draft, fired));
+                case SESSION,
+                        REBALANCE,
+                        JOIN,
+                        SYNC,
+                        INITIAL_DELAY,
+                        INTERNAL_TOPICS,
+                        PENDING_MOVES,
+                        TOPOLOGY_ROLLBACK,
+                        THAW -> ifExists(logic -> logic.onTimer(draft, fired));
                 case WAIT_DEADLINE -> Optional.empty();
             };
         }

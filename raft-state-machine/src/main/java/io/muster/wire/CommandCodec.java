@@ -10,6 +10,7 @@ import io.muster.core.message.MemberRequest.Connection;
 import io.muster.core.message.StreamsCommand;
 import io.muster.rpc.proto.Wire;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -64,6 +65,9 @@ public final class CommandCodec {
             case DELETE -> new GroupCommand.Delete(groupId);
             case RELEASE -> new GroupCommand.Release(groupId);
             case RESET_TOPOLOGY -> new StreamsCommand.ResetTopology(groupId);
+            case APPROVE_TOPOLOGY -> new StreamsCommand.ApproveTopology(groupId, message.getApproveTopology());
+            case ROLL_BACK_TOPOLOGY -> decode(groupId, message.getRollBackTopology());
+            case UNREAD_RECORDS_COUNTED -> decode(groupId, message.getUnreadRecordsCounted());
             case REMOVE_MEMBERS -> removeMembers(groupId, message.getRemoveMembers());
             case SHORTEN_SESSION -> new GroupCommand.ShortenSession(groupId, message.getShortenSession());
             case CONNECTION_CLOSED -> new GroupCommand.ConnectionClosed(groupId, message.getConnectionClosed());
@@ -125,6 +129,16 @@ public final class CommandCodec {
                 message.getMemberId(),
                 message.getTopologyEpoch(),
                 ValueCodec.decode(message.getDescription()));
+    }
+
+    private static StreamsCommand decode(String groupId, Wire.RollBackTopology message) {
+        return new StreamsCommand.RollBackTopology(
+                groupId, message.hasVersion() ? OptionalInt.of(message.getVersion()) : OptionalInt.empty());
+    }
+
+    private static StreamsCommand decode(String groupId, Wire.UnreadRecordsCounted message) {
+        return new StreamsCommand.UnreadRecordsCounted(
+                groupId, message.getVersion(), message.getHistorySequence(), message.getRecords());
     }
 
     private static CommitCommand admit(String groupId, Wire.AdmitCommit message) {

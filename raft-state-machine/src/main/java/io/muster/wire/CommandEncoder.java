@@ -76,6 +76,26 @@ record CommandEncoder(Wire.Command.Builder message)
     }
 
     @Override
+    public Wire.Command.Builder on(StreamsCommand.ApproveTopology command) {
+        return message.setApproveTopology(command.version());
+    }
+
+    @Override
+    public Wire.Command.Builder on(StreamsCommand.RollBackTopology command) {
+        Wire.RollBackTopology.Builder rollBack = Wire.RollBackTopology.newBuilder();
+        command.version().ifPresent(rollBack::setVersion);
+        return message.setRollBackTopology(rollBack);
+    }
+
+    @Override
+    public Wire.Command.Builder on(StreamsCommand.UnreadRecordsCounted command) {
+        return message.setUnreadRecordsCounted(Wire.UnreadRecordsCounted.newBuilder()
+                .setVersion(command.version())
+                .setHistorySequence(command.historySequence())
+                .setRecords(command.records()));
+    }
+
+    @Override
     public Wire.Command.Builder on(StreamsCommand.UpdateTopologyDescription command) {
         return message.setUpdateTopologyDescription(Wire.UpdateTopologyDescription.newBuilder()
                 .setMemberId(command.memberId())

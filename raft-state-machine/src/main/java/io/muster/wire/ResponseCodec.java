@@ -54,6 +54,11 @@ public final class ResponseCodec {
             message.setInspection(DescriptionCodec.encode(inspection));
         } else if (response instanceof Response.GroupHistory history) {
             message.setHistory(DescriptionCodec.encode(history));
+        } else if (response instanceof Response.CountUnreadRecords count) {
+            message.setCountUnreadRecords(Wire.CountUnreadRecords.newBuilder()
+                    .setVersion(count.version())
+                    .setHistorySequence(count.historySequence())
+                    .setPartitions(ValueCodec.encodeNames(count.partitions())));
         } else if (response instanceof Response.ClassicJoined joined) {
             message.setClassicJoined(joined.generation());
         } else if (response instanceof Response.ClassicSynced synced) {
@@ -96,6 +101,11 @@ public final class ResponseCodec {
             case STREAMS_DESCRIPTION -> DescriptionCodec.decode(message.getStreamsDescription());
             case INSPECTION -> DescriptionCodec.decode(message.getInspection());
             case HISTORY -> DescriptionCodec.decode(message.getHistory());
+            case COUNT_UNREAD_RECORDS ->
+                new Response.CountUnreadRecords(
+                        message.getCountUnreadRecords().getVersion(),
+                        message.getCountUnreadRecords().getHistorySequence(),
+                        ValueCodec.decodeNames(message.getCountUnreadRecords().getPartitions()));
             case CLASSIC_JOINED -> new Response.ClassicJoined(message.getClassicJoined());
             case CLASSIC_SYNCED ->
                 new Response.ClassicSynced(

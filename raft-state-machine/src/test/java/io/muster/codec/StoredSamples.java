@@ -32,6 +32,7 @@ import io.muster.core.value.Topology;
 import io.muster.core.value.Topology.CopartitionGroup;
 import io.muster.core.value.Topology.InternalTopic;
 import io.muster.core.value.Topology.Subtopology;
+import io.muster.core.value.TopologyVersion;
 import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LogEntry;
 import io.muster.runtime.log.ShardChange;
@@ -61,7 +62,8 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
     private static final String GROUP = "group";
     private static final long TIME = 1_700_000_000_000L;
 
-    static final List<StoredSamples> ALL = List.of(level1(), level2(), level3(), level4(), level5(), level6());
+    static final List<StoredSamples> ALL =
+            List.of(level1(), level2(), level3(), level4(), level5(), level6(), level7());
 
     @Override
     public String toString() {
@@ -173,6 +175,19 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
         records.add(new StreamsGroupRecord.FormerProcessSet("process", List.of(new FormerTasks(tasks, 9)), true));
         records.add(new StreamsGroupRecord.FormerProcessForgotten("process"));
         return new StoredSamples(6, records, List.of());
+    }
+
+    private static StoredSamples level7() {
+        List<GroupRecord> records = new ArrayList<>();
+        Topology topology = new Topology(
+                3, List.of(new Subtopology("0", List.of("a"), List.of(), List.of(), List.of(), List.of(), List.of())));
+        Optional<TopologyVersion.UnreadRecords> unread = Optional.of(new TopologyVersion.UnreadRecords(300, TIME, -1));
+        for (TopologyVersion.State state : TopologyVersion.State.values()) {
+            records.add(new StreamsGroupRecord.TopologyVersionSet(
+                    new TopologyVersion(topology, state, 9, TIME, 2, unread)));
+        }
+        records.add(new StreamsGroupRecord.TopologyVersionForgotten(3));
+        return new StoredSamples(7, records, List.of());
     }
 
     private static List<GroupRecord> consumerGroup() {

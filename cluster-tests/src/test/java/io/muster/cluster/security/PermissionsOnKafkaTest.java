@@ -167,7 +167,8 @@ class PermissionsOnKafkaTest {
         LiveBrokers unused = new LiveBrokers(
                 new VirtualBrokers("gateway", 19_092, id -> CompletableFuture.completedFuture(null), warnings -> {}),
                 id -> false);
-        ApiDispatcher apis = ApiRegistry.all(null, unused, null, null, null, null, CoordinatorConfig.defaults("blue"));
+        ApiDispatcher apis =
+                ApiRegistry.all(null, unused, null, null, null, null, null, CoordinatorConfig.defaults("blue"));
 
         // Then
         assertThat(apis.registered().stream().filter(api -> !ApiTable.PASSED.contains(api)))

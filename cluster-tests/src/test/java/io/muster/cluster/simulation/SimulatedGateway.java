@@ -82,6 +82,8 @@ final class SimulatedGateway {
                         brokerId -> false),
                 new UpstreamVersions(),
                 partitions -> CompletableFuture.completedFuture(List.of()),
+                (groupId, partitions) ->
+                        CompletableFuture.failedFuture(new UnsupportedOperationException("no lag is read")),
                 topics -> CompletableFuture.failedFuture(new UnsupportedOperationException("no topic is created")),
                 (groupIds, brokerId) -> CompletableFuture.completedFuture(Set.of()),
                 cluster.config());

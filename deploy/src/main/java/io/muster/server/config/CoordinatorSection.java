@@ -5,6 +5,7 @@ import io.muster.core.value.CoordinatorConfig.Retention;
 import io.muster.core.value.CoordinatorConfig.StreamsDefaults;
 import io.muster.core.value.CoordinatorConfig.TypeDefaults;
 import io.muster.core.value.MigrationPolicy;
+import io.muster.core.value.TopologyPolicy;
 import io.muster.server.config.yaml.ConfigSection;
 
 /** Reads the defaults and limits of groups. They should be the same on all nodes. */
@@ -20,7 +21,10 @@ final class CoordinatorSection {
                 streams.integer("numStandbyReplicas", 0, 0, 100),
                 streams.integer("maxStandbyReplicas", 2, 0, 100),
                 streams.millis("taskOffsetInterval", "60s", "1s", "1h"),
-                streams.integer("acceptableRecoveryLag", 10_000, 0, Integer.MAX_VALUE));
+                streams.integer("acceptableRecoveryLag", 10_000, 0, Integer.MAX_VALUE),
+                streams.choice("topologyUpdatePolicy", "compatible", TopologyPolicy.configValues())
+                        .flatMap(TopologyPolicy::named)
+                        .orElseThrow());
         if (onlyStreams.numStandbyReplicas() > onlyStreams.maxStandbyReplicas()
                 && streams.isValid("maxStandbyReplicas")) {
             streams.refuse(

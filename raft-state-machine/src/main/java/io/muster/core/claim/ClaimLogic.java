@@ -369,8 +369,16 @@ public final class ClaimLogic implements ClaimRules {
             case CLAIM_EARLY_FENCE -> {
                 // The timer only causes the waiting commands to be decided again.
             }
-            case SESSION, REBALANCE, JOIN, SYNC, THAW, INITIAL_DELAY, INTERNAL_TOPICS, PENDING_MOVES, WAIT_DEADLINE ->
-                throw new IllegalStateException("not a timer of a claim: " + kind);
+            case SESSION,
+                    REBALANCE,
+                    JOIN,
+                    SYNC,
+                    THAW,
+                    INITIAL_DELAY,
+                    INTERNAL_TOPICS,
+                    PENDING_MOVES,
+                    TOPOLOGY_ROLLBACK,
+                    WAIT_DEADLINE -> throw new IllegalStateException("not a timer of a claim: " + kind);
         }
     }
 

@@ -36,6 +36,10 @@ public enum ClientLimit {
     TOPOLOGY_DESCRIPTION_BYTES("bytes in a topology description", 1 << 20),
     TOPOLOGIES_IN_USE("topology epochs in use in a group", 10),
     TOPOLOGY_TOPICS_IN_USE("topics in the topologies in use in a group", 20_000),
+    TOPOLOGY_VERSIONS("topology versions that a group remembers", 10),
+    TOPOLOGY_PROPOSALS("proposed topologies that a group remembers", 5),
+    /** Versions and proposals are counted apart. */
+    REMEMBERED_TOPOLOGY_TOPICS("topics in the topologies that a group remembers", 30_000),
 
     // Tasks and Streams members
 

@@ -85,6 +85,10 @@ public final class FeatureLevel {
         if (record instanceof StreamsGroupRecord.ShutdownExemptionSet) {
             return SHUTDOWN_EXEMPTIONS;
         }
+        if (record instanceof StreamsGroupRecord.TopologyVersionSet
+                || record instanceof StreamsGroupRecord.TopologyVersionForgotten) {
+            return TOPOLOGY_VERSIONS;
+        }
         boolean hasRacks = record instanceof CommonRecord.TopicBasisSet basis
                 && basis.topics().values().stream()
                         .anyMatch(topic -> topic.racks().isKnown());

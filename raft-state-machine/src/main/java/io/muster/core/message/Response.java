@@ -21,6 +21,7 @@ public sealed interface Response
                 Response.Done,
                 Response.ConsumerHeartbeatResponse,
                 Response.StreamsHeartbeatResponse,
+                Response.CountUnreadRecords,
                 Response.ClassicJoined,
                 Response.ClassicSynced,
                 Response.JoinUpstream,
@@ -93,6 +94,12 @@ public sealed interface Response
                     memberId, memberEpoch, settings, next, assignment, endpointInformation, followUps);
         }
     }
+
+    /**
+     * Answers a join that cannot be decided until its gateway has reported the group's unread records in these partitions. The client
+     * then joins again.
+     */
+    record CountUnreadRecords(int version, long historySequence, Partitions<String> partitions) implements Response {}
 
     /** The group's configs that a member of a Streams group follows; times are milliseconds. */
     record MemberSettings(int heartbeatIntervalMillis, int taskOffsetIntervalMillis, long acceptableRecoveryLag) {

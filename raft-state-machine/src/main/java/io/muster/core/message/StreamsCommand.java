@@ -2,12 +2,16 @@ package io.muster.core.message;
 
 import io.muster.core.value.Bytes;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 
 /** Commands that apply only to Streams groups. */
 public sealed interface StreamsCommand extends Command
         permits StreamsHeartbeat,
                 StreamsCommand.ResetTopology,
+                StreamsCommand.ApproveTopology,
+                StreamsCommand.RollBackTopology,
+                StreamsCommand.UnreadRecordsCounted,
                 StreamsCommand.UpdateTopologyDescription,
                 StreamsCommand.InternalTopicsReported,
                 StreamsCommand.EndOffsetsRead {
@@ -16,6 +20,12 @@ public sealed interface StreamsCommand extends Command
         T on(StreamsHeartbeat heartbeat);
 
         T on(ResetTopology reset);
+
+        T on(ApproveTopology approve);
+
+        T on(RollBackTopology rollBack);
+
+        T on(UnreadRecordsCounted counted);
 
         T on(UpdateTopologyDescription update);
 
@@ -37,6 +47,39 @@ public sealed interface StreamsCommand extends Command
      * Answered with NON_EMPTY_GROUP while it has members.
      */
     record ResetTopology(String groupId) implements StreamsCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Lets the next join with this version of the topology make it current. */
+    record ApproveTopology(String groupId, int version) implements StreamsCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * Makes an earlier version of the topology current. The version that it replaces needs approval to come back.
+     *
+     * @param version empty for the one before the current
+     */
+    record RollBackTopology(String groupId, OptionalInt version) implements StreamsCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * A gateway's answer to {@link Response.CountUnreadRecords}, whose version and history sequence it repeats.
+     *
+     * @param records -1 if they could not be counted
+     */
+    record UnreadRecordsCounted(String groupId, int version, long historySequence, long records)
+            implements StreamsCommand, GatewayReport {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

@@ -7,6 +7,7 @@ import io.muster.core.value.FormerTasks;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.TaskOffset;
 import io.muster.core.value.Topology;
+import io.muster.core.value.TopologyVersion;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -24,6 +25,10 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
         T on(TopologyForgotten record);
 
         T on(TopologyDescriptionSet record);
+
+        T on(TopologyVersionSet record);
+
+        T on(TopologyVersionForgotten record);
 
         T on(MemberSet record);
 
@@ -120,7 +125,7 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
         }
     }
 
-    /** A topology as its members sent it. The one with the highest epoch is the group's topology. */
+    /** A topology as its members sent it. The group's is that of the current version, or else the one with the highest epoch. */
     record TopologySet(Topology topology) implements StreamsGroupRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
@@ -138,6 +143,22 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
 
     /** The textual description that a member pushed for the topology of this epoch. */
     record TopologyDescriptionSet(int topologyEpoch, Bytes description) implements StreamsGroupRecord {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** A version or a proposal. It outlasts the members, also while the group is empty. */
+    record TopologyVersionSet(TopologyVersion version) implements StreamsGroupRecord {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Deletes a {@link TopologyVersionSet}. */
+    record TopologyVersionForgotten(int number) implements StreamsGroupRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

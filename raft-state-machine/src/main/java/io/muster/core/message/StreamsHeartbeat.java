@@ -105,6 +105,11 @@ public record StreamsHeartbeat(
                 new Delivery(current, repeated()));
     }
 
+    public StreamsHeartbeat withTopology(Topology next) {
+        return new StreamsHeartbeat(
+                sender, endpointInformationEpoch, next, tasks, process, offsets, shutdownApplication, delivery);
+    }
+
     /** The same heartbeat without its report of task offsets. */
     public StreamsHeartbeat withoutOffsets() {
         return new StreamsHeartbeat(

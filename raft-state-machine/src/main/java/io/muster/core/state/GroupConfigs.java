@@ -6,6 +6,7 @@ import io.muster.core.limit.ClientLimit;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.MigrationPolicy;
+import io.muster.core.value.TopologyPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,6 +40,8 @@ public final class GroupConfigs {
     public static final String STREAMS_ASSIGNOR_NAME = "streams.assignor.name";
     public static final String STREAMS_ASSIGNOR_OFFLOAD = "streams.assignor.offload.enable";
     public static final String STREAMS_RACK_AWARE_TAGS = "streams.rack.aware.assignment.tags";
+    /** Muster's own: Kafka refuses every changed topology. */
+    public static final String STREAMS_TOPOLOGY_UPDATE_POLICY = "streams.topology.update.policy";
 
     /** The types of values, as Kafka names them. */
     public enum ValueType {
@@ -94,6 +97,8 @@ public final class GroupConfigs {
             "true",
             CONSUMER_MIGRATION_POLICY,
             MigrationPolicy.BIDIRECTIONAL.configValue(),
+            STREAMS_TOPOLOGY_UPDATE_POLICY,
+            TopologyPolicy.COMPATIBLE.configValue(),
             STREAMS_RACK_AWARE_TAGS,
             "");
 
@@ -104,7 +109,8 @@ public final class GroupConfigs {
             STREAMS_ACCEPTABLE_RECOVERY_LAG,
             STREAMS_ASSIGNOR_OFFLOAD,
             CONSUMER_ASSIGNOR_OFFLOAD,
-            CONSUMER_MIGRATION_POLICY);
+            CONSUMER_MIGRATION_POLICY,
+            STREAMS_TOPOLOGY_UPDATE_POLICY);
 
     /** Kafka's upper bound of the assignment interval, in milliseconds. */
     private static final int MAX_ASSIGNMENT_INTERVAL_MILLIS = 15_000;
@@ -162,7 +168,7 @@ public final class GroupConfigs {
 
     public static ValueType typeOf(String name) {
         return switch (name) {
-            case STREAMS_ASSIGNOR_NAME, CONSUMER_MIGRATION_POLICY -> ValueType.STRING;
+            case STREAMS_ASSIGNOR_NAME, CONSUMER_MIGRATION_POLICY, STREAMS_TOPOLOGY_UPDATE_POLICY -> ValueType.STRING;
             case STREAMS_RACK_AWARE_TAGS -> ValueType.LIST;
             case STREAMS_ASSIGNOR_OFFLOAD, CONSUMER_ASSIGNOR_OFFLOAD -> ValueType.BOOLEAN;
             case STREAMS_ACCEPTABLE_RECOVERY_LAG -> ValueType.LONG;
@@ -179,6 +185,9 @@ public final class GroupConfigs {
     public static String defaultText(String name, CoordinatorConfig config) {
         if (name.equals(CONSUMER_MIGRATION_POLICY)) {
             return config.onlyConsumer().migrationPolicy().configValue();
+        }
+        if (name.equals(STREAMS_TOPOLOGY_UPDATE_POLICY)) {
+            return config.onlyStreams().topologyPolicy().configValue();
         }
         String text = TEXT_DEFAULTS.get(name);
         return text == null ? String.valueOf(defaultOf(name, config)) : text;
@@ -221,6 +230,13 @@ public final class GroupConfigs {
                 .orElse(config.onlyConsumer().migrationPolicy());
     }
 
+    /** The group's own policy, or the cluster's. */
+    public static TopologyPolicy topologyPolicy(Group group, CoordinatorConfig config) {
+        return Optional.ofNullable(group.configs().get(STREAMS_TOPOLOGY_UPDATE_POLICY))
+                .flatMap(TopologyPolicy::named)
+                .orElse(config.onlyStreams().topologyPolicy());
+    }
+
     /** The tags by which standby copies are to be spread; empty if none are configured. */
     public static List<String> rackAwareTags(Group group) {
         return Stream.of(text(group, STREAMS_RACK_AWARE_TAGS).split(","))
@@ -258,7 +274,8 @@ public final class GroupConfigs {
     private static Optional<String> validate(String name, String value, CoordinatorConfig config) {
         return switch (name) {
             case STREAMS_ASSIGNOR_NAME -> validateAssignor(value);
-            case CONSUMER_MIGRATION_POLICY -> validatePolicy(value);
+            case CONSUMER_MIGRATION_POLICY -> validateChoice(name, value, MigrationPolicy.configValues());
+            case STREAMS_TOPOLOGY_UPDATE_POLICY -> validateChoice(name, value, TopologyPolicy.configValues());
             case STREAMS_RACK_AWARE_TAGS -> validateTags(value);
             case STREAMS_ASSIGNOR_OFFLOAD, CONSUMER_ASSIGNOR_OFFLOAD -> validateBoolean(name, value);
             default -> validateNumber(name, value, config);
@@ -275,14 +292,10 @@ public final class GroupConfigs {
                         + "].");
     }
 
-    private static Optional<String> validatePolicy(String value) {
-        return MigrationPolicy.named(value.trim()).isPresent()
+    private static Optional<String> validateChoice(String name, String value, List<String> choices) {
+        return choices.stream().anyMatch(value.trim()::equalsIgnoreCase)
                 ? Optional.empty()
-                : invalid(
-                        CONSUMER_MIGRATION_POLICY,
-                        value,
-                        "String must be one of (case insensitive): "
-                                + String.join(", ", MigrationPolicy.configValues()));
+                : invalid(name, value, "String must be one of (case insensitive): " + String.join(", ", choices));
     }
 
     private static Optional<String> validateTags(String value) {

@@ -211,6 +211,10 @@ public record GroupWeight(long members, long shared) {
             return HeapBytes.ofPairs(set.assignmentConfigs()) + HeapBytes.of(set.shutdownMemberId());
         } else if (record instanceof StreamsGroupRecord.TopologyDescriptionSet set) {
             return (long) HeapBytes.ENTRY + HeapBytes.OBJECT + set.description().size();
+        } else if (record instanceof StreamsGroupRecord.TopologyVersionSet set) {
+            return HeapBytes.ENTRY
+                    + 6L * HeapBytes.OBJECT
+                    + HeapBytes.of(set.version().topology());
         } else if (record instanceof StreamsGroupRecord.TopologySet set) {
             return HeapBytes.of(set.topology())
                     + INDEXED_TOPIC * set.topology().topicCount()

@@ -21,7 +21,7 @@ public record HistoryTail(Optional<HistoryEntry> last, Optional<HistoryEntry> la
                         : lastOrphaned.filter(older -> older.sequence() > entry.sequence() - HistoryEntry.LIMIT));
     }
 
-    long nextSequence() {
+    public long nextSequence() {
         return last.map(HistoryEntry::sequence).orElse(0L) + 1;
     }
 }

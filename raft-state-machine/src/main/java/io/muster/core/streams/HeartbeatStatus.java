@@ -36,11 +36,14 @@ final class HeartbeatStatus {
     private static void addStaleTopology(List<StreamsStatus> status, StreamsGroup group, StreamsMember member) {
         int mine = member.profile().topologyEpoch();
         group.topology()
-                .filter(topology -> mine < topology.epoch())
+                .filter(topology -> mine != topology.epoch())
                 .ifPresent(topology -> status.add(new StreamsStatus(
                         Code.STALE_TOPOLOGY,
-                        "The member's topology epoch " + mine + " is behind the group's topology epoch "
-                                + topology.epoch() + ".")));
+                        group.isVersioned()
+                                ? "The member runs topology version " + mine + ", and the current version is "
+                                        + topology.epoch() + "."
+                                : "The member's topology epoch " + mine + " is behind the group's topology epoch "
+                                        + topology.epoch() + ".")));
     }
 
     private static StreamsStatus withFailures(GroupDraft draft, ConfiguredTopology configured, StreamsStatus problem) {

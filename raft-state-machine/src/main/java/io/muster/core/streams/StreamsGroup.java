@@ -5,6 +5,7 @@ import io.muster.core.message.StreamsGroupRecord;
 import io.muster.core.message.StreamsGroupRecord.GroupSet;
 import io.muster.core.message.StreamsGroupRecord.TopologyDescriptionSet;
 import io.muster.core.message.StreamsGroupRecord.TopologySet;
+import io.muster.core.message.StreamsGroupRecord.TopologyVersionSet;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.KnownTopics;
@@ -114,6 +115,7 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
         List<GroupRecord> records = new ArrayList<>(List.of(status));
         topologies.byEpoch().values().forEach(indexed -> records.add(new TopologySet(indexed.topology())));
         topologies.descriptions().forEach((epoch, text) -> records.add(new TopologyDescriptionSet(epoch, text)));
+        topologies.versions().byNumber().values().forEach(version -> records.add(new TopologyVersionSet(version)));
         return records;
     }
 
@@ -135,12 +137,19 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
     IndexedTopology indexedTopologyOf(StreamsGroupRecord.MemberSet member) {
         SortedMap<Integer, IndexedTopology> all = topologies.byEpoch();
         IndexedTopology own = all.get(member.topologyEpoch());
-        return own == null ? Objects.requireNonNull(all.get(all.lastKey())) : own;
+        return own == null
+                ? Objects.requireNonNull(all.get(topology().orElseThrow().epoch()))
+                : own;
     }
 
     /** Whether Muster has numbered several topologies of this group itself, so that its topology epochs are versions. */
     boolean isVersioned() {
-        return false;
+        return !topologies.versions().isEmpty();
+    }
+
+    /** Whether the group has a topology, and no client has raised its epoch. */
+    boolean takesVersions() {
+        return isVersioned() || topology().filter(only -> only.epoch() == 0).isPresent();
     }
 
     boolean runsSeveralVersions() {
@@ -158,7 +167,7 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
     /** The older topology that stays in force until the newest is ready, provided that a member still uses it. */
     Optional<Topology> olderInForce() {
         int epoch = status.topologyInForce();
-        boolean isOlder = topology().filter(newest -> epoch < newest.epoch()).isPresent();
+        boolean isOlder = topology().filter(newest -> epoch != newest.epoch()).isPresent();
         return isOlder && members.topologyEpochs().contains(epoch) ? topologies.find(epoch) : Optional.empty();
     }
 

@@ -1,6 +1,7 @@
 package io.muster.core.streams;
 
 import io.muster.core.message.StreamsGroupRecord;
+import io.muster.core.topology.TopologyVersions;
 
 /** Applies the facts about Streams groups. */
 record StreamsGroupEvolver(StreamsGroup group) implements StreamsGroupRecord.Handler<StreamsGroup> {
@@ -22,6 +23,20 @@ record StreamsGroupEvolver(StreamsGroup group) implements StreamsGroupRecord.Han
     @Override
     public StreamsGroup on(StreamsGroupRecord.TopologyDescriptionSet set) {
         return group.withTopologies(group.topologies().with(set));
+    }
+
+    @Override
+    public StreamsGroup on(StreamsGroupRecord.TopologyVersionSet set) {
+        return withVersions(group.topologies().versions().with(set.version()));
+    }
+
+    @Override
+    public StreamsGroup on(StreamsGroupRecord.TopologyVersionForgotten forgotten) {
+        return withVersions(group.topologies().versions().without(forgotten.number()));
+    }
+
+    private StreamsGroup withVersions(TopologyVersions versions) {
+        return group.withTopologies(group.topologies().with(versions));
     }
 
     @Override

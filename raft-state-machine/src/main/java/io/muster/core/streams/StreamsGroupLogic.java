@@ -53,6 +53,25 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
             }
 
             @Override
+            public GroupDraft on(StreamsCommand.ApproveTopology approve) {
+                TopologyProposals.approve(draft, index, approve.version());
+                return draft;
+            }
+
+            @Override
+            public GroupDraft on(StreamsCommand.RollBackTopology rollBack) {
+                TopologyRollbacks.rollBack(draft, index, rollBack.version());
+                return draft;
+            }
+
+            @Override
+            public GroupDraft on(StreamsCommand.UnreadRecordsCounted counted) {
+                RemovedTopics.onCounted(draft, counted);
+                draft.reply(index, new Response.Done());
+                return draft;
+            }
+
+            @Override
             public GroupDraft on(StreamsCommand.UpdateTopologyDescription update) {
                 TopologyDescriptions.store(draft, index, update);
                 return draft;
@@ -90,6 +109,8 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
             InternalTopics.onTimeout(draft, fired.epoch());
         } else if (fired.timer().kind() == TimerKey.Kind.PENDING_MOVES) {
             PendingMoves.check(draft, fired.epoch());
+        } else if (fired.timer().kind() == TimerKey.Kind.TOPOLOGY_ROLLBACK) {
+            TopologyRollbacks.onTimeout(draft, fired.epoch());
         }
     }
 
@@ -97,6 +118,7 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
     public void onLoaded(GroupDraft draft) {
         super.onLoaded(draft);
         PendingMoves.watch(draft);
+        TopologyRollbacks.onLoaded(draft);
     }
 
     @Override
@@ -107,6 +129,7 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
     @Override
     protected void answerOpen(GroupDraft draft, SortedMap<Integer, Arrival> open, Collection<Arrival> accepted) {
         TopologyUpdates.forgetUnused(draft);
+        TopologyRollbacks.watch(draft);
         PendingMoves.endIfEmpty(draft);
         ApplicationShutdown.endIfObeyed(draft);
 

@@ -1,9 +1,7 @@
 package io.muster.core.streams;
 
 import io.muster.core.collection.Partitions;
-import io.muster.core.group.Counts;
 import io.muster.core.group.GroupValidation;
-import io.muster.core.limit.ClientLimit;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.GroupDraft;
@@ -15,7 +13,6 @@ import io.muster.core.value.TaskOffset;
 import io.muster.core.value.Topology;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -32,64 +29,11 @@ final class StreamsGroupValidation {
                 .isPresent();
     }
 
-    static Optional<Refused> refusal(GroupDraft draft, StreamsHeartbeat heartbeat) {
+    static Optional<Refused> refusal(GroupDraft draft, StreamsHeartbeat heartbeat, TopologyRules rules) {
         StreamsGroup group = StreamsGroup.of(draft);
         return GroupValidation.refusal(draft, heartbeat)
-                .or(() -> heartbeat.joins() ? topologyRefusal(group, heartbeat) : tasksRefusal(draft, group, heartbeat))
+                .or(() -> heartbeat.joins() ? rules.refusal(draft, heartbeat) : tasksRefusal(draft, group, heartbeat))
                 .or(() -> offsetsRefusal(heartbeat));
-    }
-
-    /** KIP-1071: the next topology epoch updates the group's topology. A known member may rejoin with its old one. */
-    private static Optional<Refused> topologyRefusal(StreamsGroup group, StreamsHeartbeat join) {
-        Topology sent = Objects.requireNonNull(join.topology());
-        if (group.topology().isEmpty()) {
-            return Optional.empty();
-        }
-        int epoch = group.topology().get().epoch();
-        if (sent.epoch() > epoch) {
-            return sent.epoch() - epoch == 1
-                    ? updateRefusal(group, join, sent)
-                    : Refused.because(
-                            GroupError.STREAMS_INVALID_TOPOLOGY_EPOCH,
-                            "The topology epoch " + sent.epoch() + " is too high: the group's is " + epoch
-                                    + ", and an update raises it by one.");
-        }
-        boolean comesBack = group.members()
-                .find(join.memberId())
-                .filter(member -> member.profile().topologyEpoch() == sent.epoch())
-                .isPresent();
-        if (sent.epoch() < epoch && !comesBack) {
-            return Refused.because(
-                    GroupError.STREAMS_TOPOLOGY_FENCED,
-                    "The topology epoch " + sent.epoch() + " is behind the group's topology epoch " + epoch + ".");
-        }
-        boolean differs = group.topologies()
-                .find(sent.epoch())
-                .filter(known -> !sent.equals(known))
-                .isPresent();
-        return differs
-                ? Refused.because(
-                        GroupError.STREAMS_INVALID_TOPOLOGY_EPOCH,
-                        "The topology differs from the group's topology of the same epoch " + sent.epoch()
-                                + "; a changed topology needs the next epoch.")
-                : Optional.empty();
-    }
-
-    /** Every topology that stays in use costs work whenever a topic changes. */
-    private static Optional<Refused> updateRefusal(StreamsGroup group, StreamsHeartbeat join, Topology sent) {
-        Counts<Integer> all = group.members().topologyEpochs();
-        Counts<Integer> users = group.members()
-                .find(join.memberId())
-                .map(member -> all.add(member.profile().topologyEpoch(), -1))
-                .orElse(all);
-        List<Topology> staying = users.byKey().keys().stream()
-                .flatMap(epoch -> group.topologies().find(epoch).stream())
-                .toList();
-        return ClientLimit.TOPOLOGIES_IN_USE
-                .refusal(staying.size() + 1L)
-                .or(() -> ClientLimit.TOPOLOGY_TOPICS_IN_USE.refusal(sent.topicCount()
-                        + staying.stream().mapToLong(Topology::topicCount).sum()))
-                .flatMap(message -> Refused.because(GroupError.STREAMS_INVALID_TOPOLOGY_EPOCH, message));
     }
 
     private static Optional<Refused> tasksRefusal(GroupDraft draft, StreamsGroup group, StreamsHeartbeat heartbeat) {

@@ -44,9 +44,20 @@ record StreamsMembership(ClaimRules claims) {
             new WaitingInstances(claims).accept(draft, index, heartbeat);
             return;
         }
-        Optional<Refused> refusal = StreamsHeartbeatValidation.refusal(
-                        heartbeat, StreamsGroup.of(draft).topologies())
-                .or(() -> groupRefusal(draft, heartbeat))
+        Optional<Refused> malformed = StreamsHeartbeatValidation.refusal(
+                heartbeat, StreamsGroup.of(draft).topologies());
+        if (malformed.isPresent()) {
+            draft.reply(index, malformed.get());
+        } else if (TopologyNumbering.appliesTo(draft, heartbeat)) {
+            StreamsHeartbeat numbered = TopologyNumbering.numbered(StreamsGroup.of(draft), heartbeat);
+            accept(draft, index, arrival.withCommand(numbered), numbered, TopologyNumbering.RULES);
+        } else {
+            accept(draft, index, arrival, heartbeat, TopologyEpochs.RULES);
+        }
+    }
+
+    private void accept(GroupDraft draft, int index, Arrival arrival, StreamsHeartbeat heartbeat, TopologyRules rules) {
+        Optional<Refused> refusal = groupRefusal(draft, heartbeat, rules)
                 .or(() -> Optional.ofNullable(heartbeat.topology())
                         .flatMap(sent -> GroupValidation.watchRefusal(draft, sent::requiredTopics)));
         if (refusal.isPresent()) {
@@ -55,17 +66,19 @@ record StreamsMembership(ClaimRules claims) {
             leave(draft, index, heartbeat);
         } else if (!heartbeat.joins()) {
             applyChanges(draft, heartbeat);
-        } else if (validateStructure(draft, index, arrival, heartbeat) && mayJoin(draft, index, arrival, heartbeat)) {
-            join(draft, index, arrival, heartbeat);
+        } else if (validateStructure(draft, index, arrival, heartbeat)
+                && rules.accepts(draft, index, arrival, heartbeat)
+                && mayJoin(draft, index, arrival, heartbeat)) {
+            join(draft, index, arrival, heartbeat, rules);
         }
     }
 
     /** As in Kafka, a leave's shutdown request counts even if the sender is no longer a member. */
-    private static Optional<Refused> groupRefusal(GroupDraft draft, StreamsHeartbeat heartbeat) {
+    private static Optional<Refused> groupRefusal(GroupDraft draft, StreamsHeartbeat heartbeat, TopologyRules rules) {
         if (heartbeat.leaves() && !StreamsGroup.of(draft).isEmpty()) {
             ApplicationShutdown.onHeartbeat(draft, heartbeat);
         }
-        return StreamsGroupValidation.refusal(draft, heartbeat);
+        return StreamsGroupValidation.refusal(draft, heartbeat, rules);
     }
 
     /** Refuses a topology that can never be configured. As in Kafka, missing or mismatched topics are reported first. */
@@ -128,20 +141,20 @@ record StreamsMembership(ClaimRules claims) {
                 && !new StreamsHandOvers(claims).mayStart(draft, heartbeat.memberId());
     }
 
-    private void join(GroupDraft draft, int index, Arrival arrival, StreamsHeartbeat heartbeat) {
+    private void join(GroupDraft draft, int index, Arrival arrival, StreamsHeartbeat heartbeat, TopologyRules rules) {
         Optional<StreamsMember> predecessor = StreamsGroup.of(draft).members().findStatic(heartbeat.instanceId());
         if (predecessor.isPresent() && !predecessor.get().id().equals(heartbeat.memberId())) {
-            replace(draft, index, arrival, predecessor.get());
+            replace(draft, index, arrival, predecessor.get(), rules);
         } else {
-            addOrRejoin(draft, heartbeat);
+            addOrRejoin(draft, heartbeat, rules);
         }
     }
 
     /** Adds a new member, or lets a known one rejoin. */
-    private static void addOrRejoin(GroupDraft draft, StreamsHeartbeat heartbeat) {
+    private static void addOrRejoin(GroupDraft draft, StreamsHeartbeat heartbeat, TopologyRules rules) {
         boolean wasEmpty = StreamsGroup.of(draft).isEmpty();
         createGroupIfAbsent(draft);
-        boolean updates = TopologyUpdates.take(draft, heartbeat);
+        boolean updates = rules.take(draft, heartbeat);
         Optional<StreamsMember> known = StreamsGroup.of(draft).members().find(heartbeat.memberId());
         MemberSet profile = known.map(member -> StreamsMemberProfiles.updated(member.profile(), heartbeat))
                 .orElseGet(() -> StreamsMemberProfiles.joined(heartbeat));
@@ -160,7 +173,7 @@ record StreamsMembership(ClaimRules claims) {
             ApplicationShutdown.onHeartbeat(draft, heartbeat);
         }
         if (updates) {
-            TopologyUpdates.note(draft, heartbeat.memberId());
+            rules.note(draft, heartbeat.memberId());
         }
         TaskOffsets.applyReport(draft, heartbeat);
         if (wasEmpty) {
@@ -205,7 +218,7 @@ record StreamsMembership(ClaimRules claims) {
     }
 
     /** Replaces a static member that rejoins under a new member id. It inherits what is safe to hand over. */
-    private void replace(GroupDraft draft, int index, Arrival arrival, StreamsMember predecessor) {
+    private void replace(GroupDraft draft, int index, Arrival arrival, StreamsMember predecessor, TopologyRules rules) {
         StreamsHeartbeat heartbeat = (StreamsHeartbeat) arrival.command();
         TaskAssignment inherited = inherited(draft, heartbeat, predecessor);
         Partitions<String> safe = inherited
@@ -216,7 +229,7 @@ record StreamsMembership(ClaimRules claims) {
             draft.await(index);
             return;
         }
-        boolean updates = TopologyUpdates.take(draft, heartbeat);
+        boolean updates = rules.take(draft, heartbeat);
         MemberSet before = predecessor.profile();
         MemberSet renamed = before.withDetails(before.details().withMemberId(heartbeat.memberId()));
         ApplicationShutdown.onRemoval(draft, predecessor);
@@ -233,7 +246,7 @@ record StreamsMembership(ClaimRules claims) {
         draft.emit(TaskEpochs.afterJoin(draft, heartbeat, predecessor, current));
         change(draft, heartbeat, renamed, StreamsMemberProfiles.updated(renamed, heartbeat));
         if (updates) {
-            TopologyUpdates.note(draft, heartbeat.memberId());
+            rules.note(draft, heartbeat.memberId());
         }
         ApplicationShutdown.onJoin(draft, heartbeat);
         TaskOffsets.applyReport(draft, heartbeat);

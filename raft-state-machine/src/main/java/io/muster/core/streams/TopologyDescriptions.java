@@ -42,7 +42,10 @@ final class TopologyDescriptions {
                     "The broker has no streams group topology description plugin configured.");
             return;
         }
-        int epoch = update.topologyEpoch();
+        // A client that knows no version numbers describes the version that it runs.
+        int epoch = update.topologyEpoch() == 0 && group.isVersioned()
+                ? member.get().profile().topologyEpoch()
+                : update.topologyEpoch();
         if (epoch != member.get().profile().topologyEpoch()
                 || group.topologies().find(epoch).isEmpty()) {
             draft.refuse(index, GroupError.INVALID_REQUEST, mismatch(epoch, group, member.get()));

@@ -3,6 +3,7 @@ package io.muster.core.topology;
 import io.muster.core.message.StreamsGroupRecord.TopologyDescriptionSet;
 import io.muster.core.value.Bytes;
 import io.muster.core.value.Topology;
+import io.muster.core.value.TopologyVersion;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -11,33 +12,44 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A group's topologies by epoch. The newest is the group's topology; older ones stay while members use them.
+ * A group's topologies by epoch. One is the group's topology; the others stay while members use them.
  *
  * @param descriptions the textual forms that members pushed, each by its topology's epoch
  * @param requiredTopics all topics that any of them needs
+ * @param versions if Muster numbers the topologies: which one is current, and those that no member runs
  */
 public record Topologies(
         SortedMap<Integer, IndexedTopology> byEpoch,
         SortedMap<Integer, Bytes> descriptions,
-        SortedSet<String> requiredTopics) {
-    public static final Topologies NONE = of(new TreeMap<>(), new TreeMap<>());
+        SortedSet<String> requiredTopics,
+        TopologyVersions versions) {
+    public static final Topologies NONE = of(new TreeMap<>(), new TreeMap<>(), TopologyVersions.NONE);
 
-    private static Topologies of(SortedMap<Integer, IndexedTopology> byEpoch, SortedMap<Integer, Bytes> descriptions) {
+    private static Topologies of(
+            SortedMap<Integer, IndexedTopology> byEpoch,
+            SortedMap<Integer, Bytes> descriptions,
+            TopologyVersions versions) {
         TreeSet<String> topics = new TreeSet<>();
         byEpoch.values().forEach(indexed -> topics.addAll(indexed.topology().requiredTopics()));
         return new Topologies(
                 Collections.unmodifiableSortedMap(byEpoch),
                 Collections.unmodifiableSortedMap(descriptions),
-                Collections.unmodifiableSortedSet(topics));
+                Collections.unmodifiableSortedSet(topics),
+                versions);
     }
 
-    /** The group's topology; empty before the first join and after an operator reset it. */
+    /** The group's topology, which is not the highest epoch after a roll-back; empty before the first join and after a reset. */
     public Optional<Topology> newest() {
-        return byEpoch.isEmpty() ? Optional.empty() : find(byEpoch.lastKey());
+        return byEpoch.isEmpty() ? Optional.empty() : find(versions.current().orElse(byEpoch.lastKey()));
     }
 
     public Optional<Topology> find(int epoch) {
         return Optional.ofNullable(byEpoch.get(epoch)).map(IndexedTopology::topology);
+    }
+
+    /** Also finds a version that no member runs; it has no topic configs then. */
+    public Optional<Topology> findRemembered(int epoch) {
+        return find(epoch).or(() -> versions.find(epoch).map(TopologyVersion::topology));
     }
 
     public boolean areMany() {
@@ -67,13 +79,17 @@ public record Topologies(
     public Topologies with(Topology topology) {
         TreeMap<Integer, IndexedTopology> next = new TreeMap<>(byEpoch);
         next.put(topology.epoch(), IndexedTopology.of(topology));
-        return of(next, descriptions);
+        return of(next, descriptions, versions);
     }
 
     public Topologies with(TopologyDescriptionSet set) {
         TreeMap<Integer, Bytes> next = new TreeMap<>(descriptions);
         next.put(set.topologyEpoch(), set.description());
-        return new Topologies(byEpoch, Collections.unmodifiableSortedMap(next), requiredTopics);
+        return new Topologies(byEpoch, Collections.unmodifiableSortedMap(next), requiredTopics, versions);
+    }
+
+    public Topologies with(TopologyVersions next) {
+        return new Topologies(byEpoch, descriptions, requiredTopics, next);
     }
 
     public Topologies without(int epoch) {
@@ -81,6 +97,6 @@ public record Topologies(
         fewer.remove(epoch);
         TreeMap<Integer, Bytes> fewerDescriptions = new TreeMap<>(descriptions);
         fewerDescriptions.remove(epoch);
-        return of(fewer, fewerDescriptions);
+        return of(fewer, fewerDescriptions, versions);
     }
 }

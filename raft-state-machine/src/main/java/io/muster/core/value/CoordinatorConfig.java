@@ -50,9 +50,11 @@ public record CoordinatorConfig(
             int numStandbyReplicas,
             int maxStandbyReplicas,
             int taskOffsetIntervalMillis,
-            long acceptableRecoveryLag) {
-        /** Kafka 4.4's. */
-        public static final StreamsDefaults KAFKA = new StreamsDefaults(3_000, 0, 2, 60_000, 10_000);
+            long acceptableRecoveryLag,
+            TopologyPolicy topologyPolicy) {
+        /** Kafka 4.4's, except that compatible topologies are accepted. */
+        public static final StreamsDefaults KAFKA =
+                new StreamsDefaults(3_000, 0, 2, 60_000, 10_000, TopologyPolicy.COMPATIBLE);
     }
 
     /**

@@ -21,6 +21,8 @@ public record TimerKey(Kind kind, String subject) implements Comparable<TimerKey
         INTERNAL_TOPICS,
         /** Streams tasks wait for copies to catch up. */
         PENDING_MOVES,
+        /** No member runs the current version of a Streams topology, and some run an old one. */
+        TOPOLOGY_ROLLBACK,
         /** The end of a freeze. */
         THAW,
         CLAIM_HEARTBEAT,

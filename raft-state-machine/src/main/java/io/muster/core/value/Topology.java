@@ -26,6 +26,10 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
         subtopologies = subtopologies.stream().sorted(BY_ID).toList();
     }
 
+    public Topology withEpoch(int next) {
+        return new Topology(next, subtopologies);
+    }
+
     /** All topics that must exist before tasks can run. */
     public SortedSet<String> requiredTopics() {
         TreeSet<String> topics = new TreeSet<>();

@@ -58,7 +58,7 @@ final class GrowthRequests {
                 .forEach(reply -> refused.add(reply.arrival()));
         List<PendingCommand> found = new ArrayList<>();
         for (int i = 0; i < commands.size(); i++) {
-            if (!refused.contains(i) && addsState(commands.get(i))) {
+            if (mayPropose(commands.get(i)) || (!refused.contains(i) && addsState(commands.get(i)))) {
                 found.add(commands.get(i));
             }
         }
@@ -68,6 +68,13 @@ final class GrowthRequests {
     /** Whether the heartbeat adds nothing but task offsets. */
     boolean onlyReportsOffsets(MemberHeartbeat heartbeat) {
         return !heartbeat.joins() && !newProfiles.contains(heartbeat.memberId());
+    }
+
+    /** A join can add a proposed topology even though it is refused. */
+    private boolean mayPropose(PendingCommand pending) {
+        return recordTypes.contains(StreamsGroupRecord.TopologyVersionSet.class)
+                && pending.command() instanceof MemberHeartbeat heartbeat
+                && heartbeat.joins();
     }
 
     private boolean addsState(PendingCommand pending) {

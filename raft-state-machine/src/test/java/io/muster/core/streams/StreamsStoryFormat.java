@@ -11,6 +11,7 @@ import io.muster.core.message.StreamsGroupRecord;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.value.Bytes;
 import io.muster.core.value.TaskAssignment;
+import io.muster.core.value.TopologyVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -25,6 +26,8 @@ final class StreamsStoryFormat implements StoryText.TypeFormat {
                     + ", validated topology epoch " + set.validatedTopologyEpoch() + shutdown);
         } else if (record instanceof StreamsGroupRecord.TopologySet set) {
             return Optional.of("topology: epoch " + set.topology().epoch());
+        } else if (record instanceof StreamsGroupRecord.TopologyVersionSet set) {
+            return Optional.of(version(set.version()));
         } else if (record instanceof StreamsGroupRecord.MemberSet set) {
             return Optional.of("member: " + set.memberId() + (set.instanceId() == null ? "" : " as " + set.instanceId())
                     + " in " + set.processId());
@@ -49,6 +52,9 @@ final class StreamsStoryFormat implements StoryText.TypeFormat {
     public Optional<String> response(Response response, Command command) {
         if (response instanceof Response.StreamsHeartbeatResponse answer) {
             return Optional.of(answer(answer, (StreamsHeartbeat) command));
+        } else if (response instanceof Response.CountUnreadRecords count) {
+            return Optional.of("count the unread records of " + partitions(count.partitions()) + " for version "
+                    + count.version() + " at " + count.historySequence());
         } else if (response instanceof GroupDescription.Streams description) {
             return Optional.of(description(description));
         } else if (response instanceof GroupInspection inspection) {
@@ -56,6 +62,14 @@ final class StreamsStoryFormat implements StoryText.TypeFormat {
                     inspection.waiting().isEmpty() ? "waits for nothing" : String.join("; ", inspection.waiting()));
         }
         return Optional.empty();
+    }
+
+    private static String version(TopologyVersion version) {
+        return "version " + version.number() + ": " + version.state()
+                + (version.approvedFrom() < 0 ? "" : ", approved from " + version.approvedFrom())
+                + version.unread()
+                        .map(count -> ", " + count.records() + " unread")
+                        .orElse("");
     }
 
     private static String answer(Response.StreamsHeartbeatResponse answer, StreamsHeartbeat heartbeat) {

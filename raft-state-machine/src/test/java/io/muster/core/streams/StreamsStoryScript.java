@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@code topology NAME EPOCH ID(TOPICS) ...} defines a topology; a topic is read by its bare name, written as {@code >topic},
  * a repartition source as {@code *topic} or {@code *topic=COUNT}, a changelog as {@code +topic}, and {@code ~a,b} are copartitioned.
+ * {@code @MILLIS} after an internal topic is its retention.
  */
 final class StreamsStoryScript extends StoryScript {
     private final Map<String, Topology> topologies = new HashMap<>();
@@ -55,6 +56,12 @@ final class StreamsStoryScript extends StoryScript {
     protected Command ownCommand(List<String> words) {
         return switch (words.get(0)) {
             case "reset" -> new StreamsCommand.ResetTopology(GroupStory.GROUP);
+            case "approve" -> new StreamsCommand.ApproveTopology(GroupStory.GROUP, Integer.parseInt(words.get(1)));
+            case "rollback" ->
+                new StreamsCommand.RollBackTopology(
+                        GroupStory.GROUP,
+                        words.stream().skip(1).mapToInt(Integer::parseInt).findFirst());
+            case "counted" -> counted(words);
             case "describes" ->
                 new StreamsCommand.UpdateTopologyDescription(
                         GroupStory.GROUP,
@@ -76,6 +83,15 @@ final class StreamsStoryScript extends StoryScript {
             ends.add(new StreamsCommand.PartitionEnd(parts[0], Integer.parseInt(parts[1]), Long.parseLong(parts[2])));
         }
         return new StreamsCommand.EndOffsetsRead(GroupStory.GROUP, ends);
+    }
+
+    /** {@code counted VERSION HISTORY_SEQUENCE RECORDS} is a gateway's count of unread records. */
+    private static Command counted(List<String> words) {
+        return new StreamsCommand.UnreadRecordsCounted(
+                GroupStory.GROUP,
+                Integer.parseInt(words.get(1)),
+                Long.parseLong(words.get(2)),
+                Long.parseLong(words.get(3)));
     }
 
     private static Command reported(List<String> words) {

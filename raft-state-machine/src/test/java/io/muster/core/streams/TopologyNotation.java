@@ -46,9 +46,14 @@ public final class TopologyNotation {
     }
 
     private static InternalTopic internal(String word) {
-        String[] nameAndCount = word.split("=");
+        String[] topicAndRetention = word.split("@");
+        TreeMap<String, String> configs = new TreeMap<>();
+        if (topicAndRetention.length > 1) {
+            configs.put("retention.ms", topicAndRetention[1]);
+        }
+        String[] nameAndCount = topicAndRetention[0].split("=");
         int count = nameAndCount.length > 1 ? Integer.parseInt(nameAndCount[1]) : 0;
-        return new InternalTopic(nameAndCount[0], count, 0, new TreeMap<>());
+        return new InternalTopic(nameAndCount[0], count, 0, configs);
     }
 
     private static CopartitionGroup copartition(

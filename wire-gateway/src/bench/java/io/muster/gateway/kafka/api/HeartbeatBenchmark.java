@@ -66,6 +66,7 @@ public class HeartbeatBenchmark {
             new LiveBrokers(OpenSession.brokers(0), broker -> false),
             new UpstreamVersions(),
             partitions -> CompletableFuture.completedFuture(List.of()),
+            (groupId, partitions) -> new CompletableFuture<>(),
             request -> new CompletableFuture<>(),
             (groupIds, brokerId) -> CompletableFuture.completedFuture(Set.of()),
             CoordinatorConfig.defaults("bench"));

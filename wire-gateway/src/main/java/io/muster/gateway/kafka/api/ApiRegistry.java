@@ -14,6 +14,7 @@ import io.muster.gateway.kafka.api.groups.GroupApis;
 import io.muster.gateway.kafka.api.heartbeat.HeartbeatApis;
 import io.muster.gateway.kafka.api.offsets.OffsetApis;
 import io.muster.gateway.kafka.api.proxy.ProxyApis;
+import io.muster.session.BrokerOffsets;
 
 /** All APIs that are not simply forwarded. A new one is registered in its own package. */
 public final class ApiRegistry {
@@ -25,11 +26,12 @@ public final class ApiRegistry {
             LiveBrokers live,
             UpstreamVersions versions,
             PartitionEnds endOffsets,
+            BrokerOffsets groupOffsets,
             TopicCreator controller,
             BrokerGroups brokerGroups,
             CoordinatorConfig defaults) {
         ApiDispatcher apis = new ApiDispatcher();
-        HeartbeatApis.register(apis, coordinator, live, endOffsets, controller);
+        HeartbeatApis.register(apis, coordinator, live, endOffsets, groupOffsets, controller);
         ClassicApis.register(apis, coordinator);
         OffsetApis.register(apis, coordinator, versions);
         GroupApis.register(apis, coordinator, live.brokers(), defaults.clusterName());

@@ -67,6 +67,7 @@ public abstract class OpenSession implements ClientSession, ClientUpstream {
                 live,
                 new UpstreamVersions(),
                 partitions -> new CompletableFuture<>(),
+                (groupId, partitions) -> new CompletableFuture<>(),
                 request -> new CompletableFuture<>(),
                 (groupIds, brokerId) -> new CompletableFuture<>(),
                 CoordinatorConfig.defaults("blue"));

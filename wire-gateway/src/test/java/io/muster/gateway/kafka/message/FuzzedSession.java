@@ -35,6 +35,7 @@ final class FuzzedSession extends OpenSession {
                 new LiveBrokers(brokers, broker -> false),
                 versions,
                 FuzzedSession::noEnds,
+                (groupId, partitions) -> CompletableFuture.failedFuture(new IllegalStateException("no broker")),
                 request -> new CompletableFuture<>(),
                 (groupIds, brokerId) -> CompletableFuture.completedFuture(Set.of()),
                 CoordinatorConfig.defaults("fuzz"));

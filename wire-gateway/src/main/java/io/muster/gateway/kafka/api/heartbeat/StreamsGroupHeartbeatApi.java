@@ -16,6 +16,7 @@ import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.order.OrderingKey;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
+import io.muster.session.BrokerOffsets;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -33,13 +34,19 @@ final class StreamsGroupHeartbeatApi implements Api {
     private final Coordinator coordinator;
     private final PartitionEnds endOffsets;
     private final InternalTopicCreation creation;
+    private final UnreadRecordsCounter unreadRecords;
 
     StreamsGroupHeartbeatApi(
-            Coordinator coordinator, RememberedMembers remembered, PartitionEnds endOffsets, TopicCreator controller) {
+            Coordinator coordinator,
+            RememberedMembers remembered,
+            PartitionEnds endOffsets,
+            BrokerOffsets groupOffsets,
+            TopicCreator controller) {
         this.pipeline = new HeartbeatPipeline(coordinator, remembered);
         this.coordinator = coordinator;
         this.endOffsets = endOffsets;
         this.creation = new InternalTopicCreation(coordinator, controller);
+        this.unreadRecords = new UnreadRecordsCounter(coordinator, groupOffsets);
     }
 
     @Override
@@ -105,6 +112,9 @@ final class StreamsGroupHeartbeatApi implements Api {
 
         @Override
         public CompletableFuture<Response> followUp(Response answer) {
+            if (answer instanceof Response.CountUnreadRecords request) {
+                return api.unreadRecords.count(command.groupId(), request);
+            }
             return answer instanceof Response.StreamsHeartbeatResponse member
                     ? api.followUp(command.groupId(), member, session)
                     : CompletableFuture.completedFuture(answer);

@@ -29,6 +29,7 @@ class ApiVersionsApiTest {
                 new LiveBrokers(OpenSession.brokers(0), broker -> false),
                 new UpstreamVersions(),
                 partitions -> new CompletableFuture<>(),
+                (groupId, partitions) -> new CompletableFuture<>(),
                 request -> new CompletableFuture<>(),
                 (groupIds, brokerId) -> CompletableFuture.completedFuture(Set.of()),
                 CoordinatorConfig.defaults("blue"));

@@ -1,0 +1,63 @@
+package io.muster.codec;
+
+import io.muster.codec.proto.Records.StreamsTopologyVersionSet;
+import io.muster.core.value.TopologyVersion;
+import io.muster.core.value.TopologyVersion.State;
+import io.muster.core.value.TopologyVersion.UnreadRecords;
+import java.util.Optional;
+
+/** Translates the versions of a Streams group's topology. */
+final class TopologyVersionCodec {
+    private TopologyVersionCodec() {}
+
+    static StreamsTopologyVersionSet encode(TopologyVersion version) {
+        StreamsTopologyVersionSet.Builder message = StreamsTopologyVersionSet.newBuilder()
+                .setTopology(TopologyCodec.encode(version.topology()))
+                .setState(encode(version.state()))
+                .setSequence(version.sequence())
+                .setChangedAtMillis(version.changedAtMillis())
+                .setApprovedFrom(version.approvedFrom());
+        version.unread()
+                .ifPresent(unread -> message.setUnread(StreamsTopologyVersionSet.UnreadRecords.newBuilder()
+                        .setRecords(unread.records())
+                        .setCountedAtMillis(unread.countedAtMillis())
+                        .setHistorySequence(unread.historySequence())));
+        return message.build();
+    }
+
+    static TopologyVersion decode(StreamsTopologyVersionSet message) {
+        return new TopologyVersion(
+                TopologyCodec.decode(message.getTopology()),
+                decode(message.getState()),
+                message.getSequence(),
+                message.getChangedAtMillis(),
+                message.getApprovedFrom(),
+                message.hasUnread() ? Optional.of(decode(message.getUnread())) : Optional.empty());
+    }
+
+    private static UnreadRecords decode(StreamsTopologyVersionSet.UnreadRecords message) {
+        return new UnreadRecords(message.getRecords(), message.getCountedAtMillis(), message.getHistorySequence());
+    }
+
+    private static StreamsTopologyVersionSet.State encode(State state) {
+        return switch (state) {
+            case PROPOSED -> StreamsTopologyVersionSet.State.STATE_PROPOSED;
+            case CURRENT -> StreamsTopologyVersionSet.State.STATE_CURRENT;
+            case OLD -> StreamsTopologyVersionSet.State.STATE_OLD;
+            case WITHDRAWN -> StreamsTopologyVersionSet.State.STATE_WITHDRAWN;
+            case ROLLED_BACK -> StreamsTopologyVersionSet.State.STATE_ROLLED_BACK;
+        };
+    }
+
+    private static State decode(StreamsTopologyVersionSet.State state) {
+        return switch (state) {
+            case STATE_PROPOSED -> State.PROPOSED;
+            case STATE_CURRENT -> State.CURRENT;
+            case STATE_OLD -> State.OLD;
+            case STATE_WITHDRAWN -> State.WITHDRAWN;
+            case STATE_ROLLED_BACK -> State.ROLLED_BACK;
+            case STATE_UNSPECIFIED, UNRECOGNIZED ->
+                throw new UnknownRecordException("a topology version in a state that this release does not know");
+        };
+    }
+}

@@ -1,0 +1,110 @@
+package io.muster.core.streams;
+
+import io.muster.core.message.Arrival;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.Response.Refused;
+import io.muster.core.message.StreamsGroupRecord.TopologySet;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.topology.TopologyComparison;
+import io.muster.core.topology.TopologyDifference;
+import io.muster.core.topology.TopologyVersions;
+import io.muster.core.value.HistoryEntry.Reason;
+import io.muster.core.value.Topology;
+import io.muster.core.value.TopologyVersion;
+import io.muster.core.value.TopologyVersion.State;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The rules for clients that always send topology epoch 0, as Kafka Streams does. A join gets its version as its topology epoch, so
+ * the rest of the group's logic sees ordinary epochs (ADR 22).
+ */
+final class TopologyNumbering implements TopologyRules {
+    static final TopologyRules RULES = new TopologyNumbering();
+
+    private TopologyNumbering() {}
+
+    /** Whether this is a join with epoch 0, to a group with a topology whose epoch no client has raised. */
+    static boolean appliesTo(GroupDraft draft, StreamsHeartbeat heartbeat) {
+        Topology sent = heartbeat.topology();
+        StreamsGroup group = StreamsGroup.of(draft);
+        return sent != null
+                && sent.epoch() == 0
+                && draft.context().featureLevel() >= FeatureLevel.TOPOLOGY_VERSIONS
+                && group.takesVersions();
+    }
+
+    /** The join with the number of its version as its topology epoch. An unknown topology gets the next free number. */
+    static StreamsHeartbeat numbered(StreamsGroup group, StreamsHeartbeat join) {
+        Topology sent = Objects.requireNonNull(join.topology());
+        int number = group.topologies().byEpoch().keySet().stream()
+                .filter(epoch -> group.topologies().contains(sent.withEpoch(epoch)))
+                .findFirst()
+                .orElseGet(() -> VersionRecords.all(group).numberOf(sent));
+        return join.withTopology(sent.withEpoch(number));
+    }
+
+    @Override
+    public Optional<Refused> refusal(GroupDraft draft, StreamsHeartbeat join) {
+        Topology sent = Objects.requireNonNull(join.topology());
+        StreamsGroup group = StreamsGroup.of(draft);
+        return group.topologies().find(sent.epoch()).isPresent()
+                ? Optional.empty()
+                : TopologyEpochs.limitRefusal(group, join, sent);
+    }
+
+    @Override
+    public boolean accepts(GroupDraft draft, int index, Arrival arrival, StreamsHeartbeat join) {
+        Topology sent = Objects.requireNonNull(join.topology());
+        return !isChange(StreamsGroup.of(draft), sent.epoch())
+                || TopologyProposals.accepts(draft, index, arrival, sent);
+    }
+
+    /** A version that is current, old or still running is no change: its instances and threads restart at any time. */
+    private static boolean isChange(StreamsGroup group, int number) {
+        boolean isOld = group.topologies()
+                .versions()
+                .find(number)
+                .filter(version -> version.state() == State.OLD)
+                .isPresent();
+        return number != VersionRecords.currentNumber(group)
+                && !isOld
+                && !group.members().topologyEpochs().contains(number);
+    }
+
+    @Override
+    public boolean take(GroupDraft draft, StreamsHeartbeat join) {
+        Topology sent = Objects.requireNonNull(join.topology());
+        StreamsGroup group = StreamsGroup.of(draft);
+        if (isChange(group, sent.epoch())) {
+            VersionRecords.advanceTo(draft, sent);
+            return true;
+        }
+        if (!group.topologies().contains(sent)) {
+            draft.emit(new TopologySet(sent));
+            group.topologies().find(sent.epoch()).ifPresent(stored -> noteConfigs(draft, stored, sent));
+        }
+        TopologyRollbacks.onJoin(draft, sent.epoch());
+        return false;
+    }
+
+    private static void noteConfigs(GroupDraft draft, Topology stored, Topology sent) {
+        TopologyDifference difference = TopologyComparison.compare(stored, sent);
+        if (!difference.changes().isEmpty()) {
+            draft.history(Reason.TOPOLOGY_CHANGED, "", VersionMessages.reconfigured(sent.epoch(), difference));
+        }
+    }
+
+    @Override
+    public void note(GroupDraft draft, String memberId) {
+        StreamsGroup group = StreamsGroup.of(draft);
+        TopologyVersions versions = group.topologies().versions();
+        TopologyVersion current = versions.latest(State.CURRENT).findFirst().orElseThrow();
+        String detail = versions.latest(State.OLD)
+                .findFirst()
+                .map(previous -> VersionMessages.replaced(previous.topology(), current.topology()))
+                .orElseThrow();
+        draft.history(Reason.TOPOLOGY_CHANGED, memberId, detail);
+    }
+}

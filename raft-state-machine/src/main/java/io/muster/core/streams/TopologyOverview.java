@@ -1,0 +1,100 @@
+package io.muster.core.streams;
+
+import io.muster.core.state.Group;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.KnownTopics;
+import io.muster.core.topology.TopologyComparison;
+import io.muster.core.topology.TopologyDifference;
+import io.muster.core.topology.TopologyVersions;
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.TopicCatalogue;
+import io.muster.core.value.Topology;
+import io.muster.core.value.TopologyPolicy;
+import io.muster.core.value.TopologyVersion;
+import io.muster.core.value.TopologyVersion.State;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** What an operator sees of a Streams group's topologies. Epochs that clients chose appear as versions too. Immutable. */
+public final class TopologyOverview {
+    private final Group group;
+    private final StreamsGroup streams;
+    private final TopologyPolicy policy;
+    private final TopologyVersions versions;
+
+    /** @param memberIds the members that run it */
+    public record Entry(TopologyVersion version, List<String> memberIds) {}
+
+    private TopologyOverview(Group group, TopologyPolicy policy) {
+        this.group = group;
+        this.streams = StreamsGroup.of(group);
+        this.policy = policy;
+        this.versions = streams.isVersioned() ? streams.topologies().versions() : ofEpochs(streams);
+    }
+
+    /** Empty unless it is a Streams group. */
+    public static Optional<TopologyOverview> of(Group group, CoordinatorConfig config) {
+        return group.is(GroupType.STREAMS)
+                ? Optional.of(new TopologyOverview(group, GroupConfigs.topologyPolicy(group, config)))
+                : Optional.empty();
+    }
+
+    private static TopologyVersions ofEpochs(StreamsGroup group) {
+        TopologyVersions versions = TopologyVersions.NONE;
+        for (int epoch : group.topologies().byEpoch().keySet()) {
+            State state = epoch == VersionRecords.currentNumber(group) ? State.CURRENT : State.OLD;
+            versions = versions.with(
+                    VersionRecords.unnumbered(group.topologies().find(epoch).orElseThrow(), state));
+        }
+        return versions;
+    }
+
+    public TopologyPolicy policy() {
+        return policy;
+    }
+
+    /** Empty if the group has no topology. */
+    public OptionalInt current() {
+        return versions.current();
+    }
+
+    /** Ordered by number. */
+    public List<Entry> versions() {
+        return versions.byNumber().values().stream().map(this::entry).toList();
+    }
+
+    public Optional<Entry> find(int number) {
+        return versions.find(number).map(this::entry);
+    }
+
+    private Entry entry(TopologyVersion version) {
+        return new Entry(
+                version,
+                streams.members().all().stream()
+                        .filter(member -> member.profile().topologyEpoch() == version.number())
+                        .map(StreamsMember::id)
+                        .toList());
+    }
+
+    /** Whether the next join with this version makes it current. */
+    public boolean isApproved(Entry entry) {
+        return versions.isApproved(entry.version());
+    }
+
+    /** Empty if a version is unknown. From the current version, the losses include the unread records that were last counted. */
+    public Optional<TopologyDifference> difference(int from, int to) {
+        return versions.find(from).flatMap(earlier -> versions.find(to).map(later -> difference(earlier, later)));
+    }
+
+    private TopologyDifference difference(TopologyVersion earlier, TopologyVersion later) {
+        Topology from = earlier.topology();
+        TopologyDifference difference = TopologyComparison.compare(from, later.topology());
+        if (earlier.state() != State.CURRENT || later.unread().isEmpty()) {
+            return difference;
+        }
+        KnownTopics stored = new KnownTopics(TopicCatalogue.EMPTY, group.topicBasis(), false);
+        return RemovedTopics.of(streams, stored, difference).addLoss(difference, later.unread());
+    }
+}

@@ -1,0 +1,175 @@
+package io.muster.core.streams;
+
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.Response;
+import io.muster.core.message.Response.Refused;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.HistoryMessages;
+import io.muster.core.topology.TopologyVersions;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.HistoryEntry.Reason;
+import io.muster.core.value.TimerKey;
+import io.muster.core.value.Topology;
+import io.muster.core.value.TopologyVersion;
+import io.muster.core.value.TopologyVersion.State;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * Makes an earlier version current again: at an operator's request, or when members run it and none has run the current version for a
+ * session timeout. An old instance that merely restarts changes nothing.
+ */
+final class TopologyRollbacks {
+    private static final TimerKey TIMER = new TimerKey(TimerKey.Kind.TOPOLOGY_ROLLBACK, "");
+
+    private TopologyRollbacks() {}
+
+    /** Starts or stops the timer if the decision has changed whether the current version is abandoned. */
+    static void watch(GroupDraft draft) {
+        OptionalInt was = abandoned(StreamsGroup.of(draft.before()));
+        OptionalInt is = abandoned(StreamsGroup.of(draft));
+        if (is.isPresent() && !is.equals(was)) {
+            arm(draft, is.getAsInt());
+        } else if (is.isEmpty() && was.isPresent()) {
+            draft.cancel(TIMER);
+        }
+    }
+
+    /** A new leader does not know how long the current version has been abandoned, so it starts anew. */
+    static void onLoaded(GroupDraft draft) {
+        abandoned(StreamsGroup.of(draft)).ifPresent(number -> arm(draft, number));
+    }
+
+    private static void arm(GroupDraft draft, int number) {
+        draft.arm(TIMER, draft.config(GroupConfigs.STREAMS_SESSION_TIMEOUT), number);
+    }
+
+    /** The number of the current version, if no member runs it and some member runs an old one. */
+    private static OptionalInt abandoned(StreamsGroup group) {
+        OptionalInt current = group.topologies().versions().current();
+        boolean isAbandoned = current.isPresent()
+                && !group.members().topologyEpochs().contains(current.getAsInt())
+                && latestRunning(group).isPresent();
+        return isAbandoned ? current : OptionalInt.empty();
+    }
+
+    private static Optional<TopologyVersion> latestRunning(StreamsGroup group) {
+        return group.topologies()
+                .versions()
+                .latest(State.OLD)
+                .filter(version -> group.members().topologyEpochs().contains(version.number()))
+                .findFirst();
+    }
+
+    static void onTimeout(GroupDraft draft, int number) {
+        StreamsGroup group = StreamsGroup.of(draft);
+        if (abandoned(group).equals(OptionalInt.of(number))) {
+            String detail = withdrawCurrent(draft, latestRunning(group).orElseThrow());
+            StreamsGroupEpoch.raise(draft, Reason.TOPOLOGY_CHANGED, "", detail);
+        }
+    }
+
+    /** An old version is current at once if it joins a group that has been empty, with no history entry, for a session timeout. */
+    static void onJoin(GroupDraft draft, int number) {
+        if (!StreamsGroup.of(draft).isEmpty()) {
+            return;
+        }
+        int timeoutMillis = draft.config(GroupConfigs.STREAMS_SESSION_TIMEOUT);
+        Optional<TopologyVersion> old =
+                VersionRecords.stored(draft).find(number).filter(version -> version.state() == State.OLD);
+        if (old.isPresent()
+                && draft.group()
+                        .history()
+                        .last()
+                        .filter(last -> draft.clock().isBeforeWall(last.atMillis() + timeoutMillis))
+                        .isEmpty()) {
+            draft.history(Reason.TOPOLOGY_CHANGED, "", withdrawCurrent(draft, old.get()));
+        }
+    }
+
+    /** Returns the text for the history. */
+    private static String withdrawCurrent(GroupDraft draft, TopologyVersion target) {
+        Topology current = StreamsGroup.of(draft).topology().orElseThrow();
+        VersionRecords.returnTo(draft, target, State.WITHDRAWN);
+        return VersionMessages.returned(current, target.topology(), "has had no member for a session timeout");
+    }
+
+    /**
+     * Handles an operator's command. If the group has already withdrawn a version and no other target is named, the group stays where
+     * it is, and the withdrawn version can no longer come back by itself.
+     */
+    static void rollBack(GroupDraft draft, int index, OptionalInt named) {
+        StreamsGroup group = StreamsGroup.of(draft);
+        int current = group.topology().map(Topology::epoch).orElse(0);
+        Optional<Refused> refusal = commandRefusal(draft, named.orElse(current));
+        if (refusal.isPresent()) {
+            draft.reply(index, refusal.get());
+            return;
+        }
+        TopologyVersions versions = VersionRecords.all(group);
+        boolean stays = named.isPresent()
+                ? named.getAsInt() == current
+                : versions.latest(State.WITHDRAWN).findAny().isPresent();
+        Optional<TopologyVersion> target = named.isPresent()
+                ? versions.find(named.getAsInt())
+                : versions.latest(State.OLD).findFirst();
+        if (stays) {
+            barWithdrawn(draft);
+            draft.reply(index, new Response.Done());
+        } else if (target.isEmpty()) {
+            draft.refuse(index, GroupError.INVALID_REQUEST, "The group remembers no version before " + current + ".");
+        } else if (target.get().state() == State.PROPOSED) {
+            draft.refuse(
+                    index,
+                    GroupError.INVALID_REQUEST,
+                    "Version " + target.get().number() + " is a proposal that has never run. Approve it instead.");
+        } else {
+            rollBackTo(draft, target.get());
+            draft.reply(index, new Response.Done());
+        }
+    }
+
+    private static void rollBackTo(GroupDraft draft, TopologyVersion target) {
+        Topology current = StreamsGroup.of(draft).topology().orElseThrow();
+        VersionRecords.returnTo(draft, target, State.ROLLED_BACK);
+        barWithdrawn(draft);
+        String detail = VersionMessages.returned(current, target.topology(), "was rolled back by an operator");
+        if (StreamsGroup.of(draft).isEmpty()) {
+            draft.history(Reason.TOPOLOGY_CHANGED, "", detail);
+        } else {
+            StreamsGroupEpoch.raise(draft, Reason.TOPOLOGY_CHANGED, "", detail);
+        }
+    }
+
+    private static void barWithdrawn(GroupDraft draft) {
+        VersionRecords.stored(draft).latest(State.WITHDRAWN).forEach(version -> {
+            VersionRecords.setState(draft, version, State.ROLLED_BACK);
+            draft.history(
+                    Reason.TOPOLOGY_CHANGED, "", "version " + version.number() + " was rolled back by an operator");
+        });
+    }
+
+    /** Why an operator cannot approve this version or roll back to it, whatever its state. */
+    static Optional<Refused> commandRefusal(GroupDraft draft, int number) {
+        StreamsGroup group = StreamsGroup.of(draft);
+        if (draft.context().featureLevel() < FeatureLevel.TOPOLOGY_VERSIONS) {
+            return Refused.because(GroupError.UNSUPPORTED_VERSION, VersionMessages.NEEDS_LEVEL);
+        }
+        if (!group.takesVersions()) {
+            return Refused.because(
+                    GroupError.INVALID_REQUEST,
+                    group.topology().isEmpty()
+                            ? "The group has no topology."
+                            : "The group has no versions, because its members send topology epochs of their own.");
+        }
+        TopologyVersions versions = VersionRecords.all(group);
+        return versions.find(number).isPresent()
+                ? Optional.empty()
+                : Refused.because(
+                        GroupError.INVALID_REQUEST,
+                        "The group has no version " + number + ". It remembers "
+                                + HistoryMessages.abbreviated(
+                                        versions.byNumber().keySet()) + ".");
+    }
+}

@@ -1,0 +1,85 @@
+package io.muster.core.streams;
+
+import io.muster.core.limit.ClientText;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.HistoryMessages;
+import io.muster.core.topology.TopologyComparison;
+import io.muster.core.topology.TopologyDifference;
+import io.muster.core.value.Topology;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The refusals and history entries about topology versions. */
+final class VersionMessages {
+    static final String NEEDS_LEVEL = "Muster numbers changed topologies from feature level "
+            + FeatureLevel.TOPOLOGY_VERSIONS + "; raise it with `muster cluster raise-level`.";
+
+    private static final int MAX_CLAUSES = 8;
+
+    /** Two such lists leave room for the command in a client's error message. */
+    private static final int MAX_LIST_LENGTH = 3_000;
+
+    private VersionMessages() {}
+
+    static String needsApproval(
+            String groupId, int current, int proposed, String reason, TopologyDifference difference) {
+        String losses = difference.losses().isEmpty() ? "" : " What would be lost: " + list(difference.losses()) + ".";
+        return "The topology needs approval as version " + proposed + ", because " + reason + ". "
+                + differences(current, difference) + losses
+                + " To accept it, run `muster groups topology approve " + shellWord(groupId) + " " + proposed
+                + "` and start the instance again.";
+    }
+
+    static String refusedByPolicy(Topology current, Topology sent) {
+        return "The topology cannot change, because " + GroupConfigs.STREAMS_TOPOLOGY_UPDATE_POLICY + " is refuse. "
+                + differences(current.epoch(), TopologyComparison.compare(current, sent));
+    }
+
+    static String impossible(Topology current, Topology sent, String mismatch) {
+        return "The changed topology does not fit the topics. " + ClientText.truncate(mismatch, MAX_LIST_LENGTH)
+                + (mismatch.endsWith(".") ? " " : ". ")
+                + differences(current.epoch(), TopologyComparison.compare(current, sent));
+    }
+
+    private static String differences(int current, TopologyDifference difference) {
+        return "What differs from version " + current + ": " + list(difference.sentences()) + ".";
+    }
+
+    static String proposed(int current, int proposed, TopologyDifference difference) {
+        return "version " + proposed + " is proposed to replace version " + current + ": "
+                + list(difference.sentences());
+    }
+
+    static String replaced(Topology previous, Topology current) {
+        return "version " + current.epoch() + " replaces version " + previous.epoch() + ": "
+                + list(TopologyComparison.compare(previous, current).sentences());
+    }
+
+    static String reconfigured(int number, TopologyDifference difference) {
+        return "a member joins with version " + number + ", but " + list(difference.sentences());
+    }
+
+    /** @param why what happened to the version that was current */
+    static String returned(Topology replaced, Topology current, String why) {
+        List<String> unread = TopologyComparison.compare(replaced, current).removedRepartitionTopics();
+        return "version " + current.epoch() + " is current again: version " + replaced.epoch() + " " + why
+                + (unread.isEmpty()
+                        ? ""
+                        : "; version " + current.epoch() + " does not read what is left in "
+                                + HistoryMessages.abbreviated(unread));
+    }
+
+    private static String list(List<String> clauses) {
+        String first = clauses.stream().limit(MAX_CLAUSES).collect(Collectors.joining("; "));
+        int more = clauses.size() - MAX_CLAUSES;
+        return ClientText.truncate(first, MAX_LIST_LENGTH) + (more > 0 ? "; and " + more + " more" : "");
+    }
+
+    /** The operator pastes the command into a shell, and a group id may hold any character. */
+    private static String shellWord(String text) {
+        boolean isPlain =
+                text.chars().allMatch(c -> c < 128 && (Character.isLetterOrDigit(c) || "._-".indexOf(c) >= 0));
+        return isPlain ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+}

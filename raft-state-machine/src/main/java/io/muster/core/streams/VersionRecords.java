@@ -1,0 +1,105 @@
+package io.muster.core.streams;
+
+import io.muster.core.message.StreamsGroupRecord.TopologySet;
+import io.muster.core.message.StreamsGroupRecord.TopologyVersionForgotten;
+import io.muster.core.message.StreamsGroupRecord.TopologyVersionSet;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.topology.CanonicalTopology;
+import io.muster.core.topology.TopologyVersions;
+import io.muster.core.value.Topology;
+import io.muster.core.value.TopologyVersion;
+import io.muster.core.value.TopologyVersion.State;
+import java.util.List;
+import java.util.Optional;
+
+/** Writes the states of a group's topology versions. Exactly one version is current, and the group has its topology. */
+final class VersionRecords {
+    private VersionRecords() {}
+
+    static int currentNumber(StreamsGroup group) {
+        return group.topology().orElseThrow().epoch();
+    }
+
+    /** The group's versions. Until a second topology appears, none is stored and the group's topology is the only one. */
+    static TopologyVersions all(StreamsGroup group) {
+        TopologyVersions stored = group.topologies().versions();
+        return stored.isEmpty() ? stored.with(unnumbered(group.topology().orElseThrow(), State.CURRENT)) : stored;
+    }
+
+    /** A version for a topology that has no record. */
+    static TopologyVersion unnumbered(Topology topology, State state) {
+        return new TopologyVersion(
+                CanonicalTopology.of(topology), state, 0, 0, TopologyVersion.NOT_APPROVED, Optional.empty());
+    }
+
+    /** Remembers a topology that was refused for now. */
+    static void propose(GroupDraft draft, Topology topology) {
+        storeFirst(draft);
+        setState(draft, unnumbered(topology, State.PROPOSED), State.PROPOSED);
+        forgetExcess(draft);
+    }
+
+    /** Makes a topology the current version. The one that it replaces is old, as is any that the group had withdrawn. */
+    static void advanceTo(GroupDraft draft, Topology topology) {
+        storeFirst(draft);
+        stored(draft)
+                .latest(State.WITHDRAWN)
+                .filter(version -> version.number() != topology.epoch())
+                .forEach(version -> setState(draft, version, State.OLD));
+        if (!StreamsGroup.of(draft).topologies().contains(topology)) {
+            draft.emit(new TopologySet(topology));
+        }
+        replaceCurrent(
+                draft,
+                stored(draft).find(topology.epoch()).orElseGet(() -> unnumbered(topology, State.PROPOSED)),
+                State.OLD);
+        forgetExcess(draft);
+    }
+
+    /**
+     * Makes an earlier version current again. If no member runs it, its topic configs come with the next join.
+     *
+     * @param replacedState the state for the version that is current now
+     */
+    static void returnTo(GroupDraft draft, TopologyVersion version, State replacedState) {
+        if (StreamsGroup.of(draft).topologies().find(version.number()).isEmpty()) {
+            draft.emit(new TopologySet(version.topology()));
+        }
+        replaceCurrent(draft, version, replacedState);
+    }
+
+    private static void replaceCurrent(GroupDraft draft, TopologyVersion next, State replacedState) {
+        setState(draft, stored(draft).latest(State.CURRENT).findFirst().orElseThrow(), replacedState);
+        setState(draft, next, State.CURRENT);
+    }
+
+    /** A roll-back also takes back the approval. */
+    static void setState(GroupDraft draft, TopologyVersion version, State state) {
+        TopologyVersion next = version.withState(
+                state, stored(draft).nextSequence(), draft.clock().wallMillis());
+        draft.emit(new TopologyVersionSet(
+                state == State.ROLLED_BACK ? next.withApprovedFrom(TopologyVersion.NOT_APPROVED) : next));
+    }
+
+    static void forgetAll(GroupDraft draft) {
+        List.copyOf(stored(draft).byNumber().keySet())
+                .forEach(number -> draft.emit(new TopologyVersionForgotten(number)));
+    }
+
+    private static void storeFirst(GroupDraft draft) {
+        if (stored(draft).isEmpty()) {
+            all(StreamsGroup.of(draft)).byNumber().values().forEach(first -> draft.emit(new TopologyVersionSet(first)));
+        }
+    }
+
+    private static void forgetExcess(GroupDraft draft) {
+        StreamsGroup group = StreamsGroup.of(draft);
+        stored(draft)
+                .excess(number -> group.topologies().find(number).isPresent())
+                .forEach(number -> draft.emit(new TopologyVersionForgotten(number)));
+    }
+
+    static TopologyVersions stored(GroupDraft draft) {
+        return StreamsGroup.of(draft).topologies().versions();
+    }
+}
