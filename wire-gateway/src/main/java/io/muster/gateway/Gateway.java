@@ -2,11 +2,11 @@ package io.muster.gateway;
 
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.broker.BrokerClient;
+import io.muster.gateway.broker.metadata.BacklogReader;
 import io.muster.gateway.broker.metadata.BrokerGroupReader;
 import io.muster.gateway.broker.metadata.BrokerWatch;
 import io.muster.gateway.broker.metadata.ControllerTopicCreator;
 import io.muster.gateway.broker.metadata.EndOffsetReader;
-import io.muster.gateway.broker.metadata.GroupOffsetReader;
 import io.muster.gateway.channel.CloseReason;
 import io.muster.gateway.channel.HostNames;
 import io.muster.gateway.channel.NettyTransport;
@@ -135,7 +135,7 @@ public final class Gateway implements AutoCloseable {
                         new LiveBrokers(brokers, health::isSilent),
                         versions,
                         new EndOffsetReader(client),
-                        new GroupOffsetReader(client),
+                        new BacklogReader(client),
                         new ControllerTopicCreator(client),
                         new BrokerGroupReader(client, brokers),
                         defaults),

@@ -5,6 +5,7 @@ import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ApiDispatcher;
 import io.muster.gateway.kafka.BrokerGroups;
 import io.muster.gateway.kafka.LiveBrokers;
+import io.muster.gateway.kafka.PartitionBacklogs;
 import io.muster.gateway.kafka.PartitionEnds;
 import io.muster.gateway.kafka.TopicCreator;
 import io.muster.gateway.kafka.UpstreamVersions;
@@ -14,7 +15,6 @@ import io.muster.gateway.kafka.api.groups.GroupApis;
 import io.muster.gateway.kafka.api.heartbeat.HeartbeatApis;
 import io.muster.gateway.kafka.api.offsets.OffsetApis;
 import io.muster.gateway.kafka.api.proxy.ProxyApis;
-import io.muster.session.BrokerOffsets;
 
 /** All APIs that are not simply forwarded. A new one is registered in its own package. */
 public final class ApiRegistry {
@@ -26,12 +26,12 @@ public final class ApiRegistry {
             LiveBrokers live,
             UpstreamVersions versions,
             PartitionEnds endOffsets,
-            BrokerOffsets groupOffsets,
+            PartitionBacklogs backlogs,
             TopicCreator controller,
             BrokerGroups brokerGroups,
             CoordinatorConfig defaults) {
         ApiDispatcher apis = new ApiDispatcher();
-        HeartbeatApis.register(apis, coordinator, live, endOffsets, groupOffsets, controller);
+        HeartbeatApis.register(apis, coordinator, live, endOffsets, backlogs, controller);
         ClassicApis.register(apis, coordinator);
         OffsetApis.register(apis, coordinator, versions);
         GroupApis.register(apis, coordinator, live.brokers(), defaults.clusterName());

@@ -3,10 +3,10 @@ package io.muster.gateway.kafka.api.heartbeat;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ApiDispatcher;
 import io.muster.gateway.kafka.LiveBrokers;
+import io.muster.gateway.kafka.PartitionBacklogs;
 import io.muster.gateway.kafka.PartitionEnds;
 import io.muster.gateway.kafka.TopicCreator;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
-import io.muster.session.BrokerOffsets;
 import java.time.Duration;
 import org.apache.kafka.common.protocol.ApiKeys;
 
@@ -22,7 +22,7 @@ public final class HeartbeatApis {
             Coordinator coordinator,
             LiveBrokers live,
             PartitionEnds endOffsets,
-            BrokerOffsets groupOffsets,
+            PartitionBacklogs backlogs,
             TopicCreator controller) {
         RememberedMembers remembered =
                 new RememberedMembers(REMEMBERED_BYTES, REMEMBERED_FOR.toNanos(), System::nanoTime);
@@ -31,7 +31,7 @@ public final class HeartbeatApis {
                 new MovedCoordinators(new ConsumerGroupHeartbeatApi(coordinator, remembered), live));
         apis.register(
                 ApiKeys.STREAMS_GROUP_HEARTBEAT,
-                new StreamsGroupHeartbeatApi(coordinator, remembered, endOffsets, groupOffsets, controller));
+                new StreamsGroupHeartbeatApi(coordinator, remembered, endOffsets, backlogs, controller));
         apis.register(
                 ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE,
                 new StreamsGroupTopologyDescriptionUpdateApi(coordinator));

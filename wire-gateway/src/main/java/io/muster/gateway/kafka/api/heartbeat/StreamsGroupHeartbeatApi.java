@@ -9,6 +9,7 @@ import io.muster.core.value.Topology;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.PartitionBacklogs;
 import io.muster.gateway.kafka.PartitionEnds;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.TopicCreator;
@@ -16,7 +17,6 @@ import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.order.OrderingKey;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
-import io.muster.session.BrokerOffsets;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -40,13 +40,13 @@ final class StreamsGroupHeartbeatApi implements Api {
             Coordinator coordinator,
             RememberedMembers remembered,
             PartitionEnds endOffsets,
-            BrokerOffsets groupOffsets,
+            PartitionBacklogs backlogs,
             TopicCreator controller) {
         this.pipeline = new HeartbeatPipeline(coordinator, remembered);
         this.coordinator = coordinator;
         this.endOffsets = endOffsets;
         this.creation = new InternalTopicCreation(coordinator, controller);
-        this.unreadRecords = new UnreadRecordsCounter(coordinator, groupOffsets);
+        this.unreadRecords = new UnreadRecordsCounter(coordinator, backlogs);
     }
 
     @Override

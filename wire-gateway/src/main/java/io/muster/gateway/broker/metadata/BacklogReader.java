@@ -1,0 +1,167 @@
+package io.muster.gateway.broker.metadata;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.muster.core.collection.Partitions;
+import io.muster.gateway.broker.BrokerCalls;
+import io.muster.gateway.broker.BrokerClient;
+import io.muster.gateway.kafka.PartitionBacklogs;
+import io.muster.session.BrokerOffsets;
+import io.muster.session.BrokerOffsets.Position;
+import io.muster.support.Futures;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.requests.MetadataResponse;
+
+/**
+ * Counts the offsets behind a group's commits, less those of transaction markers and aborted records. A drained topic of an
+ * exactly-once application ends with such offsets, and its group never commits them. They are found in the batch headers of one small
+ * fetch, which needs READ on the topic. Without it, they count as records.
+ */
+public final class BacklogReader implements PartitionBacklogs {
+    private static final int TIMEOUT_MILLIS = 3_000;
+    private static final long MAX_QUEUED_MILLIS = 5_000;
+    private static final int MAX_PARTITION_BYTES = 256 * 1024;
+    private static final int MAX_RESPONSE_BYTES = 1024 * 1024;
+
+    /** The last version that names topics. */
+    private static final short FETCH_VERSION = 12;
+
+    private final BrokerOffsets offsets;
+    private final BrokerCalls calls;
+
+    /** The offsets from {@code from} to just before {@code to}. */
+    record Range(long from, long to) {
+        /** A commit beyond the end belongs to an earlier topic of that name. */
+        static Range unread(Position position) {
+            long end = position.end().getAsLong();
+            long committed = position.committed().orElse(0);
+            return new Range(committed > end ? 0 : committed, end);
+        }
+
+        long size() {
+            return to - from;
+        }
+
+        long overlap(RecordBatch batch) {
+            return Math.max(0, Math.min(to, batch.nextOffset()) - Math.max(from, batch.baseOffset()));
+        }
+    }
+
+    public BacklogReader(BrokerClient client) {
+        this.offsets = new GroupOffsetReader(client);
+        this.calls = new BrokerCalls(client, TIMEOUT_MILLIS, MAX_QUEUED_MILLIS);
+    }
+
+    @Override
+    public CompletableFuture<OptionalLong> count(String groupId, Partitions<String> partitions) {
+        return offsets.read(groupId, partitions)
+                .thenCompose(reading -> count(reading.partitions(), partitions))
+                .exceptionally(failure -> OptionalLong.empty());
+    }
+
+    private CompletableFuture<OptionalLong> count(List<Position> positions, Partitions<String> wanted) {
+        Map<TopicPartition, Range> unread = positions.stream()
+                .filter(position -> wanted.contains(position.topic(), position.partition())
+                        && position.end().isPresent())
+                .collect(Collectors.toMap(
+                        position -> new TopicPartition(position.topic(), position.partition()), Range::unread));
+        if (unread.size() < wanted.size()) {
+            return completedFuture(OptionalLong.empty());
+        }
+        long total = unread.values().stream().mapToLong(Range::size).sum();
+        return calls.metadataInParts(List.copyOf(wanted.byKey().keySet()))
+                .thenCompose(metadata -> Futures.all(byLeader(metadata, unread).entrySet().stream()
+                        .map(led -> skippedAt(led.getKey(), led.getValue()))
+                        .toList()))
+                .thenApply(
+                        skipped -> skipped.stream().mapToLong(Long::longValue).sum())
+                .exceptionally(failure -> 0L)
+                .thenApply(skipped -> OptionalLong.of(total - skipped));
+    }
+
+    private static Map<Node, Map<TopicPartition, Range>> byLeader(
+            List<MetadataResponse> responses, Map<TopicPartition, Range> unread) {
+        Map<Node, Map<TopicPartition, Range>> byLeader = new TreeMap<>(Comparator.comparingInt(Node::id));
+        for (MetadataResponse metadata : responses) {
+            for (MetadataResponseTopic topic : metadata.data().topics()) {
+                for (MetadataResponsePartition partition : topic.partitions()) {
+                    Node leader = metadata.brokersById().get(partition.leaderId());
+                    TopicPartition key = new TopicPartition(topic.name(), partition.partitionIndex());
+                    Range range = unread.get(key);
+                    if (leader != null && range != null && range.size() > 0) {
+                        byLeader.computeIfAbsent(leader, added -> new LinkedHashMap<>())
+                                .put(key, range);
+                    }
+                }
+            }
+        }
+        return byLeader;
+    }
+
+    private CompletableFuture<Long> skippedAt(Node leader, Map<TopicPartition, Range> unread) {
+        Map<TopicPartition, FetchRequest.PartitionData> starts = new LinkedHashMap<>();
+        unread.forEach((partition, range) -> starts.put(
+                partition,
+                new FetchRequest.PartitionData(
+                        Uuid.ZERO_UUID,
+                        range.from(),
+                        FetchRequest.INVALID_LOG_START_OFFSET,
+                        MAX_PARTITION_BYTES,
+                        Optional.empty())));
+        FetchRequest.Builder request = FetchRequest.Builder.forConsumer(
+                        FETCH_VERSION, /* maxWait= */ 0, /* minBytes= */ 0, starts)
+                .isolationLevel(IsolationLevel.READ_COMMITTED)
+                .setMaxBytes(MAX_RESPONSE_BYTES);
+        return calls.call(leader, request, FetchResponse.class)
+                .thenApply(response -> response.responseData(Map.of(), FETCH_VERSION).entrySet().stream()
+                        .mapToLong(fetched ->
+                                skipped(fetched.getValue(), Objects.requireNonNull(unread.get(fetched.getKey()))))
+                        .sum());
+    }
+
+    /** How many offsets of the range a {@code read_committed} consumer skips in these batches. An error comes without batches. */
+    static long skipped(FetchResponseData.PartitionData fetched, Range range) {
+        Queue<AbortedTransaction> upcoming =
+                Objects.requireNonNullElse(fetched.abortedTransactions(), List.<AbortedTransaction>of()).stream()
+                        .sorted(Comparator.comparingLong(AbortedTransaction::firstOffset))
+                        .collect(Collectors.toCollection(ArrayDeque::new));
+        Set<Long> abortingProducers = new HashSet<>();
+        long skipped = 0;
+        for (RecordBatch batch : FetchResponse.recordsOrFail(fetched).batches()) {
+            while (!upcoming.isEmpty() && upcoming.element().firstOffset() <= batch.lastOffset()) {
+                abortingProducers.add(upcoming.remove().producerId());
+            }
+            if (batch.isControlBatch()) {
+                abortingProducers.remove(batch.producerId());
+            }
+            if (batch.isControlBatch() || (batch.isTransactional() && abortingProducers.contains(batch.producerId()))) {
+                skipped += range.overlap(batch);
+            }
+        }
+        return skipped;
+    }
+}

@@ -1,0 +1,11 @@
+package io.muster.gateway.kafka;
+
+import io.muster.core.collection.Partitions;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+
+/** Counts the records that a group has yet to read, with Muster's own principal. */
+public interface PartitionBacklogs {
+    /** The sum over these partitions, which is never too low; empty if it cannot be read. Never completes exceptionally. */
+    CompletableFuture<OptionalLong> count(String groupId, Partitions<String> partitions);
+}
