@@ -99,10 +99,10 @@ final class Deployment implements AutoCloseable {
         isStatic = true;
     }
 
-    /** Starts the first release, and waits until it is settled. Pauses count from then on. */
-    void begin(String... names) {
-        List.of(names).forEach(name -> start(name, Release.FIRST));
-        awaitSettled(Release.FIRST);
+    /** Starts the pods, and waits until they are settled. Pauses count from then on. */
+    void begin(Release release, String... names) {
+        List.of(names).forEach(name -> start(name, release));
+        awaitSettled(release);
         load.takeLongestPause();
     }
 
@@ -211,6 +211,13 @@ final class Deployment implements AutoCloseable {
         await(
                 name + " reads " + topic,
                 () -> pods.get(name).partitions().stream().anyMatch(partition -> partition.startsWith(topic)));
+    }
+
+    /** Waits until the pod works on nothing but partitions of this topic. */
+    void awaitReadingOnly(String name, String topic) {
+        await(
+                name + " reads only " + topic,
+                () -> pods.get(name).partitions().stream().allMatch(partition -> partition.startsWith(topic)));
     }
 
     /** Waits until the group is stable, each partition of the release has a reader, and each store a standby if there are two pods. */

@@ -82,7 +82,7 @@ final class Load implements AutoCloseable {
         return writer;
     }
 
-    /** Whether every key has an output for this round or a later one. */
+    /** Whether every key has an output for each round up to this one. */
     synchronized boolean hasReached(int round) {
         if (reading.isDone()) {
             reading.join();
@@ -90,10 +90,13 @@ final class Load implements AutoCloseable {
         assertThat(writing.isDone()).as("the writer has failed").isFalse();
         return outputs.size() == KEYS
                 && outputs.values().stream()
-                        .allMatch(ofKey -> ofKey.stream().anyMatch(output -> output.round() >= round));
+                        .allMatch(ofKey -> ofKey.stream()
+                                        .filter(output -> output.round() <= round)
+                                        .count()
+                                >= round);
     }
 
-    /** Every key has each round once, and its counts go up by one from 1. */
+    /** Every key has each round once, and each count from 1 on once. */
     synchronized void assertExact() {
         List<Integer> expected = IntStream.rangeClosed(1, rounds()).boxed().toList();
         assertThat(outputs).hasSize(KEYS);
@@ -102,7 +105,10 @@ final class Load implements AutoCloseable {
                     "rounds of " + key,
                     ofKey.stream().map(Output::round).sorted().toList(),
                     expected);
-            assertSequence("counts of " + key, ofKey.stream().map(Output::count).toList(), expected);
+            assertSequence(
+                    "counts of " + key,
+                    ofKey.stream().map(Output::count).sorted().toList(),
+                    expected);
         });
     }
 

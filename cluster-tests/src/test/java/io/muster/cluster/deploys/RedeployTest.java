@@ -47,7 +47,7 @@ class RedeployTest {
     @Test
     void stopAndStart_withASettingThenAStoreAndBack_goesOnFromTheOldCounts() throws Exception {
         try (Deployment deployment = deployment("redeploy-stop-start")) {
-            deployment.begin("a");
+            deployment.begin(FIRST, "a");
 
             deployment.roll(OTHER_TOPIC_CONFIGS, "a");
             assertThat(deployment.currentVersion()).isZero();
@@ -65,7 +65,7 @@ class RedeployTest {
     void stopAndStart_withoutARepartitionTopic_countsItsUnreadRecords() throws Exception {
         try (Deployment deployment = deployment("redeploy-unread")) {
             // Given one unread round, and the markers of transactions
-            deployment.begin("a");
+            deployment.begin(FIRST, "a");
             deployment.awaitExactCounts();
             deployment.stop("a");
             try (Producer<String, String> writer = deployment.load().beginRepartitionedRound()) {
@@ -79,7 +79,9 @@ class RedeployTest {
             deployment.start("a", FIRST);
             deployment.awaitExactCounts();
             deployment.stop("a");
-            deployment.approve(refusal);
+            String afterDraining = deployment.startRefused("a", WITHOUT_REPARTITION);
+            assertThat(afterDraining).doesNotContain("unread record");
+            deployment.approve(afterDraining);
             deployment.start("a", WITHOUT_REPARTITION);
             deployment.load().resume();
 
@@ -91,7 +93,7 @@ class RedeployTest {
     void staticMembers_throughASettingAStoreAndShiftedIds_goOnFromTheOldCounts() throws Exception {
         try (Deployment deployment = deployment("redeploy-static")) {
             deployment.useStaticMembers();
-            deployment.begin("a", "b");
+            deployment.begin(FIRST, "a", "b");
 
             deployment.roll(OTHER_TOPIC_CONFIGS, "a");
             deployment.roll(EXTENDED, "a", "b");
@@ -110,7 +112,7 @@ class RedeployTest {
     void olderStreams_withAnAddedStore_rollsPodByPod() throws Exception {
         try (Deployment deployment = deployment("redeploy-older-streams")) {
             deployment.launchWith(Pod.Launcher::withOlderStreams);
-            deployment.begin("a", "b", "c");
+            deployment.begin(FIRST, "a", "b", "c");
 
             deployment.roll(EXTENDED, "a", "b", "c");
 

@@ -32,6 +32,8 @@ enum Release {
     RENAMED_STORE,
     /** Counts in subtopology 0, with the same store. */
     WITHOUT_REPARTITION,
+    /** Passes the counts through a second repartition topic, which subtopology 2 reads. */
+    SECOND_REPARTITION,
     /** Wants more partitions than the repartition topic has. */
     MORE_PARTITIONS;
 
@@ -58,6 +60,10 @@ enum Release {
             return applicationId + "-by-key-repartition";
         }
 
+        String secondRepartition() {
+            return applicationId + "-outgoing-repartition";
+        }
+
         String changelog(String store) {
             return applicationId + "-" + store + "-changelog";
         }
@@ -73,6 +79,7 @@ enum Release {
             case FIRST, OTHER_TOPIC_CONFIGS, RENAMED_STORE, MORE_PARTITIONS ->
                 List.of(topics.input(), topics.repartition());
             case EXTENDED, FAULTY, SHIFTED -> List.of(topics.input(), topics.repartition(), topics.secondInput());
+            case SECOND_REPARTITION -> List.of(topics.input(), topics.repartition(), topics.secondRepartition());
             case WITHOUT_REPARTITION -> List.of(topics.input());
         };
     }
@@ -94,9 +101,13 @@ enum Release {
         String store = this == RENAMED_STORE ? "totals" : "counts";
         builder.addStateStore(
                 Stores.keyValueStoreBuilder(Stores.persistentKeyValueStore(store), Serdes.String(), Serdes.Long()));
-        records.processValues(() -> new Watch(topics.changelog(store), journal))
-                .processValues(() -> new Count(store, this == FAULTY), store)
-                .to(topics.output());
+        KStream<String, String> counts = records.processValues(() -> new Watch(topics.changelog(store), journal))
+                .processValues(() -> new Count(store, this == FAULTY), store);
+        if (this == SECOND_REPARTITION) {
+            counts = counts.repartition(Repartitioned.as("outgoing"))
+                    .processValues(() -> new Watch(topics.secondRepartition(), journal));
+        }
+        counts.to(topics.output());
         if (this == EXTENDED || this == FAULTY) {
             records.groupByKey().reduce((earlier, later) -> later, Materialized.as("latest"));
             readSecondInput(builder, topics, journal);

@@ -6,6 +6,7 @@ import static io.muster.cluster.deploys.Release.FIRST;
 import static io.muster.cluster.deploys.Release.MORE_PARTITIONS;
 import static io.muster.cluster.deploys.Release.OTHER_TOPIC_CONFIGS;
 import static io.muster.cluster.deploys.Release.RENAMED_STORE;
+import static io.muster.cluster.deploys.Release.SECOND_REPARTITION;
 import static io.muster.cluster.deploys.Release.SHIFTED;
 import static io.muster.cluster.deploys.Release.WITHOUT_REPARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -51,7 +52,7 @@ abstract class RollingDeployContract {
 
     @Test
     void otherTopicConfigs_areTheSameVersion(@TempDir Path stateDir) throws Exception {
-        try (Deployment deployment = begin("topic-configs", stateDir, "a", "b")) {
+        try (Deployment deployment = begin("topic-configs", stateDir, FIRST, "a", "b")) {
             deployment.rollThroughFailOver(OTHER_TOPIC_CONFIGS, "a");
             deployment.roll(OTHER_TOPIC_CONFIGS, "b");
 
@@ -62,7 +63,7 @@ abstract class RollingDeployContract {
     @Test
     void compatibleRelease_withAnOldPodThatRestartsInMidRoll_becomesTheNextVersion(@TempDir Path stateDir)
             throws Exception {
-        try (Deployment deployment = begin("compatible", stateDir, "a", "b", "c")) {
+        try (Deployment deployment = begin("compatible", stateDir, FIRST, "a", "b", "c")) {
             deployment.roll(EXTENDED, "a");
             deployment.awaitReading("a", deployment.topics().secondInput());
 
@@ -77,7 +78,7 @@ abstract class RollingDeployContract {
 
     @Test
     void canary_thatThrows_leavesItsTasksToTheOldPods(@TempDir Path stateDir) throws Exception {
-        try (Deployment deployment = begin("canary-throws", stateDir, "a", "b")) {
+        try (Deployment deployment = begin("canary-throws", stateDir, FIRST, "a", "b")) {
             deployment.stop("a");
             deployment.start("a", FAULTY);
             assertThat(deployment.awaitFailure("a")).contains(Release.FAULT);
@@ -91,7 +92,7 @@ abstract class RollingDeployContract {
 
     @Test
     void canary_thatIsKilled_leavesItsTasksToTheOldPods(@TempDir Path stateDir) throws Exception {
-        try (Deployment deployment = begin("canary-killed", stateDir, "a", "b")) {
+        try (Deployment deployment = begin("canary-killed", stateDir, FIRST, "a", "b")) {
             deployment.launchWith(name -> Pod.Launcher.IN_OWN_JVM);
             deployment.start("canary", EXTENDED);
             deployment.awaitReading("canary", deployment.topics().repartition());
@@ -108,7 +109,7 @@ abstract class RollingDeployContract {
 
     @Test
     void shiftedIds_areRefusedUntilApproved(@TempDir Path stateDir) throws Exception {
-        try (Deployment deployment = begin("shifted", stateDir, "a", "b", "c")) {
+        try (Deployment deployment = begin("shifted", stateDir, FIRST, "a", "b", "c")) {
             deployment.stop("a");
             String refusal = deployment.startRefused("a", SHIFTED);
             assertThat(refusal).contains(REFUSED);
@@ -126,8 +127,29 @@ abstract class RollingDeployContract {
     }
 
     @Test
-    void removedRepartitionTopic_withUnreadRecords_isRefusedWithTheirNumber(@TempDir Path stateDir) throws Exception {
-        try (Deployment deployment = begin("repartition", stateDir, "a", "b")) {
+    void removedRepartitionTopic_onceApproved_isDrainedByTheLastOldPod(@TempDir Path stateDir) throws Exception {
+        try (Deployment deployment = begin("drained", stateDir, SECOND_REPARTITION, "a", "b")) {
+            String removed = deployment.topics().secondRepartition();
+            deployment.stop("a");
+            String refusal = deployment.startRefused("a", FIRST);
+            assertThat(refusal).contains(REFUSED, removed, "unread record");
+
+            deployment.approve(refusal);
+            deployment.start("a", FIRST);
+            operator.killLeader();
+            deployment.awaitReady();
+            deployment.awaitReadingOnly("b", removed);
+            deployment.awaitReady();
+            deployment.roll(FIRST, "b");
+
+            deployment.finish(FIRST, 1);
+        }
+    }
+
+    /** The old pods cannot drain this topic beside the new ones, because both would write the store's changelog. */
+    @Test
+    void removedRepartitionTopic_beforeAStore_isRefusedWithItsUnreadRecords(@TempDir Path stateDir) throws Exception {
+        try (Deployment deployment = begin("unread", stateDir, FIRST, "a", "b")) {
             // Given an open transaction, behind which records pile up
             String refusal;
             try (Producer<String, String> writer = deployment.load().beginRepartitionedRound()) {
@@ -136,18 +158,17 @@ abstract class RollingDeployContract {
             }
             assertThat(refusal)
                     .contains(REFUSED, deployment.topics().repartition())
-                    .containsPattern("[1-9]\\d+ unread record");
-
-            // When the input has been paused until the topic is drained
-            deployment.awaitExactCounts();
-            deployment.approve(refusal);
-            deployment.load().resume();
+                    .containsPattern("[1-9]\\d+ unread records");
             deployment.awaitReady();
             deployment.load().takeLongestPause();
-            deployment.start("c", WITHOUT_REPARTITION);
-            deployment.awaitReady();
+
+            // When the input pauses while the last old pod stops
+            deployment.approve(refusal);
             deployment.rollThroughFailOver(WITHOUT_REPARTITION, "a");
+            deployment.awaitExactCounts();
             deployment.stop("b");
+            deployment.load().resume();
+            deployment.start("b", WITHOUT_REPARTITION);
 
             deployment.finish(WITHOUT_REPARTITION, 1);
         }
@@ -155,7 +176,7 @@ abstract class RollingDeployContract {
 
     @Test
     void renamedStoreAndImpossiblePartitions_areRefusedWhileTheOldPodsGoOn(@TempDir Path stateDir) throws Exception {
-        try (Deployment deployment = begin("refused", stateDir, "a", "b")) {
+        try (Deployment deployment = begin("refused", stateDir, FIRST, "a", "b")) {
             Release.Topics topics = deployment.topics();
             deployment.stop("a");
             assertThat(deployment.startRefused("a", MORE_PARTITIONS))
@@ -172,27 +193,28 @@ abstract class RollingDeployContract {
 
     @Test
     void rollback_makesTheOldVersionCurrentAndBarsTheNewOne(@TempDir Path stateDir) throws Exception {
-        try (Deployment deployment = begin("rollback", stateDir, "a", "b")) {
+        try (Deployment deployment = begin("rollback", stateDir, FIRST, "a", "b")) {
             deployment.roll(EXTENDED, "a", "b");
             deployment.awaitSettled(EXTENDED);
 
             deployment.rollBack();
             assertThat(deployment.currentVersion()).isZero();
             deployment.awaitReady();
-            assertThat(deployment.startRefused("c", EXTENDED)).contains(REFUSED);
             deployment.rollThroughFailOver(FIRST, "a");
             deployment.roll(FIRST, "b");
+            deployment.awaitSettled(FIRST);
+            assertThat(deployment.startRefused("c", EXTENDED)).contains(REFUSED, "rolled it back");
 
             deployment.finish(FIRST, 0);
         }
     }
 
-    private Deployment begin(String name, Path stateDir, String... pods) throws Exception {
+    private Deployment begin(String name, Path stateDir, Release release, String... pods) throws Exception {
         Deployment deployment = new Deployment(
                 getClass().getSimpleName() + "-" + name, brokers().bootstrap(), operator, stateDir);
         try {
             deployment.launchWith(this::launcher);
-            deployment.begin(pods);
+            deployment.begin(release, pods);
             return deployment;
         } catch (RuntimeException | AssertionError e) {
             deployment.close();
