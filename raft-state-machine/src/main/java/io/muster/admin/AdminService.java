@@ -60,17 +60,19 @@ public final class AdminService implements BindableService, AutoCloseable {
         this.methods = new MethodTable(leaders);
 
         GroupCalls groups = new GroupCalls(self.nodeId(), shards, node, leaders, threads);
+        Executor explainThread = pool("admin-explain", 1);
+        TopicDriftCalls drifts = new TopicDriftCalls(environment.topicSettings(), explainThread);
+        TopologyCalls topologies = new TopologyCalls(shards, node, leaders, drifts, explainThread);
         LagCalls lags = new LagCalls(environment.offsets());
-        Function<GroupRequest, CompletableFuture<GroupLagResponse>> lag =
-                request -> groups.describe(request).thenCompose(lags::of);
+        Function<GroupRequest, CompletableFuture<GroupLagResponse>> lag = request -> groups.describe(request)
+                .thenComposeAsync(group -> lags.of(group, topologies::describe), CallDeadlines.sameCall());
         Scheduler watchThread = new Scheduler("admin-watch");
         pools.add(watchThread);
         groups.addTo(methods);
+        topologies.addTo(methods);
         new NodeCalls(self, node, states, leaders, peers).addTo(methods);
         new DoctorCalls(peers, gateways, environment).addTo(methods, states);
         new WatchCalls(states, leaders, groups, watchThread).addTo(methods);
-        Executor explainThread = pool("admin-explain", 1);
-        TopicDriftCalls drifts = new TopicDriftCalls(environment.topicSettings(), explainThread);
         new ExplainCalls(node, leaders, gateways.refusals(), lag, drifts, explainThread, pool("admin-what-if", 1))
                 .addTo(methods);
         methods.add(AdminServiceGrpc.getClusterStatusMethod(), request -> states.ofCluster(request.getDigests()))

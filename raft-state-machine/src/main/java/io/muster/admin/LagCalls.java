@@ -2,9 +2,12 @@ package io.muster.admin;
 
 import io.grpc.Status;
 import io.muster.core.collection.Partitions;
+import io.muster.rpc.proto.AdminWire.DescribeTopologyRequest;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
+import io.muster.rpc.proto.AdminWire.GroupTopology;
 import io.muster.rpc.proto.AdminWire.PartitionLag;
+import io.muster.rpc.proto.AdminWire.TopologyVersion;
 import io.muster.rpc.transport.ErrorDetails;
 import io.muster.session.BrokerOffsets;
 import java.util.HashMap;
@@ -14,7 +17,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Joins a group's assignment with the brokers' offsets. The node that was called asks the brokers, so no shard waits for them.
@@ -22,14 +27,35 @@ import java.util.stream.Collectors;
  * @param offsets empty if this node knows no brokers
  */
 record LagCalls(Optional<BrokerOffsets> offsets) {
-    /** Fails with NO_UPSTREAM if this node knows no brokers, and with UPSTREAM_FAILED if they do not give the committed offsets. */
-    CompletableFuture<GroupLagResponse> of(GroupDetails group) {
+    /**
+     * Fails with NO_UPSTREAM if this node knows no brokers, and with UPSTREAM_FAILED if they do not give the committed offsets.
+     *
+     * @param topologies called only during a roll, when a task id may mean other topics to a stale member
+     */
+    CompletableFuture<GroupLagResponse> of(
+            GroupDetails group, Function<DescribeTopologyRequest, CompletableFuture<GroupTopology>> topologies) {
+        int current = group.getTopologyEpoch();
+        if (!group.hasTopologyEpoch()
+                || group.getMembersList().stream().allMatch(member -> member.getTopologyEpoch() == current)) {
+            return of(group, List.of());
+        }
+        // Naming two versions spares the leader the comparisons, and its request for the topics' configs.
+        return topologies
+                .apply(DescribeTopologyRequest.newBuilder()
+                        .setGroupId(group.getGroupId())
+                        .setFromVersion(current)
+                        .setToVersion(current)
+                        .build())
+                .thenCompose(topology -> of(group, topology.getVersionsList()));
+    }
+
+    private CompletableFuture<GroupLagResponse> of(GroupDetails group, List<TopologyVersion> versions) {
         if (offsets.isEmpty()) {
             return CompletableFuture.failedFuture(failure(
                     "NO_UPSTREAM",
                     "this node knows no brokers; set its upstream.bootstrapServers, or ask another node"));
         }
-        Map<String, Map<Integer, GroupDetails.Member>> owners = owners(group);
+        Map<String, Map<Integer, GroupDetails.Member>> owners = owners(group, versions);
         Map<String, Set<Integer>> assigned = new HashMap<>();
         owners.forEach((topic, byNumber) -> assigned.put(topic, byNumber.keySet()));
         return offsets.get()
@@ -78,16 +104,32 @@ record LagCalls(Optional<BrokerOffsets> offsets) {
     }
 
     /** A partition that is only in a target assignment gets the default member, whose ids are empty. */
-    private static Map<String, Map<Integer, GroupDetails.Member>> owners(GroupDetails group) {
-        Map<String, List<String>> sources = group.getSubtopologiesList().stream()
+    private static Map<String, Map<Integer, GroupDetails.Member>> owners(
+            GroupDetails group, List<TopologyVersion> versions) {
+        Map<String, List<String>> current = group.getSubtopologiesList().stream()
                 .collect(Collectors.toMap(
                         GroupDetails.Subtopology::getSubtopologyId, GroupDetails.Subtopology::getSourceTopicsList));
+        Map<Integer, Map<String, List<String>>> stale = versions.stream()
+                .filter(version -> version.getVersion() != group.getTopologyEpoch())
+                .collect(Collectors.toMap(TopologyVersion::getVersion, LagCalls::sources));
+        Function<GroupDetails.Member, Map<String, List<String>>> sources =
+                member -> stale.getOrDefault(member.getTopologyEpoch(), current);
         Map<String, Map<Integer, GroupDetails.Member>> owners = new HashMap<>();
         group.getMembersList()
-                .forEach(member ->
-                        addOwner(owners, member.getTarget(), sources, GroupDetails.Member.getDefaultInstance()));
-        group.getMembersList().forEach(member -> addOwner(owners, member.getCurrent(), sources, member));
+                .forEach(member -> addOwner(
+                        owners, member.getTarget(), sources.apply(member), GroupDetails.Member.getDefaultInstance()));
+        group.getMembersList().forEach(member -> addOwner(owners, member.getCurrent(), sources.apply(member), member));
         return owners;
+    }
+
+    private static Map<String, List<String>> sources(TopologyVersion version) {
+        return version.getSubtopologiesList().stream()
+                .collect(Collectors.toMap(
+                        TopologyVersion.Subtopology::getSubtopologyId,
+                        each -> Stream.concat(
+                                        each.getSourceTopicsList().stream(),
+                                        each.getRepartitionSourceTopicsList().stream())
+                                .toList()));
     }
 
     private static void addOwner(

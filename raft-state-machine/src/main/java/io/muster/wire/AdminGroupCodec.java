@@ -132,6 +132,7 @@ public final class AdminGroupCodec {
         }
         Topology topology = group.topology();
         if (topology != null) {
+            details.setTopologyEpoch(topology.epoch());
             for (Topology.Subtopology each : topology.subtopologies()) {
                 details.addSubtopologiesBuilder().setSubtopologyId(each.id()).addAllSourceTopics(each.allSources());
             }

@@ -8,7 +8,9 @@ import io.muster.capacity.ShardSizes;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.cluster.NodeDirectory;
 import io.muster.cluster.ShardRouter;
+import io.muster.core.GroupStory;
 import io.muster.core.claim.ClaimStatus;
+import io.muster.core.message.Command;
 import io.muster.core.message.GroupDescription;
 import io.muster.core.message.GroupInspection;
 import io.muster.core.message.Response;
@@ -56,6 +58,10 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
     final List<String> submitted = new CopyOnWriteArrayList<>();
     final AtomicLong backedUpMegabytes = new AtomicLong();
     volatile String leaderId;
+    volatile boolean givesSnapshots = true;
+
+    /** Decides the commands and gives the snapshots, under its own lock. */
+    volatile Optional<GroupStory> story = Optional.empty();
 
     private final String id;
     private final Scheduler timer = new Scheduler("timer");
@@ -102,6 +108,22 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
     public ShardLeadership leadership(int shard) {
         String leader = leaderId;
         return new ShardLeadership(shard, 1, leader, leader.equals(id));
+    }
+
+    @Override
+    public CompletableFuture<Response> submit(Command command) {
+        if (story.isEmpty()) {
+            return super.submit(command);
+        }
+        GroupStory group = story.get();
+        synchronized (group) {
+            return CompletableFuture.completedFuture(group.decide(List.of(command))
+                    .get(0)
+                    .decision()
+                    .replies()
+                    .get(0)
+                    .response());
+        }
     }
 
     @Override
@@ -211,7 +233,12 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
 
         @Override
         public CompletableFuture<Optional<LeaderSnapshot>> snapshot(String groupId) {
-            return CompletableFuture.completedFuture(Optional.empty());
+            return CompletableFuture.completedFuture(
+                    story.filter(unused -> givesSnapshots).map(group -> {
+                        synchronized (group) {
+                            return group.snapshot();
+                        }
+                    }));
         }
 
         @Override

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.muster.core.collection.Partitions;
+import io.muster.rpc.proto.AdminWire.DescribeTopologyRequest;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
+import io.muster.rpc.proto.AdminWire.GroupTopology;
 import io.muster.rpc.transport.ErrorDetails;
 import io.muster.session.BrokerOffsets;
 import java.io.IOException;
@@ -27,7 +29,7 @@ final class LagCallsTest {
         GroupDetails.Member.Builder b = group.addMembersBuilder().setMemberId("b");
         b.getTargetBuilder().addPartitionsBuilder().setTopic("t").addAllPartitions(List.of(1, 2, 11));
 
-        GroupLagResponse lag = lags.of(group.build()).join();
+        GroupLagResponse lag = lags.of(group.build(), LagCallsTest::noRoll).join();
 
         assertThat(lines(lag)).containsExactly("t-0 - a", "t-1 9 a", "t-2 8 ", "t-11 0 ");
         assertThat(lag.getTotalLag()).isEqualTo(17);
@@ -42,7 +44,30 @@ final class LagCallsTest {
         GroupDetails.Member.Builder b = group.addMembersBuilder().setMemberId("b");
         b.getCurrentBuilder().addStandbyBuilder().setSubtopologyId("0").addPartitions(1);
 
-        assertThat(lines(lags.of(group.build()).join())).containsExactly("left-1 9 a", "right-1 9 a");
+        assertThat(lines(lags.of(group.build(), LagCallsTest::noRoll).join()))
+                .containsExactly("left-1 9 a", "right-1 9 a");
+    }
+
+    @Test
+    void lag_duringARoll_readsAStaleMembersTasksInItsOwnVersion() {
+        GroupDetails.Builder group = GroupDetails.newBuilder().setTopologyEpoch(1);
+        group.addSubtopologiesBuilder().setSubtopologyId("0").addSourceTopics("added");
+        group.addSubtopologiesBuilder().setSubtopologyId("1").addSourceTopics("kept");
+        GroupDetails.Member.Builder fresh =
+                group.addMembersBuilder().setMemberId("new").setTopologyEpoch(1);
+        fresh.getCurrentBuilder().addActiveBuilder().setSubtopologyId("0").addPartitions(1);
+        GroupDetails.Member.Builder stale = group.addMembersBuilder().setMemberId("old");
+        stale.getCurrentBuilder().addActiveBuilder().setSubtopologyId("0").addPartitions(1);
+        GroupTopology.Builder versions = GroupTopology.newBuilder();
+        versions.addVersionsBuilder()
+                .addSubtopologiesBuilder()
+                .setSubtopologyId("0")
+                .addSourceTopics("kept");
+
+        GroupLagResponse lag = lags.of(group.build(), request -> CompletableFuture.completedFuture(versions.build()))
+                .join();
+
+        assertThat(lines(lag)).containsExactly("added-1 9 new", "kept-1 9 old");
     }
 
     @Test
@@ -51,12 +76,16 @@ final class LagCallsTest {
                 Optional.of((groupId, assigned) -> CompletableFuture.failedFuture(new IOException("no answer"))));
         GroupDetails group = GroupDetails.getDefaultInstance();
 
-        Throwable unconfigured = catchThrowable(new LagCalls(Optional.empty()).of(group)::join);
-        Throwable failed = catchThrowable(failing.of(group)::join);
+        Throwable unconfigured = catchThrowable(new LagCalls(Optional.empty()).of(group, LagCallsTest::noRoll)::join);
+        Throwable failed = catchThrowable(failing.of(group, LagCallsTest::noRoll)::join);
 
         assertThat(ErrorDetails.reasonOf(unconfigured)).isEqualTo("NO_UPSTREAM");
         assertThat(ErrorDetails.reasonOf(failed)).isEqualTo("UPSTREAM_FAILED");
         assertThat(failed).hasMessageEndingWith("the committed offsets cannot be read: no answer");
+    }
+
+    private static CompletableFuture<GroupTopology> noRoll(DescribeTopologyRequest request) {
+        throw new AssertionError("only a roll needs the versions");
     }
 
     /** Partition n has the committed offset n, except that partition 0 has none. */

@@ -342,7 +342,7 @@ public final class GroupStory {
     }
 
     /** What the leader would hand to an operator's call. */
-    LeaderSnapshot snapshot() {
+    public LeaderSnapshot snapshot() {
         Map<TimerKey, Long> due = new HashMap<>();
         timers.forEach((key, armed) -> due.put(key, armed.atMillis() + wallAheadMillis));
         return new LeaderSnapshot(

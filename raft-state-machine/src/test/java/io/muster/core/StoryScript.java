@@ -38,7 +38,7 @@ public abstract class StoryScript {
     /** A command that only groups of this type are given; {@link IllegalArgumentException} if there is none. */
     protected abstract Command ownCommand(List<String> words);
 
-    protected final GroupStory story() {
+    public final GroupStory story() {
         return story;
     }
 

@@ -57,6 +57,7 @@ final class NodeSurface {
             commands.addOnceDone("groups what-if " + group + " --add 1");
         }
         commands.addOnceDone("groups list");
+        commands.addOnceDone("groups topology " + STREAMS);
         commands.addOnceDone("groups lag " + CONSUMERS);
         commands.addOnceDone("groups refusals " + CONSUMERS, "UNKNOWN_MEMBER_ID");
         commands.addOnceDone("groups freeze " + CONSUMERS + " --for 10m");

@@ -30,6 +30,7 @@ public final class GroupJson {
                 .put("groupEpoch", group.getGroupEpoch())
                 .put("assignmentEpoch", group.getAssignmentEpoch())
                 .put("assignor", group.getAssignor())
+                .putIf(group.hasTopologyEpoch(), "topologyEpoch", group.getTopologyEpoch())
                 .put("shard", group.getShard())
                 .put("leader", group.getLeaderId())
                 .put("claim", group.getClaim().getSummary())

@@ -29,6 +29,9 @@ final class GroupText {
         lines.add("Group epoch:      " + group.getGroupEpoch());
         lines.add("Assignment epoch: " + group.getAssignmentEpoch());
         lines.add("Assignor:         " + group.getAssignor());
+        if (group.hasTopologyEpoch()) {
+            lines.add("Topology:         version " + group.getTopologyEpoch());
+        }
         lines.add("Shard:            " + group.getShard() + ", led by " + group.getLeaderId());
         lines.add("Claim:            " + group.getClaim().getSummary());
         if (group.getClaim().getState() == GroupDetails.Claim.State.STATE_IN_TROUBLE) {
@@ -115,7 +118,7 @@ final class GroupText {
         for (GroupDetails.Member member : group.getMembersList()) {
             long silentSeconds = (group.getObservedAtMillis() - member.getLastHeartbeatAtMillis()) / 1_000;
             table.row(
-                    member.getMemberId() + (member.getClassic() ? " (classic)" : ""),
+                    member.getMemberId() + mark(group, member),
                     orDash(member.getInstanceId()),
                     orDash(member.getClientId()),
                     member.getClientHost(),
@@ -125,6 +128,14 @@ final class GroupText {
                     assignment(member.getTarget()));
         }
         return table.toString();
+    }
+
+    /** A stale member's tasks have the ids of its own version. */
+    private static String mark(GroupDetails group, GroupDetails.Member member) {
+        if (group.hasTopologyEpoch() && member.getTopologyEpoch() != group.getTopologyEpoch()) {
+            return " (version " + member.getTopologyEpoch() + ")";
+        }
+        return member.getClassic() ? " (classic)" : "";
     }
 
     static String assignment(GroupDetails.Assignment assignment) {

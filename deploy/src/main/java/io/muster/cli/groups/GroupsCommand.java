@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code muster groups}. */
-@Command(name = "groups", description = "Shows, explains and steers groups.")
+@Command(name = "groups", description = "Shows, explains and steers groups.", subcommands = TopologyCommand.class)
 public final class GroupsCommand {
     @Command(
             name = "list",
@@ -262,7 +262,7 @@ public final class GroupsCommand {
             name = "reset-topology",
             footer = {"%nExample:", "  muster groups reset-topology orders --admin muster1:7070"},
             description =
-                    "Lets the next member of a Streams group without members bring another topology. The offsets stay.")
+                    "Forgets all topologies of an empty Streams group, so that the next is not checked. The offsets stay.")
     int resetTopology(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId) {
         return options.change(stub -> {
             var unused = stub.resetTopology(request(groupId));

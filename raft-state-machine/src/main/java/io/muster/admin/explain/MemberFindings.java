@@ -6,7 +6,6 @@ import io.muster.admin.explain.GroupFacts.MemberFacts;
 import io.muster.core.assignor.task.TaskAssignor;
 import io.muster.core.assignor.task.TaskAssignors;
 import io.muster.core.message.GroupDescription;
-import io.muster.core.message.GroupDescription.DescribedStreamsMember;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.value.Durations;
@@ -15,14 +14,11 @@ import io.muster.core.value.GroupType;
 import io.muster.core.value.MemberOrigin;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.TimerKey;
-import io.muster.core.value.Topology;
 import io.muster.rpc.proto.AdminWire.Finding;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds what is wrong with a group's present members. */
@@ -32,7 +28,7 @@ record MemberFindings(GroupFacts facts) {
                         silent(),
                         missingTopics().stream(),
                         idle().stream(),
-                        oldTopology().stream(),
+                        VersionFindings.of(facts).stream(),
                         tooFewInstances().stream(),
                         coldMoves().stream())
                 .flatMap(some -> some)
@@ -104,27 +100,6 @@ record MemberFindings(GroupFacts facts) {
                                 ? ", or use the uniform assignor if the group reads several topics with range."
                                 : " or standby replicas."))
                 .addAllMemberIds(FindingKind.ids(idle)));
-    }
-
-    private Optional<Finding.Builder> oldTopology() {
-        List<DescribedStreamsMember> members =
-                facts.streams().map(GroupDescription.Streams::members).orElse(List.of());
-        int epoch = facts.streams()
-                .map(GroupDescription.Streams::topology)
-                .map(Topology::epoch)
-                .orElse(0);
-        Set<String> ids = members.stream()
-                .filter(member -> member.topologyEpoch() < epoch)
-                .map(DescribedStreamsMember::memberId)
-                .collect(Collectors.toSet());
-        List<MemberOrigin> old = facts.origins(member -> ids.contains(member.id()));
-        return old.isEmpty()
-                ? Optional.empty()
-                : Optional.of(FindingKind.OLD_TOPOLOGY
-                        .warning("The group has topology epoch " + epoch + ", but an older topology still runs on "
-                                + Phrases.names(old) + ". Such members get no new tasks.")
-                        .setAdvice("Finish the rollout.")
-                        .addAllMemberIds(FindingKind.ids(old)));
     }
 
     private boolean isStateful() {

@@ -58,7 +58,7 @@ final class RefusalFindings {
             entry("INVALID_REGULAR_EXPRESSION", "Subscription patterns must be in RE2 syntax."),
             entry(
                     "STREAMS_INVALID_TOPOLOGY_EPOCH",
-                    "The instance has another topology than the group. Stop all instances, then run muster groups reset-topology."),
+                    "The instance has another topology than the group. muster groups topology shows the versions and how they differ."),
             entry(
                     "STREAMS_TOPOLOGY_FENCED",
                     "The instance runs an older version of the application than the group. Deploy the current one."),

@@ -1,6 +1,6 @@
 package io.muster.core.limit;
 
-/** Measures and truncates text that a client has chosen. */
+/** Measures, truncates and quotes text that a client has chosen. */
 public final class ClientText {
     public static final int MAX_BYTES_PER_CHAR = 3;
 
@@ -24,5 +24,12 @@ public final class ClientText {
             return text;
         }
         return text.substring(0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length);
+    }
+
+    /** The text as one word of a command that an operator pastes into a shell. */
+    public static String shellWord(String text) {
+        boolean isPlain =
+                text.chars().allMatch(c -> c < 128 && (Character.isLetterOrDigit(c) || "._-".indexOf(c) >= 0));
+        return isPlain ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

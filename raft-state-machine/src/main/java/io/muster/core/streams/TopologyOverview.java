@@ -51,6 +51,11 @@ public final class TopologyOverview {
         return versions;
     }
 
+    /** False until a second topology appears, and if the clients send topology epochs of their own. */
+    public boolean isNumberedByMuster() {
+        return streams.isVersioned();
+    }
+
     public TopologyPolicy policy() {
         return policy;
     }

@@ -27,7 +27,7 @@ final class VersionMessages {
         String losses = difference.losses().isEmpty() ? "" : " What would be lost: " + list(difference.losses()) + ".";
         return "The topology needs approval as version " + proposed + ", because " + reason + ". "
                 + differences(current, difference) + losses
-                + " To accept it, run `muster groups topology approve " + shellWord(groupId) + " " + proposed
+                + " To accept it, run `muster groups topology approve " + ClientText.shellWord(groupId) + " " + proposed
                 + "` and start the instance again.";
     }
 
@@ -74,12 +74,5 @@ final class VersionMessages {
         String first = clauses.stream().limit(MAX_CLAUSES).collect(Collectors.joining("; "));
         int more = clauses.size() - MAX_CLAUSES;
         return ClientText.truncate(first, MAX_LIST_LENGTH) + (more > 0 ? "; and " + more + " more" : "");
-    }
-
-    /** The operator pastes the command into a shell, and a group id may hold any character. */
-    private static String shellWord(String text) {
-        boolean isPlain =
-                text.chars().allMatch(c -> c < 128 && (Character.isLetterOrDigit(c) || "._-".indexOf(c) >= 0));
-        return isPlain ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

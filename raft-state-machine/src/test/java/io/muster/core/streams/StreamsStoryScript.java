@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
  * a repartition source as {@code *topic} or {@code *topic=COUNT}, a changelog as {@code +topic}, and {@code ~a,b} are copartitioned.
  * {@code @MILLIS} after an internal topic is its retention.
  */
-final class StreamsStoryScript extends StoryScript {
+public final class StreamsStoryScript extends StoryScript {
     private final Map<String, Topology> topologies = new HashMap<>();
 
-    StreamsStoryScript() {
+    public StreamsStoryScript() {
         super(GroupType.STREAMS, new StreamsStoryFormat());
     }
 

@@ -1,0 +1,135 @@
+package io.muster.admin;
+
+import com.google.rpc.ResourceInfo;
+import io.grpc.Context;
+import io.grpc.Status;
+import io.muster.admin.explain.TopologyReport;
+import io.muster.core.GroupSnapshot;
+import io.muster.core.message.Command;
+import io.muster.core.message.Response;
+import io.muster.core.message.StreamsCommand;
+import io.muster.core.state.HistoryMessages;
+import io.muster.core.streams.TopologyOverview;
+import io.muster.core.value.GroupError;
+import io.muster.rpc.proto.AdminServiceGrpc;
+import io.muster.rpc.proto.AdminWire.ApproveTopologyRequest;
+import io.muster.rpc.proto.AdminWire.DescribeTopologyRequest;
+import io.muster.rpc.proto.AdminWire.GroupResponse;
+import io.muster.rpc.proto.AdminWire.GroupTopology;
+import io.muster.rpc.proto.AdminWire.RollBackTopologyRequest;
+import io.muster.rpc.proto.AdminWire.RollBackTopologyResponse;
+import io.muster.rpc.transport.ErrorDetails;
+import io.muster.session.LocalShards;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/**
+ * Answers the admin calls about the versions of a Streams group's topology.
+ *
+ * @param thread compares topologies, which a shard's thread must not do for a reader
+ */
+record TopologyCalls(LocalShards shards, LocalNode node, LeaderCalls leaders, TopicDriftCalls drifts, Executor thread) {
+    void addTo(MethodTable methods) {
+        methods.add(AdminServiceGrpc.getDescribeTopologyMethod(), this::describe)
+                .addForGroup(AdminServiceGrpc.getApproveTopologyMethod(), this::approve)
+                .addForGroup(AdminServiceGrpc.getRollBackTopologyMethod(), this::rollBack);
+    }
+
+    /** Reads the versions at the group's leader. Needs the call's gRPC context. */
+    CompletableFuture<GroupTopology> describe(DescribeTopologyRequest request) {
+        if (request.hasFromVersion() != request.hasToVersion()) {
+            throw AdminErrors.invalid(
+                    request.hasFromVersion() ? "to_version" : "from_version", "name two versions, or none");
+        }
+        return leaders.ask(
+                AdminServiceGrpc.getDescribeTopologyMethod(),
+                leaders.shardOf(request.getGroupId()),
+                request,
+                led -> snapshot(led.getGroupId())
+                        .thenComposeAsync(
+                                snapshot -> report(led, snapshot),
+                                Context.current().fixedContextExecutor(thread)));
+    }
+
+    private CompletableFuture<GroupTopology> report(DescribeTopologyRequest request, GroupSnapshot snapshot) {
+        CallDeadlines.requireNotCancelled();
+        TopologyOverview overview = overview(snapshot).orElseThrow(() -> notFound(snapshot));
+        TopologyReport report = new TopologyReport(snapshot, overview);
+        if (request.hasFromVersion()) {
+            requireVersion(overview, "from_version", request.getFromVersion());
+            requireVersion(overview, "to_version", request.getToVersion());
+            return CompletableFuture.completedFuture(
+                    report.comparing(request.getFromVersion(), request.getToVersion()));
+        }
+        return drifts.of(snapshot).thenApplyAsync(report::withDrift, thread);
+    }
+
+    private static void requireVersion(TopologyOverview overview, String field, int number) {
+        if (overview.find(number).isEmpty()) {
+            List<Integer> known = overview.versions().stream()
+                    .map(entry -> entry.version().number())
+                    .toList();
+            throw AdminErrors.invalid(
+                    field,
+                    "The group has no version " + number + ". It remembers "
+                            + (known.isEmpty() ? "none" : HistoryMessages.abbreviated(known)) + ".");
+        }
+    }
+
+    /** Version 0 exists, so a request that names none must not mean it. */
+    private CompletableFuture<GroupResponse> approve(ApproveTopologyRequest request) {
+        if (!request.hasVersion()) {
+            throw AdminErrors.invalid("version", "name the version to approve");
+        }
+        return submit(new StreamsCommand.ApproveTopology(request.getGroupId(), request.getVersion()))
+                .thenApply(done -> GroupResponse.getDefaultInstance());
+    }
+
+    private CompletableFuture<RollBackTopologyResponse> rollBack(RollBackTopologyRequest request) {
+        OptionalInt named = request.hasVersion() ? OptionalInt.of(request.getVersion()) : OptionalInt.empty();
+        return submit(new StreamsCommand.RollBackTopology(request.getGroupId(), named))
+                .thenCompose(done ->
+                        named.isPresent() ? CompletableFuture.completedFuture(named) : current(request.getGroupId()))
+                .thenApply(current -> {
+                    RollBackTopologyResponse.Builder response = RollBackTopologyResponse.newBuilder();
+                    current.ifPresent(response::setCurrentVersion);
+                    return response.build();
+                });
+    }
+
+    /** Never fails. The caller would repeat a failed call, and so go back by two versions. */
+    private CompletableFuture<OptionalInt> current(String groupId) {
+        return snapshot(groupId)
+                .thenApplyAsync(snapshot -> overview(snapshot).orElseThrow().current(), thread)
+                .exceptionally(failure -> OptionalInt.empty());
+    }
+
+    private CompletableFuture<GroupSnapshot> snapshot(String groupId) {
+        int shard = leaders.shardOf(groupId);
+        return node.leader(shard)
+                .snapshot(groupId)
+                .thenApply(found ->
+                        found.orElseThrow(() -> LeaderCalls.noLeader(shard)).snapshot());
+    }
+
+    private static Optional<TopologyOverview> overview(GroupSnapshot snapshot) {
+        return TopologyOverview.of(snapshot.group(), snapshot.context().config());
+    }
+
+    private CompletableFuture<Response> submit(Command command) {
+        ResourceInfo group = ErrorDetails.resource("group", command.groupId());
+        return shards.submit(command).thenApply(response -> AdminErrors.requireDone(response, group));
+    }
+
+    private static RuntimeException notFound(GroupSnapshot snapshot) {
+        String groupId = snapshot.group().id();
+        String reason = snapshot.group().typed().type().isPresent() ? " is not a streams group." : " not found.";
+        return ErrorDetails.error(
+                Status.NOT_FOUND.withDescription("Group " + groupId + reason),
+                GroupError.GROUP_ID_NOT_FOUND.name(),
+                ErrorDetails.resource("group", groupId));
+    }
+}

@@ -1,0 +1,152 @@
+package io.muster.admin.explain;
+
+import io.muster.core.GroupSnapshot;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.state.GroupMember;
+import io.muster.core.state.HistoryMessages;
+import io.muster.core.streams.TopologyOverview;
+import io.muster.core.streams.TopologyOverview.Entry;
+import io.muster.core.topology.TopologyDifference;
+import io.muster.core.value.MemberOrigin;
+import io.muster.core.value.Topology;
+import io.muster.core.value.TopologyVersion;
+import io.muster.core.value.TopologyVersion.State;
+import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.GroupTopology;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Builds the answer to DescribeTopology. Costs O(members + topics) per version, so it does not belong on a shard's thread. */
+public record TopologyReport(GroupSnapshot snapshot, TopologyOverview overview) {
+    /** The versions, with the difference between two that the group has. */
+    public GroupTopology comparing(int from, int to) {
+        return versions().addDifferences(difference(from, to)).build();
+    }
+
+    /** The versions, with the differences that matter now, and with how the internal topics differ from the current one. */
+    public GroupTopology withDrift(TopicDrift drift) {
+        GroupTopology.Builder topology = versions();
+        overview.current().ifPresent(current -> addDifferences(topology, current));
+        drift.differences()
+                .forEach(each -> topology.addDriftBuilder()
+                        .setTopic(each.topic())
+                        .setConfig(each.config())
+                        .setWanted(each.wanted())
+                        .setActual(each.actual()));
+        drift.gap().ifPresent(topology::addGaps);
+        return topology.build();
+    }
+
+    private GroupTopology.Builder versions() {
+        GroupTopology.Builder topology = GroupTopology.newBuilder()
+                .setGroupId(snapshot.group().id())
+                .setPolicy(overview.policy().configValue());
+        overview.current().ifPresent(topology::setCurrentVersion);
+        overview.versions().forEach(entry -> topology.addVersions(version(entry)));
+        if (snapshot.context().featureLevel() < FeatureLevel.TOPOLOGY_VERSIONS) {
+            topology.addGaps(
+                    "Every changed topology is refused until muster cluster raise-level has raised the feature level to "
+                            + FeatureLevel.TOPOLOGY_VERSIONS + ".");
+        }
+        return topology;
+    }
+
+    private void addDifferences(GroupTopology.Builder topology, int current) {
+        List<Entry> entries = overview.versions();
+        Optional<TopologyVersion> previous = previous(entries);
+        for (Entry entry : entries) {
+            TopologyVersion version = entry.version();
+            if (version.state() == State.OLD) {
+                if (!entry.memberIds().isEmpty() || previous.equals(Optional.of(version))) {
+                    topology.addDifferences(difference(version.number(), current));
+                }
+            } else if (version.state() != State.CURRENT) {
+                topology.addDifferences(difference(current, version.number()));
+            }
+        }
+    }
+
+    /** The old version that was current last. */
+    static Optional<TopologyVersion> previous(List<Entry> entries) {
+        return entries.stream()
+                .map(Entry::version)
+                .filter(version -> version.state() == State.OLD)
+                .max(Comparator.comparingLong(TopologyVersion::sequence).thenComparingInt(TopologyVersion::number));
+    }
+
+    private AdminWire.TopologyVersion.Builder version(Entry entry) {
+        TopologyVersion version = entry.version();
+        AdminWire.TopologyVersion.Builder message = AdminWire.TopologyVersion.newBuilder()
+                .setVersion(version.number())
+                .setState(encode(version.state()))
+                .setApproved(overview.isApproved(entry));
+        if (version.changedAtMillis() != 0) {
+            message.setSinceMillis(version.changedAtMillis());
+        }
+        entry.memberIds()
+                .forEach(id -> message.addMembers(
+                        member(snapshot.group().typed().find(id).orElseThrow())));
+        version.topology().subtopologies().forEach(each -> message.addSubtopologies(subtopology(each)));
+        return message;
+    }
+
+    private AdminWire.TopologyVersion.Member.Builder member(GroupMember member) {
+        MemberOrigin origin = member.origin();
+        AdminWire.TopologyVersion.Member.Builder message = AdminWire.TopologyVersion.Member.newBuilder()
+                .setMemberId(origin.memberId())
+                .setProcessId(origin.processId())
+                .setClientId(origin.client().clientId())
+                .setClientHost(origin.client().clientHost())
+                .setActiveTasks(
+                        member.assignments(snapshot.group()).assigned().active().size());
+        return origin.instanceId().isEmpty() ? message : message.setInstanceId(origin.instanceId());
+    }
+
+    private static AdminWire.TopologyVersion.Subtopology.Builder subtopology(Topology.Subtopology subtopology) {
+        return AdminWire.TopologyVersion.Subtopology.newBuilder()
+                .setSubtopologyId(subtopology.id())
+                .addAllSourceTopics(subtopology.sourceTopics())
+                .addAllSourceTopicPatterns(subtopology.sourceTopicRegexes())
+                .addAllRepartitionSourceTopics(names(subtopology.repartitionSourceTopics()))
+                .addAllRepartitionSinkTopics(subtopology.repartitionSinkTopics())
+                .addAllChangelogTopics(names(subtopology.stateChangelogTopics()));
+    }
+
+    private static List<String> names(List<Topology.InternalTopic> topics) {
+        return topics.stream().map(Topology.InternalTopic::name).toList();
+    }
+
+    private AdminWire.TopologyDifference.Builder difference(int from, int to) {
+        TopologyDifference difference = overview.difference(from, to).orElseThrow();
+        AdminWire.TopologyDifference.Builder message = AdminWire.TopologyDifference.newBuilder()
+                .setFromVersion(from)
+                .setToVersion(to)
+                .setVerdict(encode(difference.verdict()));
+        difference.sentences().forEach(clause -> message.addChanges(Phrases.sentence(clause)));
+        if (!difference.removedRepartitionTopics().isEmpty()) {
+            message.addChanges("Nothing reads what is left in "
+                    + HistoryMessages.abbreviated(difference.removedRepartitionTopics()) + ".");
+        }
+        difference.losses().forEach(clause -> message.addLosses(Phrases.sentence(clause)));
+        return message;
+    }
+
+    private static AdminWire.TopologyVersion.State encode(State state) {
+        return switch (state) {
+            case PROPOSED -> AdminWire.TopologyVersion.State.STATE_PROPOSED;
+            case CURRENT -> AdminWire.TopologyVersion.State.STATE_CURRENT;
+            case OLD -> AdminWire.TopologyVersion.State.STATE_OLD;
+            case WITHDRAWN -> AdminWire.TopologyVersion.State.STATE_WITHDRAWN;
+            case ROLLED_BACK -> AdminWire.TopologyVersion.State.STATE_ROLLED_BACK;
+        };
+    }
+
+    private static AdminWire.TopologyDifference.Verdict encode(TopologyDifference.Verdict verdict) {
+        return switch (verdict) {
+            case SAME -> AdminWire.TopologyDifference.Verdict.VERDICT_SAME;
+            case COMPATIBLE -> AdminWire.TopologyDifference.Verdict.VERDICT_COMPATIBLE;
+            case NEEDS_APPROVAL -> AdminWire.TopologyDifference.Verdict.VERDICT_NEEDS_APPROVAL;
+        };
+    }
+}
