@@ -98,7 +98,8 @@ record StreamsGroupRecordCodec(StoreBatch writes) implements RecordWriter, Strea
         set.members()
                 .forEach(member -> message.addMembers(Records.FormerTasks.newBuilder()
                         .setTasks(ValueCodec.encode(member.tasks()))
-                        .setLeftAtEpoch(member.leftAtEpoch())));
+                        .setLeftAtEpoch(member.leftAtEpoch())
+                        .setTopologyVersion(member.topologyVersion())));
         return put(Section.FORMER_PROCESS.key(set.processId()), record().setStreamsFormerProcessSet(message));
     }
 
@@ -193,7 +194,8 @@ record StreamsGroupRecordCodec(StoreBatch writes) implements RecordWriter, Strea
 
     static StreamsGroupRecord decode(String processId, Records.StreamsFormerProcessSet message) {
         List<FormerTasks> members = message.getMembersList().stream()
-                .map(member -> new FormerTasks(ValueCodec.decode(member.getTasks()), member.getLeftAtEpoch()))
+                .map(member -> new FormerTasks(
+                        ValueCodec.decode(member.getTasks()), member.getLeftAtEpoch(), member.getTopologyVersion()))
                 .toList();
         return new StreamsGroupRecord.FormerProcessSet(processId, members, message.getReturned());
     }

@@ -187,6 +187,8 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
                     new TopologyVersion(topology, state, 9, TIME, 2, unread)));
         }
         records.add(new StreamsGroupRecord.TopologyVersionForgotten(3));
+        records.add(new StreamsGroupRecord.FormerProcessSet(
+                "process", List.of(new FormerTasks(TaskAssignment.EMPTY, 9, 3)), true));
         return new StoredSamples(7, records, List.of());
     }
 

@@ -78,8 +78,11 @@ public final class FeatureLevel {
         if (record instanceof StreamsGroupRecord.CurrentSet current) {
             return current.heldSince().isEmpty() ? FIRST : TASK_EPOCHS;
         }
-        if (record instanceof StreamsGroupRecord.FormerProcessSet
-                || record instanceof StreamsGroupRecord.FormerProcessForgotten) {
+        if (record instanceof StreamsGroupRecord.FormerProcessSet set) {
+            boolean hasVersions = set.members().stream().anyMatch(member -> member.topologyVersion() != 0);
+            return hasVersions ? TOPOLOGY_VERSIONS : FORMER_PROCESSES;
+        }
+        if (record instanceof StreamsGroupRecord.FormerProcessForgotten) {
             return FORMER_PROCESSES;
         }
         if (record instanceof StreamsGroupRecord.ShutdownExemptionSet) {

@@ -86,12 +86,21 @@ record FormerProcesses(
         if (members.size() >= ClientLimit.FORMER_MEMBERS.max()) {
             return;
         }
-        members.add(new FormerTasks(held, group.groupEpoch()));
+        int version = group.isVersioned() ? member.profile().topologyEpoch() : 0;
+        members.add(new FormerTasks(held, group.groupEpoch(), version));
         draft.emit(new FormerProcessSet(processId, members, false));
         for (Optional<Age> age = of(draft).excess();
                 age.isPresent();
                 age = of(draft).excess()) {
             draft.emit(new FormerProcessForgotten(age.get().processId()));
+        }
+    }
+
+    /** A static member that returns with another version has no removal, yet its process has state of the earlier version. */
+    static void onTopologyChange(GroupDraft draft, StreamsMember predecessor) {
+        if (StreamsGroup.of(draft).isVersioned()) {
+            onRemoval(draft, predecessor);
+            onJoin(draft, predecessor.profile().processId());
         }
     }
 

@@ -50,13 +50,15 @@ record LocalStates(
     }
 
     LocalState of(StreamsMember member) {
+        ForeignState foreign = ForeignState.of(group, member);
         return new LocalState(
                 member.held().active(),
                 caughtUp(member),
-                member.offsets().offsets(),
+                foreign.usable(member.offsets().offsets()),
                 group.members().offsets().containsKey(member.id()),
                 unobservable.find(member.id()).orElse(Partitions.none()),
-                group.formerProcesses().tasksOf(member.profile().processId()));
+                foreign.usableTasks(
+                        group.formerProcesses().tasksOf(member.profile().processId())));
     }
 
     /**
@@ -88,7 +90,8 @@ record LocalStates(
         }
         Map<TaskId, Long> ends = byTask(member.offsets().endOffsets());
         Map<String, List<Integer>> tasks = new HashMap<>();
-        for (TaskOffset offset : member.offsets().offsets()) {
+        for (TaskOffset offset :
+                ForeignState.of(group, member).usable(member.offsets().offsets())) {
             TaskId task = TaskId.of(offset);
             Long own = ends.get(task);
             if (offset.isKnown() && isCaughtUp(offset.offset(), own == null ? endOf(task) : new End(own, true))) {

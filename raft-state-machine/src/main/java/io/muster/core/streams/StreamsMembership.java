@@ -221,15 +221,18 @@ record StreamsMembership(ClaimRules claims) {
     private void replace(GroupDraft draft, int index, Arrival arrival, StreamsMember predecessor, TopologyRules rules) {
         StreamsHeartbeat heartbeat = (StreamsHeartbeat) arrival.command();
         TaskAssignment inherited = inherited(draft, heartbeat, predecessor);
-        Partitions<String> safe = inherited
-                .active()
-                .filter(new StreamsHandOvers(claims)
-                        .to(draft, heartbeat.memberId(), Objects.requireNonNull(heartbeat.topology())));
+        Partitions<String> safe = safeToTake(draft, heartbeat, inherited);
         if (!safe.equals(inherited.active()) && arrival.mayWait()) {
             draft.await(index);
             return;
         }
         boolean updates = rules.take(draft, heartbeat);
+        if (topologyOf(draft, heartbeat).epoch() != predecessor.profile().topologyEpoch()) {
+            // The tasks of two topologies can be compared only once the group has both.
+            inherited = inherited(draft, heartbeat, predecessor);
+            safe = safeToTake(draft, heartbeat, inherited);
+            FormerProcesses.onTopologyChange(draft, predecessor);
+        }
         MemberSet before = predecessor.profile();
         MemberSet renamed = before.withDetails(before.details().withMemberId(heartbeat.memberId()));
         ApplicationShutdown.onRemoval(draft, predecessor);
@@ -252,6 +255,17 @@ record StreamsMembership(ClaimRules claims) {
         TaskOffsets.applyReport(draft, heartbeat);
     }
 
+    private Partitions<String> safeToTake(GroupDraft draft, StreamsHeartbeat join, TaskAssignment tasks) {
+        return tasks.active().filter(new StreamsHandOvers(claims).to(draft, join.memberId(), topologyOf(draft, join)));
+    }
+
+    private static Topology topologyOf(GroupDraft draft, StreamsHeartbeat join) {
+        return StreamsGroup.of(draft)
+                .topologies()
+                .indexOf(Objects.requireNonNull(join.topology()))
+                .topology();
+    }
+
     /** The predecessor's tasks, except those that conflict with other members' tasks. */
     private static TaskAssignment inherited(GroupDraft draft, StreamsHeartbeat heartbeat, StreamsMember predecessor) {
         String process =
@@ -259,10 +273,7 @@ record StreamsMembership(ClaimRules claims) {
         OtherMembersTasks others = new OtherMembersTasks(StreamsGroup.of(draft), predecessor.id());
         TaskAssignment assigned = InheritedTasks.kept(
                 draft, heartbeat, predecessor, predecessor.current().assigned());
-        Topology sent = StreamsGroup.of(draft)
-                .topologies()
-                .indexOf(Objects.requireNonNull(heartbeat.topology()))
-                .topology();
+        Topology sent = topologyOf(draft, heartbeat);
         return new TaskAssignment(
                 assigned.active().filter(others.blocksActive(process, sent).negate()),
                 assigned.standby().filter(others.blocksStandby(process, sent).negate()),

@@ -2,7 +2,6 @@ package io.muster.core.streams;
 
 import io.muster.core.assignor.task.TaskAssignor.LocalState;
 import io.muster.core.collection.Partitions;
-import io.muster.core.value.FormerTasks;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.TaskOffset;
 import io.muster.core.value.Topology.Subtopology;
@@ -64,7 +63,7 @@ final class VersionNumbering {
                 own.reports(),
                 withoutOwnState.plus(toCommon(own.unobservable())),
                 own.former().stream()
-                        .map(former -> new FormerTasks(toCommon(former.tasks()), former.leftAtEpoch()))
+                        .map(former -> former.withTasks(toCommon(former.tasks())))
                         .toList());
     }
 
