@@ -86,7 +86,8 @@ final class CommandChecks {
             epoch = answer.memberEpoch();
             partitions = answer.assignment() == null
                     ? partitions
-                    : SimulatedTopics.sources(answer.assignment().active());
+                    : cluster.topics()
+                            .sources(heartbeat.memberId(), answer.assignment().active());
         }
         checks.migrations().onResponse(heartbeat, response);
         if (epoch == StreamsHeartbeat.WAITING_EPOCH) {

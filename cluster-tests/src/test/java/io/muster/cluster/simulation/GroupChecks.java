@@ -9,8 +9,13 @@ import io.muster.core.message.GroupDescription;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.StreamsGroupRecord;
 import io.muster.core.state.Group;
+import io.muster.core.state.GroupMember;
+import io.muster.core.value.MemberAssignments;
 import io.muster.core.value.Migration;
+import io.muster.core.value.TaskAssignment;
 import io.muster.runtime.log.GroupBatch;
+import io.muster.testing.RandomReleases.Release;
+import io.muster.testing.RollChecks;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -115,6 +120,24 @@ final class GroupChecks {
             claims.partitionGiven(index, group.id());
         }
         oneOwnerEach(group.id(), holders);
+        RollChecks.noneIsShared(runners(group));
+    }
+
+    /** The members that run one of several releases, with their tasks pending revocation. */
+    private List<RollChecks.Runner> runners(Group group) {
+        List<RollChecks.Runner> runners = new ArrayList<>();
+        for (GroupMember member : group.typed().members().all()) {
+            topics.randomReleaseOf(member.id()).ifPresent(release -> {
+                MemberAssignments tasks = member.assignments(group);
+                runners.add(runner(release, tasks.assigned().plus(tasks.pendingRevocation())));
+            });
+        }
+        return runners;
+    }
+
+    static RollChecks.Runner runner(Release release, TaskAssignment tasks) {
+        return new RollChecks.Runner(
+                release, tasks.active().byKey(), tasks.all().byKey());
     }
 
     private void follow(String groupId, GroupRecord record) {
@@ -166,7 +189,7 @@ final class GroupChecks {
                 holders.add(new Holder(
                         member.memberId(),
                         member.memberEpoch(),
-                        SimulatedTopics.sources(member.assignment().active())));
+                        topics.sources(member.memberId(), member.assignment().active())));
             }
         }
         return holders;

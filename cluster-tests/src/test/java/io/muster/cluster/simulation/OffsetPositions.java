@@ -72,7 +72,7 @@ final class OffsetPositions {
         int number = ++lastFetch;
         next.stream()
                 .filter(partition ->
-                        SimulatedTopics.LASTING.contains(partition.topic()) && !positions.containsKey(partition))
+                        !partition.topic().startsWith(SimulatedTopics.PASSING) && !positions.containsKey(partition))
                 .forEach(partition -> awaited.putIfAbsent(partition, number));
         fetch(number);
     }

@@ -4,6 +4,8 @@ import io.muster.core.collection.Partitions;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.value.TopicInfo;
 import io.muster.runtime.port.TopicReport;
+import io.muster.testing.RandomReleases.Release;
+import io.muster.testing.RandomReleases.Step;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,6 +13,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -21,14 +24,17 @@ import java.util.UUID;
  * of changes late.
  */
 final class SimulatedTopics {
-    /** Topics that never go; offsets are committed for these only. */
+    /** Topics that never go. */
     static final List<String> LASTING = List.of("orders", "payments");
 
-    /** A topic that comes and goes; under each id it counts as another one. */
+    /** A topic that comes and goes; under each id it counts as another one. No offsets are committed for it. */
     static final String PASSING = "audit";
 
     /** The subtopology that reads the first topic. */
     static final String SUBTOPOLOGY = "0";
+
+    private static final Release PLAIN =
+            new Release(List.of(new Step(SUBTOPOLOGY, LASTING.subList(0, 1), List.of(), List.of(), List.of())));
 
     private static final int MAX_PARTITIONS = 6;
 
@@ -36,6 +42,7 @@ final class SimulatedTopics {
     private final TreeMap<String, TopicInfo> topics = new TreeMap<>();
     private final Map<UUID, String> namesById = new HashMap<>();
     private final Map<ShardProcess, Set<String>> watched = new LinkedHashMap<>();
+    private final Map<String, Release> releasesByMember = new HashMap<>();
     private int incarnations;
 
     SimulatedTopics(VirtualTime time) {
@@ -43,6 +50,25 @@ final class SimulatedTopics {
         LASTING.forEach(name -> put(name, name, 3));
         put(PASSING, PASSING, 2);
         time.after(4_000 + time.pick(10_000), this::change);
+    }
+
+    /** Adds topics that never change. */
+    void add(Map<String, Integer> partitionCounts) {
+        partitionCounts.forEach((name, count) -> put(name, name, count));
+    }
+
+    /** A Streams client starts with a random release. */
+    void onStart(String memberId, Release release) {
+        releasesByMember.put(memberId, release);
+    }
+
+    Optional<Release> randomReleaseOf(String memberId) {
+        return Optional.ofNullable(releasesByMember.get(memberId));
+    }
+
+    /** The topology that a Streams client has; by default one subtopology that reads the first topic. */
+    Release releaseOf(String memberId) {
+        return releasesByMember.getOrDefault(memberId, PLAIN);
     }
 
     private void put(String name, String label, int partitions) {
@@ -138,10 +164,12 @@ final class SimulatedTopics {
         return partitions;
     }
 
-    /** The source partitions of tasks. */
-    static Set<TopicPartition> sources(Partitions<String> tasks) {
+    /** The source partitions of a member's tasks, by the topology that its client has. */
+    Set<TopicPartition> sources(String memberId, Partitions<String> tasks) {
         Set<TopicPartition> partitions = new HashSet<>();
-        tasks.forEach((subtopology, number) -> partitions.add(new TopicPartition(LASTING.get(0), number)));
+        tasks.forEach((id, number) -> releaseOf(memberId).step(id).read().stream()
+                .filter(topic -> number < topics.get(topic).partitions())
+                .forEach(topic -> partitions.add(new TopicPartition(topic, number))));
         return partitions;
     }
 }

@@ -3,17 +3,26 @@ package io.muster.cluster.simulation;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.value.TaskAssignment;
+import io.muster.testing.RandomReleases;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
-/** A Streams client with one subtopology: joins, runs tasks, commits, leaves, falls silent. Its network loses things. */
+/** A Streams client: joins, runs tasks, commits, leaves, falls silent. Its network loses things. */
 final class StreamsClient {
+    record Identity(
+            String memberId, String processId, @Nullable String instanceId) {}
+
     private final String groupId;
     private final String id;
+    private final Identity identity;
+    private final SimulatedTopics topics;
     private final VirtualTime time;
     private final ClientChannel channel;
     private final OffsetPositions offsets;
@@ -22,16 +31,21 @@ final class StreamsClient {
     /** The epoch at which it last got a task. */
     private int gainedAt;
 
-    private List<Integer> active = List.of();
-    private List<Integer> standby = List.of();
+    private TaskAssignment tasks = TaskAssignment.EMPTY;
     private boolean sendsTasks = true;
     private boolean awaitsHeartbeat;
     private boolean gone;
     private boolean stopped;
 
     StreamsClient(String groupId, String id, boolean exactlyOnce, SimulatedCluster cluster) {
+        this(groupId, new Identity(id, "process-of-" + id, null), exactlyOnce, cluster);
+    }
+
+    StreamsClient(String groupId, Identity identity, boolean exactlyOnce, SimulatedCluster cluster) {
         this.groupId = groupId;
-        this.id = id;
+        this.id = identity.memberId();
+        this.identity = identity;
+        this.topics = cluster.topics();
         this.time = cluster.time();
         this.channel = new ClientChannel(cluster, 0);
         this.offsets = new OffsetPositions(groupId, id, exactlyOnce, channel, cluster);
@@ -40,14 +54,30 @@ final class StreamsClient {
     }
 
     Set<TopicPartition> reading() {
-        return SimulatedTopics.sources(Partitions.copyOf(Map.of(SimulatedTopics.SUBTOPOLOGY, active)));
+        return topics.sources(id, tasks.active());
     }
 
-    /** Leaves for good. */
+    TaskAssignment tasks() {
+        return tasks;
+    }
+
+    /** Leaves for good. A static member keeps its place for a successor. */
     void stop() {
         if (epoch > 0) {
-            send(heartbeat(StreamsHeartbeat.LEAVE_EPOCH));
+            send(heartbeat(
+                    identity.instanceId() == null
+                            ? StreamsHeartbeat.LEAVE_EPOCH
+                            : StreamsHeartbeat.TEMPORARY_LEAVE_EPOCH));
         }
+        halt();
+    }
+
+    void crash() {
+        halt();
+        channel.disconnect();
+    }
+
+    private void halt() {
         forget();
         gone = true;
         stopped = true;
@@ -93,8 +123,7 @@ final class StreamsClient {
 
     private void forget() {
         epoch = 0;
-        active = List.of();
-        standby = List.of();
+        tasks = TaskAssignment.EMPTY;
         sendsTasks = true;
         offsets.hold(Set.of());
     }
@@ -103,34 +132,54 @@ final class StreamsClient {
         StreamsGroupHeartbeatRequestData request = new StreamsGroupHeartbeatRequestData()
                 .setGroupId(groupId)
                 .setMemberId(id)
+                .setInstanceId(identity.instanceId())
                 .setMemberEpoch(memberEpoch);
         if (memberEpoch == 0) {
             request.setRebalanceTimeoutMs(8_000)
-                    .setProcessId("process-of-" + id)
+                    .setProcessId(identity.processId())
                     .setClientTags(List.of())
                     .setTopology(new StreamsGroupHeartbeatRequestData.Topology()
-                            .setSubtopologies(List.of(new StreamsGroupHeartbeatRequestData.Subtopology()
-                                    .setSubtopologyId(SimulatedTopics.SUBTOPOLOGY)
-                                    .setSourceTopics(SimulatedTopics.LASTING.subList(0, 1)))));
+                            .setSubtopologies(topics.releaseOf(id).steps().stream()
+                                    .map(StreamsClient::toKafka)
+                                    .toList()));
         }
         if (memberEpoch == 0 || sendsTasks) {
-            request.setActiveTasks(tasks(active))
-                    .setStandbyTasks(tasks(standby))
-                    .setWarmupTasks(List.of());
+            request.setActiveTasks(toKafka(tasks.active()))
+                    .setStandbyTasks(toKafka(tasks.standby()))
+                    .setWarmupTasks(toKafka(tasks.warmup()));
         }
         return request;
     }
 
-    private static List<StreamsGroupHeartbeatRequestData.TaskIds> tasks(List<Integer> partitions) {
-        return partitions.isEmpty()
-                ? List.of()
-                : List.of(new StreamsGroupHeartbeatRequestData.TaskIds()
-                        .setSubtopologyId(SimulatedTopics.SUBTOPOLOGY)
-                        .setPartitions(partitions));
+    private static StreamsGroupHeartbeatRequestData.Subtopology toKafka(RandomReleases.Step step) {
+        return new StreamsGroupHeartbeatRequestData.Subtopology()
+                .setSubtopologyId(step.id())
+                .setSourceTopics(step.sources())
+                .setStateChangelogTopics(internalTopics(step.changelogs(), 0))
+                .setRepartitionSinkTopics(step.sinks())
+                .setRepartitionSourceTopics(internalTopics(step.repartitionSources(), RandomReleases.PARTITIONS));
     }
 
-    private static List<Integer> partitions(List<StreamsGroupHeartbeatResponseData.TaskIds> tasks) {
-        return tasks.stream().flatMap(each -> each.partitions().stream()).toList();
+    private static List<StreamsGroupHeartbeatRequestData.TopicInfo> internalTopics(List<String> names, int partitions) {
+        return names.stream()
+                .map(name -> new StreamsGroupHeartbeatRequestData.TopicInfo()
+                        .setName(name)
+                        .setPartitions(partitions))
+                .toList();
+    }
+
+    private static List<StreamsGroupHeartbeatRequestData.TaskIds> toKafka(Partitions<String> some) {
+        return some.byKey().entrySet().stream()
+                .map(entry -> new StreamsGroupHeartbeatRequestData.TaskIds()
+                        .setSubtopologyId(entry.getKey())
+                        .setPartitions(List.copyOf(entry.getValue())))
+                .toList();
+    }
+
+    private static Partitions<String> fromKafka(List<StreamsGroupHeartbeatResponseData.TaskIds> some) {
+        Map<String, List<Integer>> byId = new HashMap<>();
+        some.forEach(each -> byId.put(each.subtopologyId(), each.partitions()));
+        return Partitions.copyOf(byId);
     }
 
     private void send(StreamsGroupHeartbeatRequestData request) {
@@ -157,20 +206,23 @@ final class StreamsClient {
         if (error == Errors.NONE) {
             epoch = response.memberEpoch();
             if (response.activeTasks() != null) {
-                run(partitions(response.activeTasks()), partitions(response.standbyTasks()));
+                run(new TaskAssignment(
+                        fromKafka(response.activeTasks()),
+                        fromKafka(response.standbyTasks()),
+                        fromKafka(response.warmupTasks())));
             }
         } else if (error == Errors.FENCED_MEMBER_EPOCH
                 || error == Errors.UNKNOWN_MEMBER_ID
+                || error == Errors.FENCED_INSTANCE_ID
                 || error == Errors.GROUP_ID_NOT_FOUND) {
             forget();
         }
     }
 
-    private void run(List<Integer> nextActive, List<Integer> nextStandby) {
-        sendsTasks = !nextActive.equals(active) || !nextStandby.equals(standby);
-        gainedAt = active.containsAll(nextActive) ? gainedAt : epoch;
-        active = nextActive;
-        standby = nextStandby;
+    private void run(TaskAssignment next) {
+        sendsTasks = !next.equals(tasks);
+        gainedAt = tasks.active().containsAll(next.active()) ? gainedAt : epoch;
+        tasks = next;
         offsets.hold(reading());
     }
 }

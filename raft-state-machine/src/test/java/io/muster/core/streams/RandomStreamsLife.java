@@ -2,7 +2,6 @@ package io.muster.core.streams;
 
 import io.muster.core.GroupStory;
 import io.muster.core.RandomLife;
-import io.muster.core.collection.Partitions;
 import io.muster.core.message.MemberHeartbeat.Sender;
 import io.muster.core.message.Response;
 import io.muster.core.message.StreamsHeartbeat;
@@ -45,6 +44,29 @@ final class RandomStreamsLife extends RandomLife<RandomStreamsLife.StreamsClient
             super(id, instanceId);
             this.process = process;
             this.topology = topology;
+        }
+
+        StreamsHeartbeat heartbeat(int memberEpoch, boolean reportsTasks) {
+            boolean joins = memberEpoch == 0;
+            TaskAssignment owned = joins ? TaskAssignment.EMPTY : running;
+            return new StreamsHeartbeat(
+                    new Sender(
+                            GroupStory.GROUP,
+                            id,
+                            memberEpoch,
+                            instanceId,
+                            null,
+                            joins ? 30_000 : -1,
+                            new ClientInfo("c", "/h"),
+                            1),
+                    0,
+                    joins ? topology : null,
+                    joins || reportsTasks
+                            ? new OwnedTasks(owned.active(), owned.standby(), owned.warmup())
+                            : OwnedTasks.UNCHANGED,
+                    new StreamsHeartbeat.ProcessDetails(joins ? process : null, null, joins ? new TreeMap<>() : null),
+                    new StreamsHeartbeat.OffsetReport(null, null),
+                    false);
         }
 
         @Override
@@ -113,26 +135,6 @@ final class RandomStreamsLife extends RandomLife<RandomStreamsLife.StreamsClient
 
     @Override
     protected StreamsHeartbeat heartbeat(StreamsClient client, int epoch) {
-        boolean joins = epoch == 0;
-        TaskAssignment owned = joins ? TaskAssignment.EMPTY : client.running;
-        return new StreamsHeartbeat(
-                new Sender(
-                        GroupStory.GROUP,
-                        client.id,
-                        epoch,
-                        client.instanceId,
-                        null,
-                        joins ? 30_000 : -1,
-                        new ClientInfo("c", "/h"),
-                        1),
-                0,
-                joins ? client.topology : null,
-                joins || diligent || random.nextInt(3) > 0
-                        ? new OwnedTasks(owned.active(), owned.standby(), Partitions.none())
-                        : OwnedTasks.UNCHANGED,
-                new StreamsHeartbeat.ProcessDetails(
-                        joins ? client.process : null, null, joins ? new TreeMap<>() : null),
-                new StreamsHeartbeat.OffsetReport(null, null),
-                false);
+        return client.heartbeat(epoch, epoch == 0 || diligent || random.nextInt(3) > 0);
     }
 }

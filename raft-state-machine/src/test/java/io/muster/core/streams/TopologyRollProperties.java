@@ -1,0 +1,69 @@
+package io.muster.core.streams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.message.StreamsGroupRecord;
+import io.muster.core.state.KnownTopics;
+import io.muster.core.value.GroupState;
+import io.muster.core.value.TopicCatalogue;
+import io.muster.testing.PropertySeeds;
+import io.muster.testing.RollChecks;
+import io.muster.testing.RollChecks.Runner;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
+
+/** Random releases run side by side in one group; a failing life is replayed from its seed. */
+@AddLifecycleHook(PropertySeeds.class)
+class TopologyRollProperties {
+    private static final int LIVES = 40;
+
+    @Property(tries = LIVES)
+    void anyRoll_sharesNoPartition_andLeavesNoneUnread(@ForAll long seed) {
+        RandomRollLife life = new RandomRollLife(new Random(seed));
+        PartitionTenures tenures = new PartitionTenures();
+
+        for (int step = 0; step < 80; step++) {
+            life.step();
+
+            RollChecks.noneIsShared(runners(life));
+            life.clients().forEach(client -> RollChecks.knowsItsTasks(life.runner(client.id, client.wanted)));
+            tenures.check(StreamsGroup.of(life.story().group()));
+        }
+        life.settle();
+
+        checkSettled(life);
+    }
+
+    private static List<Runner> runners(RandomRollLife life) {
+        return StreamsGroup.of(life.story().group()).members().all().stream()
+                .map(member -> life.runner(member.id(), member.held()))
+                .toList();
+    }
+
+    private static void checkSettled(RandomRollLife life) {
+        StreamsGroup group = StreamsGroup.of(life.story().group());
+        if (group.isEmpty()) {
+            return;
+        }
+        assertThat(group.state())
+                .as(() -> group.status() + " " + group.members().all())
+                .isEqualTo(GroupState.STABLE);
+        assertThat(group.members().all()).allMatch(member -> member.held().equals(member.target()));
+        RollChecks.noneIsShared(runners(life));
+        Set<String> unread = RollChecks.allIsRead(runners(life));
+        String explained = UnreadTopics.describe(
+                        group,
+                        new KnownTopics(
+                                TopicCatalogue.EMPTY, life.story().group().topicBasis(), false))
+                .orElse("");
+        assertThat(unread).allMatch(explained::contains);
+        assertThat(explained.isEmpty()).isEqualTo(unread.isEmpty());
+        assertThat(life.beatAll())
+                .allSatisfy(scene -> assertThat(scene.decision().records())
+                        .noneMatch(record -> record instanceof StreamsGroupRecord));
+    }
+}
