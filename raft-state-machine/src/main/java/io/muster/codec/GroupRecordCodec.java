@@ -101,6 +101,7 @@ public final class GroupRecordCodec {
             case STREAMS_TOPOLOGY_VERSION_SET ->
                 new StreamsGroupRecord.TopologyVersionSet(
                         TopologyVersionCodec.decode(message.getStreamsTopologyVersionSet()));
+            case STREAMS_SOURCE_PATTERNS_SET -> StreamsGroupRecordCodec.decode(message.getStreamsSourcePatternsSet());
             case STREAMS_MEMBER_SET ->
                 StreamsGroupRecordCodec.decode(Section.textOf(key), message.getStreamsMemberSet());
             case STREAMS_TASK_OFFSETS_SET ->

@@ -7,7 +7,9 @@ import io.muster.core.message.StreamsGroupRecord;
 import io.muster.core.value.FormerTasks;
 import io.muster.storage.StoreBatch;
 import java.util.List;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Translates the records of Streams groups. */
 record StreamsGroupRecordCodec(StoreBatch writes) implements RecordWriter, StreamsGroupRecord.Handler<StoreBatch> {
@@ -49,6 +51,18 @@ record StreamsGroupRecordCodec(StoreBatch writes) implements RecordWriter, Strea
     @Override
     public StoreBatch on(StreamsGroupRecord.TopologyVersionForgotten forgotten) {
         return writes.delete(Section.TOPOLOGY_VERSION.key(forgotten.number()));
+    }
+
+    @Override
+    public StoreBatch on(StreamsGroupRecord.SourcePatternsSet set) {
+        if (set.matches().isEmpty()) {
+            return writes.delete(Section.PATTERN.key());
+        }
+        Records.StreamsSourcePatternsSet.Builder message = Records.StreamsSourcePatternsSet.newBuilder();
+        set.matches()
+                .forEach((pattern, topics) ->
+                        message.addPatternsBuilder().setPattern(pattern).addAllTopics(topics));
+        return put(Section.PATTERN.key(), record().setStreamsSourcePatternsSet(message));
     }
 
     @Override
@@ -164,6 +178,12 @@ record StreamsGroupRecordCodec(StoreBatch writes) implements RecordWriter, Strea
                 message.getNumStandbyReplicas(),
                 ValueCodec.decodeEntries(message.getAssignmentConfigsList()),
                 message.getShutdownMemberId());
+    }
+
+    static StreamsGroupRecord decode(Records.StreamsSourcePatternsSet message) {
+        TreeMap<String, SortedSet<String>> matches = new TreeMap<>();
+        message.getPatternsList().forEach(each -> matches.put(each.getPattern(), new TreeSet<>(each.getTopicsList())));
+        return new StreamsGroupRecord.SourcePatternsSet(matches);
     }
 
     static StreamsGroupRecord decode(Records.StreamsTopologyDescriptionSet message) {

@@ -102,7 +102,10 @@ public final class CommandCodec {
                         groupId,
                         ValueCodec.decodeEntries(
                                 message.getInternalTopicsReported().getFailuresList()));
-            case PATTERNS_RESOLVED -> decode(groupId, message.getPatternsResolved());
+            case PATTERNS_RESOLVED ->
+                new ConsumerCommand.PatternsResolved(groupId, decode(message.getPatternsResolved()));
+            case SOURCE_PATTERNS_RESOLVED ->
+                new StreamsCommand.SourcePatternsResolved(groupId, decode(message.getSourcePatternsResolved()));
             case END_OFFSETS_READ -> decode(groupId, message.getEndOffsetsRead());
             case COMMAND_NOT_SET -> throw new InvalidFrameException("unknown command");
         };
@@ -171,11 +174,11 @@ public final class CommandCodec {
                 partitions);
     }
 
-    private static ConsumerCommand decode(String groupId, Wire.PatternsResolved message) {
+    private static SortedMap<String, SortedSet<String>> decode(Wire.PatternsResolved message) {
         TreeMap<String, SortedSet<String>> topics = new TreeMap<>();
         message.getPatternsList()
                 .forEach(found -> topics.put(found.getPattern(), new TreeSet<>(found.getTopicsList())));
-        return new ConsumerCommand.PatternsResolved(groupId, topics);
+        return topics;
     }
 
     private static StreamsCommand decode(String groupId, Wire.EndOffsetsRead message) {

@@ -13,6 +13,7 @@ import io.muster.core.message.StreamsCommand;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.rpc.proto.Wire;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -62,7 +63,7 @@ record CommandEncoder(Wire.Command.Builder message)
 
     @Override
     public Wire.Command.Builder on(ConsumerCommand.PatternsResolved command) {
-        return message.setPatternsResolved(encode(command));
+        return message.setPatternsResolved(encodeMatches(command.topics()));
     }
 
     @Override
@@ -107,6 +108,11 @@ record CommandEncoder(Wire.Command.Builder message)
     public Wire.Command.Builder on(StreamsCommand.InternalTopicsReported command) {
         return message.setInternalTopicsReported(
                 Wire.InternalTopicsReported.newBuilder().addAllFailures(ValueCodec.encodeEntries(command.failures())));
+    }
+
+    @Override
+    public Wire.Command.Builder on(StreamsCommand.SourcePatternsResolved command) {
+        return message.setSourcePatternsResolved(encodeMatches(command.topics()));
     }
 
     @Override
@@ -252,12 +258,10 @@ record CommandEncoder(Wire.Command.Builder message)
                 .build();
     }
 
-    private static Wire.PatternsResolved encode(ConsumerCommand.PatternsResolved found) {
+    private static Wire.PatternsResolved encodeMatches(SortedMap<String, SortedSet<String>> byPattern) {
         Wire.PatternsResolved.Builder message = Wire.PatternsResolved.newBuilder();
-        found.topics()
-                .forEach((pattern, topics) -> message.addPatterns(Wire.PatternsResolved.Pattern.newBuilder()
-                        .setPattern(pattern)
-                        .addAllTopics(topics)));
+        byPattern.forEach((pattern, topics) -> message.addPatterns(
+                Wire.PatternsResolved.Pattern.newBuilder().setPattern(pattern).addAllTopics(topics)));
         return message.build();
     }
 

@@ -156,6 +156,7 @@ public final class ResponseCodec {
                 .setEndpointInformationEpoch(answer.endpointInformation().epoch())
                 .addAllTopicsToCreate(
                         TopologyCodec.encodeTopics(answer.followUps().topicsToCreate()))
+                .addAllPatternsToResolve(answer.followUps().patternsToResolve())
                 .setEndOffsetsToRead(ValueCodec.encodeNames(answer.followUps().endOffsetsToRead()));
         answer.status()
                 .forEach(status -> message.addStatus(Wire.StreamsHeartbeatAnswer.StreamsStatus.newBuilder()
@@ -194,7 +195,8 @@ public final class ResponseCodec {
                 new Response.FollowUps(
                         message.getTopologyDescriptionRequired(),
                         TopologyCodec.decodeTopics(message.getTopicsToCreateList()),
-                        ValueCodec.decodeNames(message.getEndOffsetsToRead())));
+                        ValueCodec.decodeNames(message.getEndOffsetsToRead()),
+                        new TreeSet<>(message.getPatternsToResolveList())));
     }
 
     private static StreamsStatus decode(Wire.StreamsHeartbeatAnswer.StreamsStatus message) {

@@ -189,6 +189,8 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
         records.add(new StreamsGroupRecord.TopologyVersionForgotten(3));
         records.add(new StreamsGroupRecord.FormerProcessSet(
                 "process", List.of(new FormerTasks(TaskAssignment.EMPTY, 9, 3)), true));
+        records.add(new StreamsGroupRecord.SourcePatternsSet(
+                new TreeMap<>(Map.of("x.*", new TreeSet<>(Set.of("x1", "x2")), "none", new TreeSet<>()))));
         return new StoredSamples(7, records, List.of());
     }
 

@@ -105,6 +105,6 @@ final class ScriptedGroups implements Coordinator {
                 List.of(),
                 null,
                 new Response.EndpointInformation(0, null),
-                new Response.FollowUps(false, List.of(topic), Partitions.none()));
+                new Response.FollowUps(false, List.of(topic), Partitions.none(), Collections.emptySortedSet()));
     }
 }

@@ -1,14 +1,13 @@
 package io.muster.core.consumer;
 
+import io.muster.core.group.PatternLookups;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.message.ConsumerCommand.PatternsResolved;
 import io.muster.core.message.ConsumerGroupRecord.PatternForgotten;
 import io.muster.core.message.ConsumerGroupRecord.PatternResolved;
 import io.muster.core.message.Response;
-import io.muster.core.state.DecisionClock;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.KnownTopics;
-import io.muster.core.state.LeaderMemory.PatternRequest;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.HistoryEntry.Reason;
 import java.util.ArrayList;
@@ -25,15 +24,6 @@ import java.util.UUID;
  * result comes back as a command and, as in Kafka, applies to the whole group.
  */
 final class PatternSubscriptions {
-    /** As in Kafka, a group's patterns are looked up no more often than this once any of them is resolved. */
-    private static final long MIN_INTERVAL_MILLIS = 10_000;
-
-    /** The shorter interval after topics were created. One look-up covers topics that are created together. */
-    private static final long INTERVAL_AFTER_CREATION_MILLIS = 1_000;
-
-    /** How long a gateway may take to answer, in milliseconds. */
-    private static final long LOOKUP_TIMEOUT_MILLIS = 10_000;
-
     private PatternSubscriptions() {}
 
     /** The patterns for the gateway to resolve now; none if a look-up was requested recently. Records the request. */
@@ -42,36 +32,10 @@ final class PatternSubscriptions {
         if (members.patternUsers().byKey().isEmpty()) {
             return Collections.emptySortedSet();
         }
-        TreeSet<String> used = new TreeSet<>(members.patternUsers().byKey().keys());
-        long resolved = used.stream()
-                .filter(pattern -> members.patterns().find(pattern).isPresent())
-                .count();
-        DecisionClock clock = draft.clock();
-        PatternRequest last = draft.memory().patterns();
-        if (last.equals(PatternRequest.NONE) && resolved == used.size()) {
-            // A new leader uses its predecessor's results for one interval.
-            draft.remember(draft.memory().withPatterns(new PatternRequest(clock.nowMillis(), true)));
-            return Collections.emptySortedSet();
-        }
-        boolean pending = !last.answered() && clock.isBefore(last.askedAtMillis() + LOOKUP_TIMEOUT_MILLIS);
-        if (pending
-                || (resolved > 0 && clock.isBefore(last.askedAtMillis() + interval(draft, resolved == used.size())))) {
-            return Collections.emptySortedSet();
-        }
-        draft.remember(draft.memory().withPatterns(new PatternRequest(clock.nowMillis(), false)));
-        return used;
-    }
-
-    /** How long a look-up stays valid. */
-    private static long interval(GroupDraft draft, boolean allResolved) {
-        if (!allResolved) {
-            return MIN_INTERVAL_MILLIS;
-        }
-        boolean topicsCreated = draft.context().topicsCreatedAtMillis()
-                >= draft.memory().patterns().askedAtMillis();
-        return topicsCreated
-                ? INTERVAL_AFTER_CREATION_MILLIS
-                : draft.context().config().onlyConsumer().patternRefreshMillis();
+        return PatternLookups.request(
+                draft,
+                new TreeSet<>(members.patternUsers().byKey().keys()),
+                pattern -> members.patterns().find(pattern).isPresent());
     }
 
     /** Applies a gateway's result once the metadata of its topics is known. */
@@ -100,8 +64,7 @@ final class PatternSubscriptions {
             // Patterns that match nothing raise no epoch, and would pile up.
             forgetUnused(draft);
         }
-        draft.remember(draft.memory()
-                .withPatterns(new PatternRequest(draft.memory().patterns().askedAtMillis(), true)));
+        PatternLookups.onAnswer(draft);
         draft.reply(index, new Response.Done());
     }
 

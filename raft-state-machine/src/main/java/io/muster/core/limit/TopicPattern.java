@@ -39,7 +39,12 @@ public final class TopicPattern {
 
     /** The message for the client if the pattern is invalid or past a limit. */
     public Optional<String> refusal() {
-        return error.map(why -> "SubscribedTopicRegex `" + quoted() + "` " + why);
+        return refusal("SubscribedTopicRegex");
+    }
+
+    /** @param field the name of the request's field that holds the pattern */
+    public Optional<String> refusal(String field) {
+        return error.map(why -> field + " `" + quoted() + "` " + why);
     }
 
     /** The text, cut to a length that suits a message. */

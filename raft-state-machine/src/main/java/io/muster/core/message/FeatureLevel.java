@@ -46,6 +46,9 @@ public final class FeatureLevel {
     /** The level from which Muster numbers the topologies of a Streams group whose clients send no topology epoch. */
     public static final int TOPOLOGY_VERSIONS = 7;
 
+    /** The level from which a Streams topology may read source topics by pattern. */
+    public static final int SOURCE_PATTERNS = 7;
+
     /** The level from which a Streams application's shutdown spares the members that join later. */
     public static final int SHUTDOWN_EXEMPTIONS = 7;
 
@@ -74,6 +77,9 @@ public final class FeatureLevel {
         if (record instanceof ConsumerGroupRecord.MigrationSet
                 || (record instanceof ConsumerGroupRecord.MemberSet member && member.classic() != null)) {
             return CLASSIC_MEMBERS;
+        }
+        if (record instanceof StreamsGroupRecord.SourcePatternsSet) {
+            return SOURCE_PATTERNS;
         }
         if (record instanceof StreamsGroupRecord.CurrentSet current) {
             return current.heldSince().isEmpty() ? FIRST : TASK_EPOCHS;

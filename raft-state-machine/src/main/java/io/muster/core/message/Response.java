@@ -8,6 +8,7 @@ import io.muster.core.value.GroupError;
 import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.Topology;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -123,12 +124,15 @@ public sealed interface Response
      * @param topologyDescriptionRequired whether the member should push the description of its topology
      * @param topicsToCreate internal topics that the gateway creates on the client's own connection, with final partition counts
      * @param endOffsetsToRead partitions by topic whose ends the gateway reads and reports
+     * @param patternsToResolve patterns whose topics the gateway looks up on the client's own connection
      */
     record FollowUps(
             boolean topologyDescriptionRequired,
             List<Topology.InternalTopic> topicsToCreate,
-            Partitions<String> endOffsetsToRead) {
-        public static final FollowUps NONE = new FollowUps(false, List.of(), Partitions.none());
+            Partitions<String> endOffsetsToRead,
+            SortedSet<String> patternsToResolve) {
+        public static final FollowUps NONE =
+                new FollowUps(false, List.of(), Partitions.none(), Collections.emptySortedSet());
     }
 
     /** A status of a Streams group; the code's meaning is Kafka's (kip-1071). */

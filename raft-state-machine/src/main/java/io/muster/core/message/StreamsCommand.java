@@ -4,6 +4,7 @@ import io.muster.core.value.Bytes;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.SortedMap;
+import java.util.SortedSet;
 
 /** Commands that apply only to Streams groups. */
 public sealed interface StreamsCommand extends Command
@@ -14,6 +15,7 @@ public sealed interface StreamsCommand extends Command
                 StreamsCommand.UnreadRecordsCounted,
                 StreamsCommand.UpdateTopologyDescription,
                 StreamsCommand.InternalTopicsReported,
+                StreamsCommand.SourcePatternsResolved,
                 StreamsCommand.EndOffsetsRead {
     /** One method per kind, so that an unhandled kind is a compile error. */
     interface Handler<T> {
@@ -30,6 +32,8 @@ public sealed interface StreamsCommand extends Command
         T on(UpdateTopologyDescription update);
 
         T on(InternalTopicsReported report);
+
+        T on(SourcePatternsResolved found);
 
         T on(EndOffsetsRead read);
     }
@@ -110,6 +114,19 @@ public sealed interface StreamsCommand extends Command
         /** The message for topics that the client may not create; nothing was tried then. */
         public static final String UNAUTHORIZED = "Unauthorized to CREATE";
 
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * The topics that match the source patterns of a group's topologies, as a gateway resolved them on a member's connection.
+     *
+     * @param topics the names that match, by pattern
+     */
+    record SourcePatternsResolved(String groupId, SortedMap<String, SortedSet<String>> topics)
+            implements StreamsCommand, GatewayReport {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

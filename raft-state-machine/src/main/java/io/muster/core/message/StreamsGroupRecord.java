@@ -11,7 +11,9 @@ import io.muster.core.value.TopologyVersion;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Facts about a Streams group. */
@@ -29,6 +31,8 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
         T on(TopologyVersionSet record);
 
         T on(TopologyVersionForgotten record);
+
+        T on(SourcePatternsSet record);
 
         T on(MemberSet record);
 
@@ -159,6 +163,24 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
 
     /** Deletes a {@link TopologyVersionSet}. */
     record TopologyVersionForgotten(int number) implements StreamsGroupRecord {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * The matches of all source patterns. They are one record, because each record has the topologies indexed anew.
+     *
+     * @param matches by pattern, the topics that match it and that the resolving member is allowed to describe
+     */
+    record SourcePatternsSet(SortedMap<String, SortedSet<String>> matches) implements StreamsGroupRecord {
+        public SourcePatternsSet {
+            TreeMap<String, SortedSet<String>> copy = new TreeMap<>(matches);
+            copy.replaceAll((pattern, topics) -> Collections.unmodifiableSortedSet(new TreeSet<>(topics)));
+            matches = Collections.unmodifiableSortedMap(copy);
+        }
+
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

@@ -17,9 +17,12 @@ import io.muster.core.value.PartitionRacks;
 import io.muster.core.value.RecordedConnections;
 import io.muster.core.value.TopicInfo;
 import io.muster.core.value.Topology;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 
 /**
  * The heap that a group takes on its leader, in bytes, with its indexes, timers and watched topics (ADR 18). It depends only on the
@@ -209,6 +212,8 @@ public record GroupWeight(long members, long shared) {
                     + HeapBytes.ofNames(set.migration().returning().protocols());
         } else if (record instanceof StreamsGroupRecord.GroupSet set) {
             return HeapBytes.ofPairs(set.assignmentConfigs()) + HeapBytes.of(set.shutdownMemberId());
+        } else if (record instanceof StreamsGroupRecord.SourcePatternsSet set) {
+            return weighMatches(set.matches(), group);
         } else if (record instanceof StreamsGroupRecord.TopologyDescriptionSet set) {
             return (long) HeapBytes.ENTRY + HeapBytes.OBJECT + set.description().size();
         } else if (record instanceof StreamsGroupRecord.TopologyVersionSet set) {
@@ -244,15 +249,31 @@ public record GroupWeight(long members, long shared) {
     }
 
     private static int tasks(Topology.Subtopology subtopology, Group group) {
-        int tasks = 0;
-        for (String source : subtopology.allSources()) {
-            TopicInfo topic = group.topicBasis().get(source);
-            tasks = Math.max(tasks, topic == null ? 0 : topic.partitions());
-        }
+        int tasks = maxPartitions(subtopology.allSources(), group);
         for (Topology.InternalTopic topic : subtopology.repartitionSourceTopics()) {
             tasks = Math.max(tasks, topic.partitions());
         }
         return tasks;
+    }
+
+    /** The matches, their place in the topologies' indexes, and the tasks that they bring. */
+    private static long weighMatches(Map<String, SortedSet<String>> matches, Group group) {
+        long topics = 0;
+        long tasks = 0;
+        for (SortedSet<String> names : matches.values()) {
+            topics += names.size();
+            tasks += group.typed().isEmpty() ? 0 : maxPartitions(names, group);
+        }
+        return HeapBytes.ofMatches(matches) + INDEXED_TOPIC * topics + TASK * Math.min(tasks, ClientLimit.TASKS.max());
+    }
+
+    private static int maxPartitions(Collection<String> topics, Group group) {
+        int max = 0;
+        for (String name : topics) {
+            TopicInfo topic = group.topicBasis().get(name);
+            max = Math.max(max, topic == null ? 0 : topic.partitions());
+        }
+        return max;
     }
 
     private static long weighRacks(TopicInfo topic) {

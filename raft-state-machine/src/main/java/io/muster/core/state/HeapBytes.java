@@ -72,10 +72,9 @@ public final class HeapBytes {
         } else if (command instanceof StreamsCommand.UpdateTopologyDescription update) {
             return of(update.memberId()) + update.description().size();
         } else if (command instanceof ConsumerCommand.PatternsResolved found) {
-            return ofNames(found.topics().keySet())
-                    + found.topics().values().stream()
-                            .mapToLong(HeapBytes::ofNames)
-                            .sum();
+            return ofMatches(found.topics());
+        } else if (command instanceof StreamsCommand.SourcePatternsResolved found) {
+            return ofMatches(found.topics());
         } else if (command instanceof GroupCommand.AlterConfigs alter) {
             return ofNames(alter.changes().keySet())
                     + alter.changes().values().stream()
@@ -89,6 +88,11 @@ public final class HeapBytes {
             return ofTopicPartitions(admit.partitions());
         }
         return command instanceof CommitCommand.AdmitDelete delete ? ofNames(delete.topics()) : 0;
+    }
+
+    static long ofMatches(Map<String, SortedSet<String>> byPattern) {
+        return ofNames(byPattern.keySet())
+                + byPattern.values().stream().mapToLong(HeapBytes::ofNames).sum();
     }
 
     private static long content(StreamsHeartbeat heartbeat) {

@@ -32,7 +32,7 @@ final class StreamsDescriptions {
     }
 
     /**
-     * With partition counts if the group is ready, else as the members sent it. Kafka knows no counts before a group's second
+     * With partition counts if the group is ready, else with those that the members sent. Patterns are resolved. Kafka knows no counts before a group's second
      * heartbeat.
      */
     private static @Nullable Topology topology(Group described, DecisionContext context) {
@@ -41,11 +41,12 @@ final class StreamsDescriptions {
             return null;
         }
         Topology sent = group.topology().get();
+        Topology resolved = group.topologies().indexOf(sent).topology();
         if (!group.isReady() || context.memory().streams().justCreated()) {
-            return sent;
+            return resolved;
         }
         ConfiguredTopology configured = group.configured(KnownTopics.of(described, context), sent);
-        return configured.isReady() ? configured.topology() : sent;
+        return configured.isReady() ? configured.topology() : resolved;
     }
 
     private static GroupDescription.DescribedStreamsMember describe(StreamsMember member) {

@@ -113,7 +113,10 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
     @Override
     public List<GroupRecord> sharedRecords() {
         List<GroupRecord> records = new ArrayList<>(List.of(status));
-        topologies.byEpoch().values().forEach(indexed -> records.add(new TopologySet(indexed.topology())));
+        topologies.byEpoch().values().forEach(indexed -> records.add(new TopologySet(indexed.sent())));
+        if (!topologies.matches().isEmpty()) {
+            records.add(new StreamsGroupRecord.SourcePatternsSet(topologies.matches()));
+        }
         topologies.descriptions().forEach((epoch, text) -> records.add(new TopologyDescriptionSet(epoch, text)));
         topologies.versions().byNumber().values().forEach(version -> records.add(new TopologyVersionSet(version)));
         return records;
@@ -185,7 +188,7 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
 
     /** One of the group's topologies, configured outside of a decision. */
     ConfiguredTopology configured(KnownTopics topics, Topology topology) {
-        return TopologyConfiguration.of(topology, topics, status.validatedTopologyEpoch());
+        return TopologyConfiguration.of(topologies.indexOf(topology), topics, status.validatedTopologyEpoch());
     }
 
     StreamsGroup withStatus(GroupSet next) {

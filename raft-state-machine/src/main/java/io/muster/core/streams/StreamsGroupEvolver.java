@@ -40,6 +40,11 @@ record StreamsGroupEvolver(StreamsGroup group) implements StreamsGroupRecord.Han
     }
 
     @Override
+    public StreamsGroup on(StreamsGroupRecord.SourcePatternsSet set) {
+        return group.withTopologies(group.topologies().withMatches(set.matches()));
+    }
+
+    @Override
     public StreamsGroup on(StreamsGroupRecord.MemberSet set) {
         return group.withMembers(group.members().with(set));
     }

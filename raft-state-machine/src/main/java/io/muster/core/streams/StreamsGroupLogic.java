@@ -22,6 +22,7 @@ import io.muster.core.value.GroupType;
 import io.muster.core.value.HypotheticalChange;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.TimerKey;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -85,6 +86,12 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
             }
 
             @Override
+            public GroupDraft on(StreamsCommand.SourcePatternsResolved found) {
+                SourcePatterns.onResolved(draft, index, arrival.mayWait(), found);
+                return draft;
+            }
+
+            @Override
             public GroupDraft on(StreamsCommand.EndOffsetsRead read) {
                 EndOffsets.onRead(draft, read);
                 draft.reply(index, new Response.Done());
@@ -130,6 +137,7 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
     protected void answerOpen(GroupDraft draft, SortedMap<Integer, Arrival> open, Collection<Arrival> accepted) {
         TopologyUpdates.forgetUnused(draft);
         TopologyRollbacks.watch(draft);
+        SourcePatterns.removeStale(draft);
         PendingMoves.endIfEmpty(draft);
         ApplicationShutdown.endIfObeyed(draft);
 
@@ -185,10 +193,13 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
     @Override
     public List<String> describeWaits(Group group, DecisionContext context) {
         StreamsGroup streams = StreamsGroup.of(group);
+        if (streams.isEmpty()) {
+            return List.of();
+        }
+        List<String> waits = new ArrayList<>(SourcePatterns.describeWaits(streams));
         KnownTopics topics = KnownTopics.of(group, context);
-        return streams.isEmpty()
-                ? List.of()
-                : TopologyReadiness.of(streams, topics).describeWaits(streams, topics, context.memory());
+        waits.addAll(TopologyReadiness.of(streams, topics).describeWaits(streams, topics, context.memory()));
+        return waits;
     }
 
     private static void assign(GroupDraft draft, ConfiguredTopology configured) {

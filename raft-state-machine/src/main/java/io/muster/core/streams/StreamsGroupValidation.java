@@ -48,7 +48,18 @@ final class StreamsGroupValidation {
         return configured
                 .structuralError()
                 .map(TopologyValidation::invalidTopology)
-                .or(() -> heartbeat.tasks().known().flatMap(owned -> taskRefusal(configured, owned)));
+                .or(() -> heartbeat
+                        .tasks()
+                        .known()
+                        .map(owned -> tasksToCheck(group, member, owned))
+                        .flatMap(owned -> taskRefusal(configured, owned)));
+    }
+
+    /** With patterns, tasks cease to exist when a topic no longer matches. Their owner may not know that yet. */
+    private static TaskAssignment tasksToCheck(StreamsGroup group, StreamsMember member, TaskAssignment owned) {
+        boolean hasPatterns =
+                !group.indexedTopologyOf(member.profile()).resolved().patterns().isEmpty();
+        return hasPatterns ? owned.minus(member.held()) : owned;
     }
 
     /** Whether the member's topology has been validated, which rules out a structural flaw. */

@@ -14,9 +14,11 @@ import io.muster.core.state.GroupDraft;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.Topology.InternalTopic;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 
 /** Moves members that sent heartbeats towards their targets, and answers them. Lives within one decision. */
 final class StreamsHeartbeatResponses {
@@ -26,6 +28,8 @@ final class StreamsHeartbeatResponses {
 
     /** One check per decision is enough, as only one gateway is asked at a time. */
     private boolean endOffsetsChecked;
+
+    private boolean patternsChecked;
 
     /** A response that lacks only its endpoint information. */
     private record Prepared(int index, StreamsHeartbeat heartbeat, StreamsHeartbeatResponse response) {}
@@ -120,7 +124,18 @@ final class StreamsHeartbeatResponses {
                 moved || heartbeat.repeated() || isBehind(heartbeat, before) ? current.assigned() : null,
                 Response.EndpointInformation.NONE,
                 new Response.FollowUps(
-                        TopologyDescriptions.ask(draft, heartbeat, member), topicsToCreate, endOffsetsToRead(draft)));
+                        TopologyDescriptions.ask(draft, heartbeat, member),
+                        topicsToCreate,
+                        endOffsetsToRead(draft),
+                        patternsToResolve(draft)));
+    }
+
+    private SortedSet<String> patternsToResolve(GroupDraft draft) {
+        if (patternsChecked) {
+            return Collections.emptySortedSet();
+        }
+        patternsChecked = true;
+        return SourcePatterns.toResolve(draft);
     }
 
     private Partitions<String> endOffsetsToRead(GroupDraft draft) {

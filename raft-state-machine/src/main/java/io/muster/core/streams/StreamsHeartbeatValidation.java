@@ -24,7 +24,6 @@ final class StreamsHeartbeatValidation {
                 Optional.ofNullable(heartbeat.topology()).filter(sent -> !accepted.contains(sent));
         return StreamsLimits.refusal(heartbeat)
                 .or(() -> unchecked.flatMap(TopologyValidation::namesRefusal))
-                .or(() -> unsupported(heartbeat))
                 .or(() -> HeartbeatValidation.emptyStrings(heartbeat, true))
                 .or(() -> HeartbeatValidation.longStrings(heartbeat))
                 .or(() -> epoch(heartbeat, unchecked))
@@ -32,15 +31,6 @@ final class StreamsHeartbeatValidation {
                 .or(() -> unless(
                         heartbeat.joins() || heartbeat.topology() == null,
                         "Topology can only be provided when (re-)joining."));
-    }
-
-    private static Optional<Refused> unsupported(StreamsHeartbeat heartbeat) {
-        Topology topology = heartbeat.topology();
-        boolean patterns = topology != null
-                && topology.subtopologies().stream()
-                        .anyMatch(
-                                subtopology -> !subtopology.sourceTopicRegexes().isEmpty());
-        return unless(!patterns, "Regular expressions for source topics are not supported yet.");
     }
 
     private static Optional<Refused> epoch(StreamsHeartbeat heartbeat, Optional<Topology> unchecked) {

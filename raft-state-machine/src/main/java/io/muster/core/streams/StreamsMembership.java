@@ -45,7 +45,9 @@ record StreamsMembership(ClaimRules claims) {
             return;
         }
         Optional<Refused> malformed = StreamsHeartbeatValidation.refusal(
-                heartbeat, StreamsGroup.of(draft).topologies());
+                        heartbeat, StreamsGroup.of(draft).topologies())
+                .or(() ->
+                        Optional.ofNullable(heartbeat.topology()).flatMap(sent -> SourcePatterns.refusal(draft, sent)));
         if (malformed.isPresent()) {
             draft.reply(index, malformed.get());
         } else if (TopologyNumbering.appliesTo(draft, heartbeat)) {

@@ -28,12 +28,14 @@ import java.util.stream.Stream;
  * @param structuralError see {@link TopologyValidation#structuralError}
  */
 public record IndexedTopology(
-        Topology topology,
+        ResolvedTopology resolved,
         Map<String, List<String>> readersByTopic,
         Map<String, List<String>> writersByChangelog,
         Set<String> stateful,
         Optional<String> structuralError) {
-    static IndexedTopology of(Topology topology) {
+    static IndexedTopology of(Topology sent, Map<String, SortedSet<String>> matches) {
+        ResolvedTopology resolved = ResolvedTopology.of(sent, matches);
+        Topology topology = resolved.topology();
         Map<String, List<String>> readers = new HashMap<>();
         Map<String, List<String>> writers = new HashMap<>();
         for (Subtopology subtopology : topology.subtopologies()) {
@@ -49,11 +51,21 @@ public record IndexedTopology(
                 .map(Subtopology::id)
                 .collect(Collectors.toCollection(TreeSet::new));
         return new IndexedTopology(
-                topology,
+                resolved,
                 Collections.unmodifiableMap(readers),
                 Collections.unmodifiableMap(writers),
                 Collections.unmodifiableSet(stateful),
-                TopologyValidation.structuralError(topology));
+                TopologyValidation.structuralError(sent));
+    }
+
+    /** With the matches of its patterns among the source topics. Use it to find what tasks read. */
+    public Topology topology() {
+        return resolved.topology();
+    }
+
+    /** As its members sent it. Use it to compare and store topologies. */
+    public Topology sent() {
+        return resolved.sent();
     }
 
     public List<String> readers(String topic) {

@@ -34,8 +34,7 @@ public final class TopologyConfiguration {
                 Map<Integer, Outcome> outcomes = new TreeMap<>();
                 topologies
                         .byEpoch()
-                        .forEach((epoch, indexed) ->
-                                outcomes.put(epoch, outcome(indexed.topology(), KnownTopics.of(draft))));
+                        .forEach((epoch, indexed) -> outcomes.put(epoch, outcome(indexed, KnownTopics.of(draft))));
                 return Collections.unmodifiableMap(outcomes);
             });
 
@@ -70,13 +69,21 @@ public final class TopologyConfiguration {
     }
 
     /** One of the group's own topologies, configured outside of a decision. */
-    public static ConfiguredTopology of(Topology topology, KnownTopics topics, int validatedEpoch) {
+    public static ConfiguredTopology of(IndexedTopology topology, KnownTopics topics, int validatedEpoch) {
         return outcome(topology, topics).given(validatedEpoch);
     }
 
     /** Configures a topology that no group runs yet. */
     public static ConfiguredTopology configure(Topology topology, KnownTopics topics) {
         return outcome(topology, topics).ifNew();
+    }
+
+    private static Outcome outcome(IndexedTopology indexed, KnownTopics topics) {
+        return indexed.resolved()
+                .problem()
+                .map(problem -> ConfiguredTopology.notReady(indexed.topology(), problem.code(), problem.detail()))
+                .map(notReady -> new Outcome(notReady, notReady))
+                .orElseGet(() -> outcome(indexed.topology(), topics));
     }
 
     private static Outcome outcome(Topology topology, KnownTopics topics) {
@@ -99,6 +106,11 @@ public final class TopologyConfiguration {
         if (!absent.isEmpty()) {
             return new Fit(ConfiguredTopology.notReady(
                     topology, Code.MISSING_SOURCE_TOPICS, "Source topics " + summary(absent) + " are missing."));
+        }
+        if (!topology.sourcePatterns().isEmpty()) {
+            // Only patterns without a match are left in a resolved topology.
+            boolean isSound = TopologyValidation.structuralError(topology).isEmpty();
+            return new Fit(isSound ? ConfiguredTopology.undecided(topology) : ConfiguredTopology.invalid(topology));
         }
         if (!topics.unknownAmong(external).isEmpty()) {
             return new Fit(ConfiguredTopology.undecided(topology));
@@ -201,7 +213,7 @@ public final class TopologyConfiguration {
     }
 
     /** Up to three names, and how many more there are. */
-    private static String summary(Collection<String> names) {
+    static String summary(Collection<String> names) {
         String first = names.stream().limit(NAMES_IN_SUMMARY).collect(Collectors.joining(", "));
         int more = names.size() - NAMES_IN_SUMMARY;
         return more > 0 ? first + " and " + more + " additional topics" : first;

@@ -22,9 +22,14 @@ public final class TopologyValidation {
 
     private TopologyValidation() {}
 
+    /** Whether no topology may use this topic. */
+    public static boolean isInternalToKafka(String topic) {
+        return KAFKA_INTERNAL_TOPICS.contains(topic);
+    }
+
     /** Refuses topic names that Kafka does not accept. */
     public static Optional<Refused> namesRefusal(Topology topology) {
-        List<String> internal = namesThat(topology, KAFKA_INTERNAL_TOPICS::contains);
+        List<String> internal = namesThat(topology, TopologyValidation::isInternalToKafka);
         if (!internal.isEmpty()) {
             return invalid("Use of Kafka internal topics " + String.join(",", internal)
                     + " in a Kafka Streams topology is prohibited.");
@@ -83,7 +88,8 @@ public final class TopologyValidation {
     }
 
     /** Why a topology can never be configured, if all its external source topics exist and fit; empty if it can. */
-    static Optional<String> structuralError(Topology topology) {
+    static Optional<String> structuralError(Topology sent) {
+        Topology topology = ResolvedTopology.withPlaceholders(sent);
         Set<String> counted = RepartitionFlow.counts(topology, source -> 1).keySet();
         boolean loopsEnd = topology.subtopologies().stream()
                 .allMatch(subtopology -> counted.containsAll(subtopology.repartitionSinkTopics()));
@@ -114,9 +120,11 @@ public final class TopologyValidation {
                 .flatMap(name -> invalid(kind + name + " is given twice."));
     }
 
-    /** Ignores pattern indices, as Kafka does, because patterns are not supported. */
+    /** As in Kafka, the pattern indices of a subtopology without patterns are ignored. */
     private static boolean fits(CopartitionGroup group, Subtopology subtopology) {
+        int patterns = subtopology.sourceTopicRegexes().size();
         return fit(group.sourceTopics(), subtopology.sourceTopics().size())
+                && (patterns == 0 || fit(group.sourceTopicRegexes(), patterns))
                 && fit(
                         group.repartitionSourceTopics(),
                         subtopology.repartitionSourceTopics().size());

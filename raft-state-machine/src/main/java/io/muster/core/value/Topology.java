@@ -40,6 +40,13 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
         return topics;
     }
 
+    /** The patterns by which it reads source topics, in a new set. */
+    public SortedSet<String> sourcePatterns() {
+        TreeSet<String> patterns = new TreeSet<>();
+        subtopologies.forEach(subtopology -> patterns.addAll(subtopology.sourceTopicRegexes()));
+        return patterns;
+    }
+
     /** The repartition topics that it reads and its changelogs, by name. */
     public SortedMap<String, InternalTopic> internalTopics() {
         TreeMap<String, InternalTopic> internal = new TreeMap<>();

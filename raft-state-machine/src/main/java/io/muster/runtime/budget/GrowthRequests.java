@@ -92,6 +92,8 @@ final class GrowthRequests {
             return recordTypes.contains(StreamsGroupRecord.TopologyDescriptionSet.class);
         } else if (command instanceof ConsumerCommand.PatternsResolved) {
             return recordTypes.contains(ConsumerGroupRecord.PatternResolved.class);
+        } else if (command instanceof StreamsCommand.SourcePatternsResolved) {
+            return recordTypes.contains(StreamsGroupRecord.SourcePatternsSet.class);
         } else if (command instanceof GroupCommand.AlterConfigs) {
             return recordTypes.contains(CommonRecord.ConfigsSet.class);
         }

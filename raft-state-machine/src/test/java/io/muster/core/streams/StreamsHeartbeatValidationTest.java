@@ -19,7 +19,6 @@ import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.TopicCatalogue;
 import io.muster.core.value.Topology;
-import io.muster.core.value.Topology.Subtopology;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -30,19 +29,11 @@ class StreamsHeartbeatValidationTest {
     private static final Partitions<String> NONE = Partitions.none();
     private static final OwnedTasks NO_TASKS = new OwnedTasks(NONE, NONE, NONE);
     private static final Topology TOPOLOGY = TopologyNotation.topology(0, TopologyNotation.subtopology("0", "foo"));
-    private static final Topology PATTERN = new Topology(
-            0, List.of(new Subtopology("0", List.of(), List.of("a.*"), List.of(), List.of(), List.of(), List.of())));
 
     @Test
     void refusal_ofSoundJoin_isEmpty() {
         assertThat(StreamsHeartbeatValidation.refusal(join("m", 60_000, NO_TASKS, TOPOLOGY), Topologies.NONE))
                 .isEmpty();
-    }
-
-    @Test
-    void refusal_ofPattern_comesBeforeAllElse() {
-        assertThat(message(join("", -1, OwnedTasks.UNCHANGED, PATTERN)))
-                .isEqualTo("Regular expressions for source topics are not supported yet.");
     }
 
     @Test

@@ -28,6 +28,8 @@ final class StreamsStoryFormat implements StoryText.TypeFormat {
             return Optional.of("topology: epoch " + set.topology().epoch());
         } else if (record instanceof StreamsGroupRecord.TopologyVersionSet set) {
             return Optional.of(version(set.version()));
+        } else if (record instanceof StreamsGroupRecord.SourcePatternsSet set) {
+            return Optional.of("matches: " + set.matches());
         } else if (record instanceof StreamsGroupRecord.MemberSet set) {
             return Optional.of("member: " + set.memberId() + (set.instanceId() == null ? "" : " as " + set.instanceId())
                     + " in " + set.processId());
@@ -86,6 +88,9 @@ final class StreamsStoryFormat implements StoryText.TypeFormat {
                         .append(" (")
                         .append(status.detail())
                         .append(')'));
+        if (!answer.followUps().patternsToResolve().isEmpty()) {
+            line.append(", resolve ").append(answer.followUps().patternsToResolve());
+        }
         if (!answer.followUps().endOffsetsToRead().isEmpty()) {
             line.append(", read ends of ")
                     .append(answer.followUps().endOffsetsToRead().byKey());

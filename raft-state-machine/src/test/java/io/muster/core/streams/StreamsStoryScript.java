@@ -20,13 +20,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Plays stories of Streams groups.
  *
- * <p>{@code topology NAME EPOCH ID(TOPICS) ...} defines a topology; a topic is read by its bare name, written as {@code >topic},
+ * <p>{@code topology NAME EPOCH ID(TOPICS) ...} defines a topology; a topic is read by its bare name or as {@code /pattern}, written as {@code >topic},
  * a repartition source as {@code *topic} or {@code *topic=COUNT}, a changelog as {@code +topic}, and {@code ~a,b} are copartitioned.
  * {@code @MILLIS} after an internal topic is its retention.
  */
@@ -70,6 +72,7 @@ public final class StreamsStoryScript extends StoryScript {
                         Bytes.copyOf(words.get(3).getBytes(StandardCharsets.UTF_8)));
             case "reported" -> reported(words);
             case "ends" -> ends(words);
+            case "matches" -> matches(words);
             default -> throw new IllegalArgumentException("no such step: " + words);
         };
     }
@@ -92,6 +95,16 @@ public final class StreamsStoryScript extends StoryScript {
                 Integer.parseInt(words.get(1)),
                 Long.parseLong(words.get(2)),
                 Long.parseLong(words.get(3)));
+    }
+
+    /** {@code matches a.*=a1,a2 b.*=} is what a gateway found for two patterns. */
+    private static Command matches(List<String> words) {
+        TreeMap<String, SortedSet<String>> found = new TreeMap<>();
+        for (String word : words.subList(1, words.size())) {
+            String[] parts = word.split("=");
+            found.put(parts[0], new TreeSet<>(parts.length > 1 ? List.of(parts[1].split(",")) : List.of()));
+        }
+        return new StreamsCommand.SourcePatternsResolved(GroupStory.GROUP, found);
     }
 
     private static Command reported(List<String> words) {

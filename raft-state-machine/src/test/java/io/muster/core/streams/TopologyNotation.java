@@ -22,6 +22,7 @@ public final class TopologyNotation {
 
     public static Subtopology subtopology(String id, List<String> words) {
         List<String> sources = new ArrayList<>();
+        List<String> patterns = new ArrayList<>();
         List<String> sinks = new ArrayList<>();
         List<InternalTopic> changelogs = new ArrayList<>();
         List<InternalTopic> repartitions = new ArrayList<>();
@@ -33,6 +34,8 @@ public final class TopologyNotation {
                 changelogs.add(internal(word.substring(1)));
             } else if (word.startsWith("*")) {
                 repartitions.add(internal(word.substring(1)));
+            } else if (word.startsWith("/")) {
+                patterns.add(word.substring(1));
             } else if (word.startsWith("~")) {
                 copartitions.add(word.substring(1));
             } else if (!word.isEmpty()) {
@@ -40,9 +43,9 @@ public final class TopologyNotation {
             }
         }
         List<CopartitionGroup> groups = copartitions.stream()
-                .map(names -> copartition(List.of(names.split(",")), sources, repartitions))
+                .map(names -> copartition(List.of(names.split(",")), sources, patterns, repartitions))
                 .toList();
-        return new Subtopology(id, sources, List.of(), changelogs, sinks, repartitions, groups);
+        return new Subtopology(id, sources, patterns, changelogs, sinks, repartitions, groups);
     }
 
     private static InternalTopic internal(String word) {
@@ -57,7 +60,7 @@ public final class TopologyNotation {
     }
 
     private static CopartitionGroup copartition(
-            List<String> names, List<String> sources, List<InternalTopic> repartitions) {
+            List<String> names, List<String> sources, List<String> patterns, List<InternalTopic> repartitions) {
         List<Integer> external =
                 names.stream().filter(sources::contains).map(sources::indexOf).toList();
         List<String> internalNames =
@@ -66,6 +69,8 @@ public final class TopologyNotation {
                 .filter(internalNames::contains)
                 .map(internalNames::indexOf)
                 .toList();
-        return new CopartitionGroup(external, List.of(), internal);
+        List<Integer> matched =
+                names.stream().filter(patterns::contains).map(patterns::indexOf).toList();
+        return new CopartitionGroup(external, matched, internal);
     }
 }

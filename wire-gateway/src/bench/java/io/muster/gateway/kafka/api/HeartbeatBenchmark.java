@@ -1,6 +1,5 @@
 package io.muster.gateway.kafka.api;
 
-import io.muster.core.collection.Partitions;
 import io.muster.core.message.Command;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.Response;
@@ -161,7 +160,7 @@ public class HeartbeatBenchmark {
                             List.of(),
                             null,
                             new Response.EndpointInformation(0, null),
-                            new Response.FollowUps(false, List.of(), Partitions.none()));
+                            Response.FollowUps.NONE);
             return asked;
         }
 

@@ -2,6 +2,7 @@ package io.muster.gateway.kafka.api.heartbeat;
 
 import io.muster.core.collection.Partitions;
 import io.muster.core.collection.SafeCopies;
+import io.muster.core.message.ConsumerCommand;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.MemberHeartbeat.Sender;
 import io.muster.core.message.Response;
@@ -36,9 +37,9 @@ final class ConsumerGroupHeartbeatApi implements Api {
     private final HeartbeatPipeline pipeline;
     private final PatternLookup patterns;
 
-    ConsumerGroupHeartbeatApi(Coordinator coordinator, RememberedMembers remembered) {
+    ConsumerGroupHeartbeatApi(Coordinator coordinator, RememberedMembers remembered, PatternLookup patterns) {
         this.pipeline = new HeartbeatPipeline(coordinator, remembered);
-        this.patterns = new PatternLookup(coordinator);
+        this.patterns = patterns;
     }
 
     @Override
@@ -85,7 +86,8 @@ final class ConsumerGroupHeartbeatApi implements Api {
         public CompletableFuture<Response> followUp(Response answer) {
             if (answer instanceof Response.ConsumerHeartbeatResponse member
                     && !member.patternsToResolve().isEmpty()) {
-                patterns.resolve(command.groupId(), member.patternsToResolve(), upstream);
+                patterns.resolve(
+                        command.groupId(), member.patternsToResolve(), upstream, ConsumerCommand.PatternsResolved::new);
             }
             return CompletableFuture.completedFuture(answer);
         }

@@ -26,12 +26,13 @@ public final class HeartbeatApis {
             TopicCreator controller) {
         RememberedMembers remembered =
                 new RememberedMembers(REMEMBERED_BYTES, REMEMBERED_FOR.toNanos(), System::nanoTime);
+        PatternLookup patterns = new PatternLookup(coordinator);
         apis.register(
                 ApiKeys.CONSUMER_GROUP_HEARTBEAT,
-                new MovedCoordinators(new ConsumerGroupHeartbeatApi(coordinator, remembered), live));
+                new MovedCoordinators(new ConsumerGroupHeartbeatApi(coordinator, remembered, patterns), live));
         apis.register(
                 ApiKeys.STREAMS_GROUP_HEARTBEAT,
-                new StreamsGroupHeartbeatApi(coordinator, remembered, endOffsets, backlogs, controller));
+                new StreamsGroupHeartbeatApi(coordinator, remembered, patterns, endOffsets, backlogs, controller));
         apis.register(
                 ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE,
                 new StreamsGroupTopologyDescriptionUpdateApi(coordinator));

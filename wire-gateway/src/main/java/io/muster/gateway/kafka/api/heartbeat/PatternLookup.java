@@ -1,13 +1,15 @@
 package io.muster.gateway.kafka.api.heartbeat;
 
-import io.muster.core.message.ConsumerCommand;
+import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
@@ -30,13 +32,18 @@ final class PatternLookup {
         this.coordinator = coordinator;
     }
 
-    void resolve(String groupId, SortedSet<String> patterns, ClientUpstream upstream) {
+    /** @param command makes the report of the matches, for the type of the group */
+    void resolve(
+            String groupId,
+            SortedSet<String> patterns,
+            ClientUpstream upstream,
+            BiFunction<String, SortedMap<String, SortedSet<String>>, Command> command) {
         MetadataRequestData allTopics =
                 new MetadataRequestData().setTopics(null).setAllowAutoTopicCreation(false);
         var unused = upstream.call(ApiKeys.METADATA, upstream.maxVersion(ApiKeys.METADATA), allTopics)
                 .thenCompose(answer -> queue.submit(
                                 groupId, new PatternSearch(patterns, namesIn((MetadataResponseData) answer)))
-                        .map(search -> search.thenCompose(result -> report(groupId, result)))
+                        .map(search -> search.thenCompose(result -> report(groupId, result, command)))
                         .orElseGet(() -> CompletableFuture.completedFuture(null)))
                 .whenComplete((done, failure) -> {
                     if (failure != null) {
@@ -46,22 +53,21 @@ final class PatternLookup {
     }
 
     /** The coordinator asks again after a while for patterns that were not reported. Until then they keep their matches. */
-    private CompletableFuture<Void> report(String groupId, PatternSearch.Result result) {
+    private CompletableFuture<Void> report(
+            String groupId,
+            PatternSearch.Result result,
+            BiFunction<String, SortedMap<String, SortedSet<String>>, Command> command) {
         result.failures().stream()
                 .findFirst()
                 .ifPresent(why -> warning(groupId).addKeyValue("reason", why).log(NOT_RESOLVED));
         if (result.matches().isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        return coordinator
-                .submit(new ConsumerCommand.PatternsResolved(groupId, result.matches()))
-                .thenAccept(response -> {
-                    if (response instanceof Response.Refused refused && isAboutSize(refused.error())) {
-                        warning(groupId)
-                                .addKeyValue("reason", refused.message())
-                                .log(NOT_RESOLVED);
-                    }
-                });
+        return coordinator.submit(command.apply(groupId, result.matches())).thenAccept(response -> {
+            if (response instanceof Response.Refused refused && isAboutSize(refused.error())) {
+                warning(groupId).addKeyValue("reason", refused.message()).log(NOT_RESOLVED);
+            }
+        });
     }
 
     private static boolean isAboutSize(GroupError error) {

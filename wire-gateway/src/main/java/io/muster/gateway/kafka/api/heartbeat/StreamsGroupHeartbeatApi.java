@@ -26,12 +26,13 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * StreamsGroupHeartbeat (KIP-1071), decided by the shard's leader; missing internal topics are created on the client's connection, and
+ * StreamsGroupHeartbeat (KIP-1071), decided by the shard's leader; internal topics are created and patterns resolved on the client's connection, and
  * ends of changelogs that a decision needs are read.
  */
 final class StreamsGroupHeartbeatApi implements Api {
     private final HeartbeatPipeline pipeline;
     private final Coordinator coordinator;
+    private final PatternLookup patterns;
     private final PartitionEnds endOffsets;
     private final InternalTopicCreation creation;
     private final UnreadRecordsCounter unreadRecords;
@@ -39,11 +40,13 @@ final class StreamsGroupHeartbeatApi implements Api {
     StreamsGroupHeartbeatApi(
             Coordinator coordinator,
             RememberedMembers remembered,
+            PatternLookup patterns,
             PartitionEnds endOffsets,
             PartitionBacklogs backlogs,
             TopicCreator controller) {
         this.pipeline = new HeartbeatPipeline(coordinator, remembered);
         this.coordinator = coordinator;
+        this.patterns = patterns;
         this.endOffsets = endOffsets;
         this.creation = new InternalTopicCreation(coordinator, controller);
         this.unreadRecords = new UnreadRecordsCounter(coordinator, backlogs);
@@ -80,6 +83,13 @@ final class StreamsGroupHeartbeatApi implements Api {
     /** Starts the requested work, and adds any authorization failure to the answer. */
     private CompletableFuture<Response> followUp(
             String groupId, Response.StreamsHeartbeatResponse answer, ClientSession session) {
+        if (!answer.followUps().patternsToResolve().isEmpty()) {
+            patterns.resolve(
+                    groupId,
+                    answer.followUps().patternsToResolve(),
+                    session.upstream(),
+                    StreamsCommand.SourcePatternsResolved::new);
+        }
         if (!answer.followUps().endOffsetsToRead().isEmpty()) {
             var unused = endOffsets
                     .read(answer.followUps().endOffsetsToRead())

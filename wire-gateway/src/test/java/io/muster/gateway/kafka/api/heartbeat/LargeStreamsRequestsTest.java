@@ -99,7 +99,7 @@ class LargeStreamsRequestsTest {
                 List.of(),
                 null,
                 new Response.EndpointInformation(0, null),
-                new Response.FollowUps(false, topics, Partitions.none()));
+                new Response.FollowUps(false, topics, Partitions.none(), Collections.emptySortedSet()));
 
         // When
         new InternalTopicCreation(coordinator, controller)

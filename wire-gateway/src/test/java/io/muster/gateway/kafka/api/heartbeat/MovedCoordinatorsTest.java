@@ -120,7 +120,10 @@ class MovedCoordinatorsTest {
 
     private MovedCoordinators before(int brokerCount) {
         return new MovedCoordinators(
-                new ConsumerGroupHeartbeatApi(coordinator, new RememberedMembers(10_000, Long.MAX_VALUE, () -> 0L)),
+                new ConsumerGroupHeartbeatApi(
+                        coordinator,
+                        new RememberedMembers(10_000, Long.MAX_VALUE, () -> 0L),
+                        new PatternLookup(coordinator)),
                 new LiveBrokers(OpenSession.brokers(brokerCount), silent::contains));
     }
 

@@ -3,6 +3,7 @@ package io.muster.gateway.kafka.api.heartbeat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.Command;
+import io.muster.core.message.ConsumerCommand;
 import io.muster.core.message.Response;
 import io.muster.gateway.NoGroups;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
@@ -37,8 +38,13 @@ class PatternLookupTest {
         full.topics().add(new MetadataResponseTopic().setName("orders"));
 
         // When
-        lookup.resolve("g", new TreeSet<>(List.of("ord.*")), new Answering(new MetadataResponseData()));
-        lookup.resolve("g", new TreeSet<>(List.of("ord.*")), new Answering(full));
+        lookup.resolve(
+                "g",
+                new TreeSet<>(List.of("ord.*")),
+                new Answering(new MetadataResponseData()),
+                ConsumerCommand.PatternsResolved::new);
+        lookup.resolve(
+                "g", new TreeSet<>(List.of("ord.*")), new Answering(full), ConsumerCommand.PatternsResolved::new);
 
         // Then
         assertThat(reports.poll(30, TimeUnit.SECONDS)).asString().contains("orders");
