@@ -8,11 +8,15 @@ import io.muster.core.topology.IndexedTopology;
 import io.muster.core.topology.TopologyConfiguration;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.Topology;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
 
 /** The tasks that a member keeps when it rejoins, or that a static member's successor takes over. */
 final class InheritedTasks {
@@ -31,38 +35,37 @@ final class InheritedTasks {
         IndexedTopology to = group.topologies().indexOf(sent);
         Map<String, Integer> counts = TopologyConfiguration.configure(to.topology(), KnownTopics.of(draft))
                 .taskCounts();
-        TaskAssignment renamed = group.isVersioned() ? translated(tasks, group.topologyOf(before), to) : tasks;
-        return renamed.filter((id, partition) -> partition < counts.getOrDefault(id, 0));
-    }
-
-    private static TaskAssignment translated(TaskAssignment tasks, Topology from, IndexedTopology to) {
-        Partitions<String> active = translated(tasks.active(), from, to);
+        if (!group.isVersioned()) {
+            return tasks.filter((id, partition) -> partition < counts.getOrDefault(id, 0));
+        }
+        UnaryOperator<Partitions<String>> translate = some -> translated(some, group.topologyOf(before), to, counts);
+        BiPredicate<String, Integer> hasState = (id, partition) -> to.stateful().contains(id);
+        Partitions<String> active = translate.apply(tasks.active());
         Partitions<String> standby =
-                withState(translated(tasks.standby(), from, to), to).minus(active);
-        Partitions<String> warmup = withState(translated(tasks.warmup(), from, to), to)
-                .minus(active)
-                .minus(standby);
+                translate.apply(tasks.standby()).filter(hasState).minus(active);
+        Partitions<String> warmup =
+                translate.apply(tasks.warmup()).filter(hasState).minus(active).minus(standby);
         return new TaskAssignment(active, standby, warmup);
     }
 
-    private static Partitions<String> withState(Partitions<String> tasks, IndexedTopology topology) {
-        return tasks.filter((id, partition) -> topology.stateful().contains(id));
-    }
-
-    /** Goes through the topics, so that subtopologies which share one are not compared pair by pair. */
-    private static Partitions<String> translated(Partitions<String> tasks, Topology from, IndexedTopology to) {
-        Map<String, Set<Integer>> byTopic = new HashMap<>();
-        tasks.byKey()
-                .forEach((id, numbers) -> from.find(id)
-                        .ifPresent(subtopology -> subtopology
-                                .allSources()
-                                .forEach(topic -> byTopic.computeIfAbsent(topic, name -> new HashSet<>())
-                                        .addAll(numbers))));
-        Map<String, Set<Integer>> translated = new HashMap<>();
-        byTopic.forEach((topic, numbers) -> to.readers(topic)
-                .forEach(id -> translated
-                        .computeIfAbsent(id, unused -> new HashSet<>())
-                        .addAll(numbers)));
+    /** Goes through the topics, so the cost is bounded by the partitions that the two topologies' tasks read. */
+    private static Partitions<String> translated(
+            Partitions<String> tasks, Topology from, IndexedTopology to, Map<String, Integer> taskCounts) {
+        Map<String, SortedSet<Integer>> byTopic = new HashMap<>();
+        tasks.byKey().forEach((id, numbers) -> {
+            for (String topic :
+                    from.find(id).map(Topology.Subtopology::allSources).orElse(List.of())) {
+                byTopic.computeIfAbsent(topic, name -> new TreeSet<>()).addAll(numbers);
+            }
+        });
+        Map<String, List<Integer>> translated = new HashMap<>();
+        byTopic.forEach((topic, numbers) -> {
+            for (String id : to.readers(topic)) {
+                translated
+                        .computeIfAbsent(id, unused -> new ArrayList<>())
+                        .addAll(numbers.headSet(taskCounts.getOrDefault(id, 0)));
+            }
+        });
         return Partitions.copyOf(translated);
     }
 }
