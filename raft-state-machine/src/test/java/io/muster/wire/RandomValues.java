@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
@@ -62,6 +63,9 @@ public final class RandomValues {
         }
         if (type == String.class) {
             return random.nextInt(8) == 0 ? "" : "é-" + Integer.toHexString(random.nextInt());
+        }
+        if (type == OptionalInt.class) {
+            return random.nextBoolean() ? OptionalInt.empty() : OptionalInt.of(random.nextInt(9));
         }
         if (type == UUID.class) {
             return new UUID(random.nextLong(), random.nextLong());

@@ -20,6 +20,9 @@ final class IntendedDifferences {
     private static final String TOPOLOGY_UPDATE =
             "a topology is updated by the next epoch, and joins at other epochs are refused (KIP-1071); Kafka 4.4 refuses all updates";
 
+    private static final String TOPOLOGY_VERSIONS =
+            "a changed topology at epoch 0 is the next version, or is refused with what would be lost; Kafka 4.4 refuses every difference";
+
     private static final String STABLE =
             "members of an owned group are given stable offsets only: a successor must not begin before what a pending transaction commits";
 
@@ -58,7 +61,7 @@ final class IntendedDifferences {
             Map.entry("streams-stale-member-and-missing-topics-status-order", TOPOLOGY_UPDATE),
             Map.entry("streams-stale-topology-rejoin-after-empty", TOPOLOGY_UPDATE),
             Map.entry("streams-topology-epoch-bump", TOPOLOGY_UPDATE),
-            Map.entry("streams-topology-same-epoch-different", TOPOLOGY_UPDATE),
+            Map.entry("streams-topology-same-epoch-different", TOPOLOGY_VERSIONS),
             Map.entry("streams-topology-stale-different", TOPOLOGY_UPDATE));
 
     private IntendedDifferences() {}

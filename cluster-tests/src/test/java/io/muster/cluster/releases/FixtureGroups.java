@@ -167,6 +167,13 @@ final class FixtureGroups {
         join(consumer(mixed, "modern"));
     }
 
+    /** A group with two versions of its topology, which Muster has numbered. */
+    void addGroupsOfLevel7() {
+        String versioned = id("versioned");
+        settle(versioned, join(streams(versioned, "a", reading(0, "orders"))));
+        join(streams(versioned, "b", reading(0, "orders", "payments")));
+    }
+
     /** Changes the groups that were made with another prefix, so that the log removes what a snapshot holds. */
     void changeGroupsOf(String earlier) {
         commands.require("groups", "delete", earlier + "removed");

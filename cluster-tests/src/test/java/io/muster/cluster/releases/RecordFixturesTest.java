@@ -108,7 +108,7 @@ class RecordFixturesTest {
         start(cluster, "20d");
         try (RawKafka gateway = new RawKafka(gatewayPort).waitAtMost(TIMEOUT)) {
             FixtureGroups groups = new FixtureGroups(gateway, commands, "second-");
-            if (isOfLevel5()) {
+            if (supportsLevel(5)) {
                 storeNodeDirectory();
             }
             groups.addConsumerGroups();
@@ -118,7 +118,7 @@ class RecordFixturesTest {
             groups.changeGroupsOf("first-");
             print(gateway, groups, cluster);
         }
-        if (isOfLevel5()) {
+        if (supportsLevel(5)) {
             commands.require("backup", backup.resolve(ReleasedDataTest.BACKUP).toString());
             Files.copy(cluster.resolve(ReleasedDataTest.PRINTED), backup.resolve(ReleasedDataTest.PRINTED));
             FixtureArchive.pack(backup, fixtures.resolve("backup" + FixtureArchive.SUFFIX));
@@ -129,8 +129,11 @@ class RecordFixturesTest {
 
     private void addOtherGroups(FixtureGroups groups) throws IOException {
         groups.addStreamsGroups();
-        if (isOfLevel5()) {
+        if (supportsLevel(5)) {
             groups.addGroupsOfLevel5();
+        }
+        if (supportsLevel(7)) {
+            groups.addGroupsOfLevel7();
         }
     }
 
@@ -143,12 +146,12 @@ class RecordFixturesTest {
     }
 
     /** The first release with this level was also the first with backups. */
-    private boolean isOfLevel5() throws IOException {
+    private boolean supportsLevel(int level) throws IOException {
         AdminRun status = commands.run(FixtureNode.ALL.get(0), "cluster", "status", "-o=json");
         return JSON.readTree(status.output())
                         .requiredAt("/nodes/0/supportedFeatureLevel")
                         .asInt()
-                >= 5;
+                >= level;
     }
 
     private void createTopics() throws Exception {

@@ -3,6 +3,7 @@ package io.muster.core.streams;
 import io.muster.core.group.Counts;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.message.Arrival;
+import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.message.StreamsGroupRecord.TopologySet;
 import io.muster.core.message.StreamsHeartbeat;
@@ -50,12 +51,13 @@ final class TopologyEpochs implements TopologyRules {
                 .find(sent.epoch())
                 .filter(known -> !sent.equals(known))
                 .isPresent();
+        boolean awaitsLevel = epoch == 0 && draft.context().featureLevel() < FeatureLevel.TOPOLOGY_VERSIONS;
         return differs
                 ? Refused.because(
                         GroupError.STREAMS_INVALID_TOPOLOGY_EPOCH,
                         "The topology differs from the group's topology of the same epoch " + sent.epoch()
                                 + "; a changed topology needs the next epoch."
-                                + (sent.epoch() == 0 ? " " + VersionMessages.NEEDS_LEVEL : ""))
+                                + (awaitsLevel ? " " + VersionMessages.NEEDS_LEVEL : ""))
                 : Optional.empty();
     }
 

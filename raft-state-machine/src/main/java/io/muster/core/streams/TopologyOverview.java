@@ -46,7 +46,7 @@ public final class TopologyOverview {
         for (int epoch : group.topologies().byEpoch().keySet()) {
             State state = epoch == VersionRecords.currentNumber(group) ? State.CURRENT : State.OLD;
             versions = versions.with(
-                    VersionRecords.unnumbered(group.topologies().find(epoch).orElseThrow(), state));
+                    VersionRecords.unrecorded(group.topologies().find(epoch).orElseThrow(), state));
         }
         return versions;
     }

@@ -132,6 +132,11 @@ final class TopologyRollbacks {
 
     private static void rollBackTo(GroupDraft draft, TopologyVersion target) {
         Topology current = StreamsGroup.of(draft).topology().orElseThrow();
+        // The members of a version in between must not make it current by outlasting the target's.
+        VersionRecords.stored(draft)
+                .latest(State.OLD)
+                .filter(version -> target.state() == State.OLD && version.sequence() > target.sequence())
+                .forEach(version -> VersionRecords.setState(draft, version, State.ROLLED_BACK));
         VersionRecords.returnTo(draft, target, State.ROLLED_BACK);
         barWithdrawn(draft);
         String detail = VersionMessages.returned(current, target.topology(), "was rolled back by an operator");

@@ -23,11 +23,11 @@ final class VersionRecords {
     /** The group's versions. Until a second topology appears, none is stored and the group's topology is the only one. */
     static TopologyVersions all(StreamsGroup group) {
         TopologyVersions stored = group.topologies().versions();
-        return stored.isEmpty() ? stored.with(unnumbered(group.topology().orElseThrow(), State.CURRENT)) : stored;
+        return stored.isEmpty() ? stored.with(unrecorded(group.topology().orElseThrow(), State.CURRENT)) : stored;
     }
 
     /** A version for a topology that has no record. */
-    static TopologyVersion unnumbered(Topology topology, State state) {
+    static TopologyVersion unrecorded(Topology topology, State state) {
         return new TopologyVersion(
                 CanonicalTopology.of(topology), state, 0, 0, TopologyVersion.NOT_APPROVED, Optional.empty());
     }
@@ -35,7 +35,7 @@ final class VersionRecords {
     /** Remembers a topology that was refused for now. */
     static void propose(GroupDraft draft, Topology topology) {
         storeFirst(draft);
-        setState(draft, unnumbered(topology, State.PROPOSED), State.PROPOSED);
+        setState(draft, unrecorded(topology, State.PROPOSED), State.PROPOSED);
         forgetExcess(draft);
     }
 
@@ -51,7 +51,7 @@ final class VersionRecords {
         }
         replaceCurrent(
                 draft,
-                stored(draft).find(topology.epoch()).orElseGet(() -> unnumbered(topology, State.PROPOSED)),
+                stored(draft).find(topology.epoch()).orElseGet(() -> unrecorded(topology, State.PROPOSED)),
                 State.OLD);
         forgetExcess(draft);
     }

@@ -45,12 +45,7 @@ public final class StreamsStoryScript extends StoryScript {
             return false;
         }
         String[] words = line.split(" ", 4);
-        List<Topology.Subtopology> subtopologies = new ArrayList<>();
-        for (String part : words[3].split("\\) ?")) {
-            String[] idAndTopics = part.split("\\(", 2);
-            subtopologies.add(TopologyNotation.subtopology(idAndTopics[0], List.of(idAndTopics[1].split(" "))));
-        }
-        topologies.put(words[1], new Topology(Integer.parseInt(words[2]), subtopologies));
+        topologies.put(words[1], TopologyNotation.parse(Integer.parseInt(words[2]), words[3]));
         return true;
     }
 

@@ -16,6 +16,16 @@ public final class TopologyNotation {
         return new Topology(epoch, List.of(subtopologies));
     }
 
+    /** Reads subtopologies written as {@code ID(TOPICS) ID(TOPICS)}. */
+    public static Topology parse(int epoch, String text) {
+        List<Subtopology> subtopologies = new ArrayList<>();
+        for (String part : text.split("\\) ?")) {
+            String[] idAndTopics = part.split("\\(", 2);
+            subtopologies.add(subtopology(idAndTopics[0], idAndTopics[1].split(" ")));
+        }
+        return new Topology(epoch, subtopologies);
+    }
+
     public static Subtopology subtopology(String id, String... words) {
         return subtopology(id, List.of(words));
     }
