@@ -66,7 +66,7 @@ public final class HighlyAvailableTaskAssignor implements TaskAssignor {
         stateful.place();
         new ActivePlacement(plan, copies, task -> !plan.table.isStateful(task), before::active)
                 .place(ActivePlacement.Surcharge.NONE);
-        new StandbyPlacement(plan, before, copies, tasks.copies()).place();
+        new StandbyPlacement(plan, before, copies, tasks.copies()).place(plan.table::isStateful);
         return new Round(
                 plan.assignment(), stateful.isProvisional() || (tasks.copies().standbys() > 0 && plan.isWaiting()));
     }

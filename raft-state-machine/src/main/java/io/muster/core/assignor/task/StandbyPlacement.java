@@ -7,11 +7,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Places the standbys of stateful tasks after the active tasks. In order of priority: no two copies of a task share a process; copies
  * differ in the configured client tags (KIP-708, KIP-925); loads are even; copies stay where they are, or go where
- * their state is.
+ * their state is; a process's loss restores nothing ({@link StandbySpread}).
  */
 final class StandbyPlacement {
     private final TaskPlan plan;
@@ -31,7 +33,8 @@ final class StandbyPlacement {
         this.copies = copies.standbys();
     }
 
-    void place() {
+    /** @param shared the tasks that the assignor splits evenly */
+    void place(IntPredicate shared) {
         if (copies == 0) {
             return;
         }
@@ -44,10 +47,23 @@ final class StandbyPlacement {
         for (int task = 0; task < lacking.length; task++) {
             lacking[task] -= fill(task, lacking[task], this::withState);
         }
-        for (int task = 0; task < lacking.length; task++) {
+        for (int task : byOwner(lacking)) {
             fill(task, lacking[task], this::leastLoaded);
         }
         level();
+        if (new StandbySpread(plan, states, shared).improve()) {
+            level();
+        }
+    }
+
+    /** The tasks that lack a copy, one process's after the other. The least loaded members take turns, which spreads each one's. */
+    private List<Integer> byOwner(int[] lacking) {
+        return IntStream.range(0, lacking.length)
+                .filter(task -> lacking[task] > 0)
+                .boxed()
+                .sorted(Comparator.comparingInt(
+                        task -> plan.owner(task) == null ? -1 : plan.requireOwner(task).process.index))
+                .toList();
     }
 
     /** Keeps a copy in place if no other process has more diverse tags, or if it is about to become active; returns how many were kept. */

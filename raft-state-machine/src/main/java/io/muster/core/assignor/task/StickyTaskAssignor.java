@@ -24,7 +24,7 @@ public final class StickyTaskAssignor implements TaskAssignor {
         PreviousTarget before = new PreviousTarget(plan.table, plan.members);
         TaskCopies copies = new TaskCopies(plan);
         new ActivePlacement(plan, copies, task -> true, before::active).place(ActivePlacement.Surcharge.NONE);
-        new StandbyPlacement(plan, before, copies, tasks.copies()).place();
+        new StandbyPlacement(plan, before, copies, tasks.copies()).place(task -> true);
         return plan.assignment();
     }
 }
