@@ -5,7 +5,9 @@ import io.muster.core.assignor.task.TaskCopies.Copy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,9 @@ final class StandbySpread {
 
     /** One of a task's standbys, wherever it is. */
     private record Standby(int task, int place) {}
+
+    /** Standbys in equal situations can make the same moves. */
+    private record Situation(MemberSlot holder, List<ProcessSlot> withCopy, List<ProcessSlot> withState) {}
 
     private record Move(Standby standby, MemberSlot from, MemberSlot to) {}
 
@@ -93,16 +98,37 @@ final class StandbySpread {
         int length = 1;
         while (length <= MAX_CHAIN && takeovers.cold() > 0 && tries > 0) {
             int before = takeovers.cold();
-            tries -= standbys.size();
-            for (Standby standby : standbys) {
-                if (tries > 0 && isAtRisk(standby.task())) {
-                    chooseSuccessor(standby.task(), null);
-                    moved |= isAtRisk(standby.task()) && new Chain(standby, length).find();
-                }
-            }
-            length = takeovers.cold() < before ? Math.min(length, 2) : length + 1;
+            moved |= improve(length);
+            length += takeovers.cold() < before ? 0 : 1;
         }
         return moved;
+    }
+
+    /** Searches once for each task at risk, but not for one whose like has just failed. */
+    private boolean improve(int length) {
+        boolean moved = false;
+        Set<Situation> failed = new HashSet<>();
+        for (Standby standby : standbys) {
+            if (isAtRisk(standby.task())) {
+                chooseSuccessor(standby.task(), null);
+            }
+            if (tries > 0 && isAtRisk(standby.task()) && !failed.contains(situationOf(standby))) {
+                if (new Chain(standby, length).find()) {
+                    moved = true;
+                } else {
+                    failed.add(situationOf(standby));
+                }
+            }
+        }
+        tries -= standbys.size() / 4;
+        return moved;
+    }
+
+    private Situation situationOf(Standby standby) {
+        return new Situation(
+                plan.standby(standby.task(), standby.place()),
+                plan.holders(standby.task()),
+                states.of(standby.task()).stream().map(copy -> copy.process).toList());
     }
 
     private boolean isAtRisk(int task) {
