@@ -191,6 +191,8 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
                 "process", List.of(new FormerTasks(TaskAssignment.EMPTY, 9, 3)), true));
         records.add(new StreamsGroupRecord.SourcePatternsSet(
                 new TreeMap<>(Map.of("x.*", new TreeSet<>(Set.of("x1", "x2")), "none", new TreeSet<>()))));
+        records.add(new StreamsGroupRecord.ShutdownExemptionSet("m", true));
+        records.add(new StreamsGroupRecord.ShutdownExemptionSet("m", false));
         return new StoredSamples(7, records, List.of());
     }
 
