@@ -107,6 +107,19 @@ final class StateBudgetTest {
     }
 
     @Test
+    void fullShard_remembersNoProposedTopology() {
+        assertAccepted(streamsJoin("app", "a", 1, 0, 0));
+        assertAccepted(new GroupCommand.AlterConfigs(
+                "app", new TreeMap<>(Map.of("streams.topology.update.policy", Optional.of("approve"))), false));
+        fill();
+        int entries = shard.entries();
+
+        assertRefused(streamsJoin("app", "b", 100, 0, 0), GroupError.COORDINATOR_NOT_AVAILABLE, SHARD_LIMIT);
+
+        assertThat(shard.entries()).isEqualTo(entries);
+    }
+
+    @Test
     void group_inAFullShard_takesOnlyAFewMoreMembers() {
         shard.joined("old", "a");
         fill();

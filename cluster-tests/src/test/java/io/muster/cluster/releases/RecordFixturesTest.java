@@ -145,7 +145,7 @@ class RecordFixturesTest {
         commands.require("nodes", "list", "--wait");
     }
 
-    /** The first release with this level was also the first with backups. */
+    /** The first release with level 5 was also the first with backups. */
     private boolean supportsLevel(int level) throws IOException {
         AdminRun status = commands.run(FixtureNode.ALL.get(0), "cluster", "status", "-o=json");
         return JSON.readTree(status.output())
