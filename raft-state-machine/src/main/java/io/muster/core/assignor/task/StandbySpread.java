@@ -104,7 +104,7 @@ final class StandbySpread {
         return moved;
     }
 
-    /** Searches once for each task at risk, but not for one whose like has just failed. */
+    /** Searches once for each task at risk, unless the search has just failed in the same situation. */
     private boolean improve(int length) {
         boolean moved = false;
         Set<Situation> failed = new HashSet<>();

@@ -42,7 +42,7 @@ class StandbySpreadTest {
         }
     }
 
-    /** A copy that is in place never moves for the spread alone, so some histories leave a few tasks at risk. */
+    /** No more is restored for the sake of the spread, so some histories leave a few tasks at risk. */
     @ParameterizedTest(name = "{0} instances, {1} tasks")
     @CsvSource({"5,20", "5,30", "6,24"})
     void loss_afterALongerScaleOut_restoresLittle(int instances, int tasks) {
