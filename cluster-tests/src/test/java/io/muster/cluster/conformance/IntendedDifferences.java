@@ -32,6 +32,9 @@ final class IntendedDifferences {
     private static final String OLD_TOOLS =
             "DescribeGroups up to version 5 and ListGroups up to version 4 show Muster's groups as classic ones, for tools that know no others";
 
+    private static final String SHUTDOWN =
+            "a shutdown is for the members that were there; Kafka tells every later one too, until the group is empty";
+
     private static final Map<String, String> REASONS = Map.ofEntries(
             Map.entry("classic-mixed-describe", OLD_TOOLS),
             Map.entry("consumer-type-errors", OLD_TOOLS),
@@ -55,7 +58,9 @@ final class IntendedDifferences {
             Map.entry("streams-internal-topic-odd-values", QUIRK),
             Map.entry("streams-lost-response", LOST_ANSWER),
             Map.entry("streams-lost-response-variants", LOST_ANSWER),
+            Map.entry("streams-shutdown", SHUTDOWN),
             Map.entry("streams-shutdown-on-join", QUIRK),
+            Map.entry("streams-shutdown-two-members", SHUTDOWN),
             Map.entry("streams-task-offsets-founding", FOUNDING),
             Map.entry("streams-topology-negative-epoch", QUIRK),
             Map.entry("streams-stale-member-and-missing-topics-status-order", TOPOLOGY_UPDATE),

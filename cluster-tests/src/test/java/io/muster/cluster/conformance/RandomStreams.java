@@ -3,8 +3,10 @@ package io.muster.cluster.conformance;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +51,11 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
     private final RandomStreamsOthers others;
     private @Nullable KeptTasks keptTasks;
     private int sentEndpointEpoch;
+
+    /** The members that joined after the first shutdown request. Kafka tells them to shut down, and Muster may not. */
+    private final Set<String> latecomers = new HashSet<>();
+
+    private boolean isShutdownRequested;
 
     RandomStreams(RandomTarget target, RandomTopology topology) throws IOException {
         this(target, topology, new RandomStreamsOthers(target, topology));
@@ -202,11 +209,19 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
     @Override
     JsonNode send(ObjectNode body, int version) throws IOException {
         sentEndpointEpoch = body.path("endpointInformationEpoch").asInt();
+        if (isShutdownRequested && body.path("memberEpoch").asInt() == 0) {
+            latecomers.add(body.path("memberId").asText());
+        }
+        isShutdownRequested |= body.path("shutdownApplication").asBoolean();
         return super.send(body, version);
     }
 
     @Override
     AnswerSummary summarize(JsonNode answer) {
-        return StreamsPictures.summarize(answer, sentEndpointEpoch, target);
+        return StreamsPictures.summarize(
+                answer,
+                sentEndpointEpoch,
+                latecomers.contains(answer.path("memberId").asText()),
+                target);
     }
 }

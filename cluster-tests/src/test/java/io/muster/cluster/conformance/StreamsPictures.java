@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apache.kafka.common.requests.StreamsGroupHeartbeatResponse.Status;
 
 /** Streams groups and the answers to their heartbeats, in what is the same whichever tasks a member has. */
 final class StreamsPictures {
@@ -75,10 +76,14 @@ final class StreamsPictures {
      * The answer to a heartbeat.
      *
      * @param endpointEpoch that the member knew of
+     * @param ignoresShutdown whether SHUTDOWN_APPLICATION is left out
      */
-    static AnswerSummary summarize(JsonNode answer, int endpointEpoch, RandomTarget target) {
+    static AnswerSummary summarize(JsonNode answer, int endpointEpoch, boolean ignoresShutdown, RandomTarget target) {
         TreeSet<Integer> status = new TreeSet<>();
         answer.path("status").forEach(each -> status.add(each.path("statusCode").asInt()));
+        if (ignoresShutdown) {
+            status.remove((int) Status.SHUTDOWN_APPLICATION.code());
+        }
         List<String> endpoints = new ArrayList<>();
         answer.path("partitionsByUserEndpoint")
                 .forEach(each -> endpoints.add(each.path("userEndpoint").toString()));
