@@ -49,6 +49,7 @@ final class IntendedDifferences {
             Map.entry("classic-mixed-removed-member-rejoins", OLD_POSITIONS),
             Map.entry("classic-upgrade-parked-sync", PARKED_SYNC),
             Map.entry("streams-copartition-bad-index", QUIRK),
+            Map.entry("streams-delay-with-other-status", SHUTDOWN),
             Map.entry("streams-duplicate-changelog-topics", QUIRK),
             Map.entry("streams-duplicate-client-tags", QUIRK),
             Map.entry("streams-duplicate-repartition-topics", QUIRK),
