@@ -25,8 +25,11 @@ final class VersionMessages {
     static String needsApproval(
             String groupId, int current, int proposed, String reason, TopologyDifference difference) {
         String losses = difference.losses().isEmpty() ? "" : " What would be lost: " + list(difference.losses()) + ".";
+        String drain = difference.removedRepartitionTopics().isEmpty()
+                ? ""
+                : " No records are lost if all instances are stopped first, with nothing unread.";
         return "The topology needs approval as version " + proposed + ", because " + reason + ". "
-                + differences(current, difference) + losses
+                + differences(current, difference) + losses + drain
                 + " To accept it, run `muster groups topology approve " + ClientText.shellWord(groupId) + " " + proposed
                 + "` and start the instance again.";
     }
