@@ -68,6 +68,7 @@ final class IntendedDifferences {
             Map.entry("streams-stale-topology-rejoin-after-empty", TOPOLOGY_UPDATE),
             Map.entry("streams-topology-epoch-bump", TOPOLOGY_UPDATE),
             Map.entry("streams-topology-same-epoch-different", TOPOLOGY_VERSIONS),
+            Map.entry("streams-topology-same-epoch-grown", TOPOLOGY_VERSIONS),
             Map.entry("streams-topology-stale-different", TOPOLOGY_UPDATE));
 
     private IntendedDifferences() {}
