@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -77,6 +78,15 @@ class ClassicRollTest {
             CountingInstance newA = start(muster.bootstrap(), id, "a", "streams");
             awaitExplanation(node, id);
             writeAndAwaitCounts(brokers, id, 2);
+            try (Admin tool = Admin.create(Map.of("bootstrap.servers", muster.bootstrap()))) {
+                assertThat(tool.describeClassicGroups(List.of(id))
+                                .all()
+                                .get()
+                                .get(id)
+                                .members())
+                        .singleElement()
+                        .satisfies(member -> assertThat(member.clientId()).contains("-StreamThread-"));
+            }
 
             // When Muster and the classic instance restart, then the wait goes on
             node.stop();
