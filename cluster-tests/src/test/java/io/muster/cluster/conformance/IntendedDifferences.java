@@ -35,7 +35,15 @@ final class IntendedDifferences {
     private static final String SHUTDOWN =
             "a shutdown is for the members that were there; Kafka tells every later one too, until the group is empty";
 
+    private static final String CLASSIC_ROLL =
+            "a member waits without tasks until a classic Streams application has left the group";
+
+    private static final String EXISTING_COUNT =
+            "an existing repartition topic keeps its count, because the classic protocol derives other counts";
+
     private static final Map<String, String> REASONS = Map.ofEntries(
+            Map.entry("classic-streams-application-is-waited-for", CLASSIC_ROLL),
+            Map.entry("streams-internal-exists-with-other-count", EXISTING_COUNT),
             Map.entry("classic-mixed-describe", OLD_TOOLS),
             Map.entry("consumer-type-errors", OLD_TOOLS),
             Map.entry("describe-groups-every-version", OLD_TOOLS),
