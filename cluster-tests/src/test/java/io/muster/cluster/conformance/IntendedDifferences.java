@@ -41,6 +41,12 @@ final class IntendedDifferences {
     private static final String EXISTING_COUNT =
             "an existing repartition topic keeps its count, because the classic protocol derives other counts";
 
+    private static final String CLOSED_CONNECTION =
+            "a static member whose client has closed its connection can be replaced; Kafka waits for its session to end";
+
+    private static final String REPLACED_THREAD =
+            "a static thread that is away is removed when its process has a new one; Kafka keeps its tasks for a session";
+
     private static final Map<String, String> REASONS = Map.ofEntries(
             Map.entry("classic-streams-application-is-waited-for", CLASSIC_ROLL),
             Map.entry("streams-internal-exists-with-other-count", EXISTING_COUNT),
@@ -70,6 +76,8 @@ final class IntendedDifferences {
             Map.entry("streams-shutdown", SHUTDOWN),
             Map.entry("streams-shutdown-on-join", QUIRK),
             Map.entry("streams-shutdown-two-members", SHUTDOWN),
+            Map.entry("streams-static-connection-closed", CLOSED_CONNECTION),
+            Map.entry("streams-static-thread-replaced", REPLACED_THREAD),
             Map.entry("streams-task-offsets-founding", FOUNDING),
             Map.entry("streams-topology-negative-epoch", QUIRK),
             Map.entry("streams-stale-member-and-missing-topics-status-order", TOPOLOGY_UPDATE),

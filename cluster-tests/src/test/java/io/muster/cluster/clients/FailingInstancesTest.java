@@ -1,0 +1,194 @@
+package io.muster.cluster.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.cluster.kafka.KafkaSetup;
+import io.muster.cluster.kafka.KafkaVersion;
+import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.nodes.MusterCluster;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.UnreleasedInstanceIdException;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
+import org.apache.kafka.streams.kstream.Consumed;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Streams instances that fail or are killed work again at once. Sessions outlast the tests, so none of this waits for one to end. */
+@Tag("full")
+class FailingInstancesTest {
+    private static final int PARTITIONS = 2;
+    private static final String SETTINGS = """
+            coordinator:
+              streams:
+                heartbeatInterval: 500ms
+                minHeartbeatInterval: 500ms
+                sessionTimeout: 1h
+                maxSessionTimeout: 1h
+                initialRebalanceDelay: 0ms
+            """;
+
+    @RegisterExtension
+    static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
+
+    private static MusterCluster muster;
+
+    private final List<KafkaStreams> instances = new ArrayList<>();
+    private final AtomicBoolean failsNext = new AtomicBoolean();
+
+    @TempDir
+    private Path stateDir;
+
+    @BeforeAll
+    static void start() {
+        muster = MusterCluster.startOne(KAFKA.brokers(), SETTINGS);
+    }
+
+    @AfterAll
+    static void stop() {
+        muster.close();
+    }
+
+    @AfterEach
+    void stopInstances() {
+        instances.forEach(KafkaStreams::close);
+    }
+
+    @ParameterizedTest(name = "static: {0}")
+    @ValueSource(booleans = {true, false})
+    void instances_restartedAfterAShutdown_stayUp(boolean isStatic) throws Exception {
+        // Given
+        String id = createInput("shut-down-" + isStatic);
+        List<KafkaStreams> first = startTwo(id, isStatic);
+        failOnce(id);
+        await().until(() -> first.stream().allMatch(instance -> instance.state() == KafkaStreams.State.ERROR));
+        first.forEach(KafkaStreams::close);
+
+        // When
+        List<KafkaStreams> restarted = startTwo(id, isStatic);
+
+        // Then
+        assertThat(restarted).allMatch(instance -> instance.state() == KafkaStreams.State.RUNNING);
+    }
+
+    @Test
+    void staticThread_thatIsReplaced_leavesItsTasksToTheNewOne() throws Exception {
+        // Given
+        String id = createInput("replaced-thread");
+        KafkaStreams instance = start(id, "a", true, StreamThreadExceptionResponse.REPLACE_THREAD);
+        await().until(() -> tasksOf(instance) == PARTITIONS);
+
+        // When
+        failOnce(id);
+
+        // Then
+        await().until(() -> instance.metadataForLocalThreads().stream()
+                .anyMatch(thread -> thread.threadName().endsWith("-2")
+                        && thread.activeTasks().size() == PARTITIONS));
+    }
+
+    @Test
+    void staticInstance_isRefusedBesideALiveOne_andReplacesAKilledOne() throws Exception {
+        String id = createInput("killed-instance");
+        NumberedTopic.create(KAFKA.brokers().bootstrap(), id + "-out", 1, 1);
+        var application =
+                new CountingInstance.Application(muster.bootstrap(), id, id, id + "-out", StreamsConfig.AT_LEAST_ONCE);
+        try (ChildInstance victim = new ChildInstance(application, "pod", stateDir)) {
+            // Given
+            await().until(() -> victim.active().size() == PARTITIONS);
+            try (CountingInstance twin = new CountingInstance(application, "pod", stateDir.resolve("twin"))) {
+                await().until(() -> twin.failure() != null);
+                assertThat(twin.failure()).hasStackTraceContaining(UnreleasedInstanceIdException.class.getName());
+            }
+            assertThat(victim.failure()).isNull();
+
+            // When
+            victim.kill();
+        }
+
+        // Then
+        try (CountingInstance restarted = new CountingInstance(application, "pod", stateDir)) {
+            await().until(() ->
+                    restarted.failure() != null || restarted.active().size() == PARTITIONS);
+            assertThat(restarted.failure()).isNull();
+        }
+    }
+
+    /** Returns once each runs a task. */
+    private List<KafkaStreams> startTwo(String id, boolean isStatic) {
+        List<KafkaStreams> two = List.of(
+                start(id, "a", isStatic, StreamThreadExceptionResponse.SHUTDOWN_APPLICATION),
+                start(id, "b", isStatic, StreamThreadExceptionResponse.SHUTDOWN_APPLICATION));
+        await().until(() -> two.stream().allMatch(instance -> tasksOf(instance) == 1));
+        return two;
+    }
+
+    private KafkaStreams start(String id, String name, boolean isStatic, StreamThreadExceptionResponse onFailure) {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream(id, Consumed.with(Serdes.String(), Serdes.String())).foreach((key, value) -> {
+            if (failsNext.getAndSet(false)) {
+                throw new IllegalStateException("made to fail");
+            }
+        });
+        Properties config = new Properties();
+        config.put(StreamsConfig.APPLICATION_ID_CONFIG, id);
+        config.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, muster.bootstrap());
+        config.put(StreamsConfig.GROUP_PROTOCOL_CONFIG, "streams");
+        config.put(StreamsConfig.STATE_DIR_CONFIG, stateDir.resolve(name).toString());
+        if (isStatic) {
+            config.put(StreamsConfig.consumerPrefix("group.instance.id"), name);
+        }
+        KafkaStreams instance = new KafkaStreams(builder.build(), config);
+        instances.add(instance);
+        instance.setUncaughtExceptionHandler(thrown -> onFailure);
+        instance.start();
+        return instance;
+    }
+
+    private static int tasksOf(KafkaStreams instance) {
+        return instance.state() != KafkaStreams.State.RUNNING
+                ? 0
+                : instance.metadataForLocalThreads().stream()
+                        .mapToInt(thread -> thread.activeTasks().size())
+                        .sum();
+    }
+
+    private void failOnce(String topic) {
+        failsNext.set(true);
+        Map<String, Object> config = Map.of("bootstrap.servers", KAFKA.brokers().bootstrap());
+        try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+            var unused = producer.send(new ProducerRecord<>(topic, "key", "value"));
+        }
+    }
+
+    /** The topic has the application's id as its name, which is returned. */
+    private static String createInput(String id) throws Exception {
+        NumberedTopic.create(KAFKA.brokers().bootstrap(), id, PARTITIONS, 1);
+        return id;
+    }
+
+    private static ConditionFactory await() {
+        return Awaitility.await().atMost(Duration.ofSeconds(60));
+    }
+}
