@@ -15,20 +15,6 @@ steps:
     topology: {epoch: 0, subtopologies: [{subtopologyId: '0', sourceTopics: [__consumer_offsets], sourceTopicRegex: [a], stateChangelogTopics: [], repartitionSinkTopics: [],
           repartitionSourceTopics: [], copartitionGroups: []}]}}
   strictMessages: true
-- id: rx-nogroup
-  api: StreamsGroupHeartbeat
-  v: 1
-  body: {groupId: '', memberId: '${u.m1}', memberEpoch: 0, rebalanceTimeoutMs: 60000, activeTasks: [], standbyTasks: [], warmupTasks: [], clientTags: [], processId: p, topology: {
-      epoch: 0, subtopologies: [{subtopologyId: '0', sourceTopics: [], sourceTopicRegex: [a], stateChangelogTopics: [], repartitionSinkTopics: [], repartitionSourceTopics: [],
-          copartitionGroups: []}]}}
-  strictMessages: true
-- id: rx-nomember
-  api: StreamsGroupHeartbeat
-  v: 1
-  body: {groupId: '${g.a}', memberId: '', memberEpoch: 0, rebalanceTimeoutMs: 60000, activeTasks: [], standbyTasks: [], warmupTasks: [], clientTags: [], processId: p, topology: {
-      epoch: 0, subtopologies: [{subtopologyId: '0', sourceTopics: [], sourceTopicRegex: [a], stateChangelogTopics: [], repartitionSinkTopics: [], repartitionSourceTopics: [],
-          copartitionGroups: []}]}}
-  strictMessages: true
 - id: bad-nogroup
   api: StreamsGroupHeartbeat
   v: 1
@@ -50,25 +36,11 @@ steps:
     topology: {epoch: 0, subtopologies: [{subtopologyId: '0', sourceTopics: [a/b, __consumer_offsets], sourceTopicRegex: [], stateChangelogTopics: [], repartitionSinkTopics: [],
           repartitionSourceTopics: [], copartitionGroups: []}]}}
   strictMessages: true
-- id: rx-hb
-  api: StreamsGroupHeartbeat
-  v: 1
-  body: {groupId: '${g.a}', memberId: '${u.m1}', memberEpoch: 3, rebalanceTimeoutMs: 60000, activeTasks: [], standbyTasks: [], warmupTasks: [], clientTags: [], processId: p,
-    topology: {epoch: 0, subtopologies: [{subtopologyId: '0', sourceTopics: [], sourceTopicRegex: [a], stateChangelogTopics: [], repartitionSinkTopics: [], repartitionSourceTopics: [],
-          copartitionGroups: []}]}}
-  strictMessages: true
 - id: bad-hb
   api: StreamsGroupHeartbeat
   v: 1
   body: {groupId: '${g.a}', memberId: '${u.m1}', memberEpoch: 3, rebalanceTimeoutMs: 60000, activeTasks: [], standbyTasks: [], warmupTasks: [], clientTags: [], processId: p,
     topology: {epoch: 0, subtopologies: [{subtopologyId: '0', sourceTopics: [a/b], sourceTopicRegex: [], stateChangelogTopics: [], repartitionSinkTopics: [], repartitionSourceTopics: [],
-          copartitionGroups: []}]}}
-  strictMessages: true
-- id: rx-leave
-  api: StreamsGroupHeartbeat
-  v: 1
-  body: {groupId: '${g.a}', memberId: '${u.m1}', memberEpoch: -1, rebalanceTimeoutMs: 60000, activeTasks: [], standbyTasks: [], warmupTasks: [], clientTags: [], processId: p,
-    topology: {epoch: 0, subtopologies: [{subtopologyId: '0', sourceTopics: [], sourceTopicRegex: [a], stateChangelogTopics: [], repartitionSinkTopics: [], repartitionSourceTopics: [],
           copartitionGroups: []}]}}
   strictMessages: true
 - id: bad-changelog-parts

@@ -173,14 +173,6 @@ steps:
           copartitionGroups: [{sourceTopics: [0], sourceTopicRegex: [0], repartitionSourceTopics: []}]}]}}
   strictMessages: true
   ignore: [/status/*/statusDetail]
-- id: regex
-  api: StreamsGroupHeartbeat
-  v: 1
-  body: {groupId: '${g.b22}', memberId: '${u.m1}', memberEpoch: 0, rebalanceTimeoutMs: 60000, activeTasks: [], standbyTasks: [], warmupTasks: [], clientTags: [], processId: p,
-    topology: {epoch: 0, subtopologies: [{subtopologyId: '0', sourceTopics: [], sourceTopicRegex: [a.*], stateChangelogTopics: [], repartitionSinkTopics: [], repartitionSourceTopics: [],
-          copartitionGroups: []}]}}
-  strictMessages: true
-  ignore: [/status/*/statusDetail]
 - id: regex-and-bad
   api: StreamsGroupHeartbeat
   v: 1

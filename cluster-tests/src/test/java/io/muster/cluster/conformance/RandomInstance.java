@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /** One instance of a Streams application. */
 final class RandomInstance extends RandomMember {
+    /** Makes the coordinator send the endpoints. */
+    static final int NO_ENDPOINT_EPOCH = -1;
+
     private static final List<String> ROLES = List.of("activeTasks", "standbyTasks", "warmupTasks");
 
     private final RandomTarget target;
@@ -64,6 +67,7 @@ final class RandomInstance extends RandomMember {
     @Override
     ObjectNode full(JsonNode owned) {
         ObjectNode body = heartbeat(owned).put("rebalanceTimeoutMs", REBALANCE_MILLIS);
+        body.put("endpointInformationEpoch", NO_ENDPOINT_EPOCH);
         body.put("processId", processId).put("rackId", rackId).set("clientTags", tags);
         if (port > 0) {
             body.putObject("userEndpoint").put("host", "localhost").put("port", port);
@@ -73,7 +77,7 @@ final class RandomInstance extends RandomMember {
 
     @Override
     ObjectNode asJoining() {
-        ObjectNode body = full(nothing()).put("memberEpoch", 0).put("endpointInformationEpoch", 0);
+        ObjectNode body = full(nothing()).put("memberEpoch", 0);
         return body.set("topology", topology.asJson(target));
     }
 

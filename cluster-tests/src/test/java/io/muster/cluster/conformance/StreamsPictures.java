@@ -73,7 +73,8 @@ final class StreamsPictures {
     }
 
     /**
-     * The answer to a heartbeat.
+     * The answer to a heartbeat. Muster lists a host once and changes the endpoint epoch on other occasions than Kafka, so the hosts are
+     * compared as a set, whenever the member asks for them.
      *
      * @param endpointEpoch that the member knew of
      * @param ignoresShutdown whether SHUTDOWN_APPLICATION is left out
@@ -84,12 +85,13 @@ final class StreamsPictures {
         if (ignoresShutdown) {
             status.remove((int) Status.SHUTDOWN_APPLICATION.code());
         }
-        List<String> endpoints = new ArrayList<>();
-        answer.path("partitionsByUserEndpoint")
-                .forEach(each -> endpoints.add(each.path("userEndpoint").toString()));
-        endpoints.sort(null);
+        TreeSet<String> endpoints = new TreeSet<>();
+        if (endpointEpoch == RandomInstance.NO_ENDPOINT_EPOCH) {
+            answer.path("partitionsByUserEndpoint")
+                    .forEach(each -> endpoints.add(each.path("userEndpoint").toString()));
+        }
         String rest =
-                "member %s, epoch %s, interval %s, lag %s, offsets every %s, status %s, endpoints %s %s, description %s"
+                "member %s, epoch %s, interval %s, lag %s, offsets every %s, status %s, endpoints %s, description %s"
                         .formatted(
                                 target.stable(answer.path("memberId").asText()),
                                 answer.path("memberEpoch").asText(),
@@ -97,7 +99,6 @@ final class StreamsPictures {
                                 answer.path("acceptableRecoveryLag").asText(),
                                 answer.path("taskOffsetIntervalMs").asText(),
                                 status,
-                                answer.path("endpointInformationEpoch").asInt() == endpointEpoch ? "known" : "new",
                                 endpoints,
                                 answer.path("topologyDescriptionRequired").asText());
         return new AnswerSummary(answer.path("errorCode").asText(), told(answer), rest);

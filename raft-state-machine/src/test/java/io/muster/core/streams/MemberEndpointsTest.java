@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.MeteredGroup;
 import io.muster.core.collection.Partitions;
+import io.muster.core.message.Response;
 import io.muster.core.message.Response.EndpointPartitions;
+import io.muster.core.message.StreamsCommand;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.message.StreamsHeartbeat.OffsetReport;
 import io.muster.core.message.StreamsHeartbeat.ProcessDetails;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -30,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What members know of each other's endpoints, when they keep the last list that they received. */
 class MemberEndpointsTest {
+    private static final int STEPS = 200;
     private static final Map<String, Integer> TOPICS = Map.of("a", 6, "b", 6, "c", 3, "rep", 6, "log", 6);
     private static final Topology FIRST = topology(0, subtopology("0", "a", ">rep"), subtopology("1", "*rep", "+log"));
 
@@ -43,33 +47,47 @@ class MemberEndpointsTest {
     }
 
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(ints = {1, 2, 3, 4, 5, 6})
-    void afterEachHeartbeat_theMemberKnowsEachLiveHostOnce_andEachPartitionAtItsReader(int seed) {
+    @ValueSource(ints = {1, 2})
+    void endpoints_whileANewTopologyEpochRolls_areTrueAfterEachHeartbeat(int seed) {
         // Given
+        Topology next = topology(
+                1, subtopology("0", "a", "b", ">rep"), subtopology("1", "*rep", "+log"), subtopology("2", "c"));
+
+        // Then
+        playRandomly(seed, step -> step < STEPS / 2 ? FIRST : next);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(ints = {3, 4, 5, 6})
+    void endpoints_whileTwoVersionsNumberTheirTasksDifferently_areTrueAfterEachHeartbeat(int seed) {
+        // Given
+        Topology shifted = topology(
+                0, subtopology("0", "c"), subtopology("1", "a", "b", ">rep"), subtopology("2", "*rep", "+log"));
+        send(join("m0", FIRST, "host0"));
+        assertThat(group.decide(join("m5", shifted, "host2"))).isInstanceOf(Response.Refused.class);
+        group.decide(new StreamsCommand.ApproveTopology(MeteredGroup.GROUP, 1));
+        send(join("m5", shifted, "host2"));
+
+        // Then
+        playRandomly(seed, step -> step % 2 == 0 ? FIRST : shifted);
+    }
+
+    /** Three hosts of two threads each join, heartbeat and leave. With an odd seed, targets lag behind. */
+    private void playRandomly(int seed, IntFunction<Topology> releaseAtStep) {
         Random random = new Random(seed);
         group.config(GroupConfigs.STREAMS_ASSIGNMENT_INTERVAL, seed % 2 == 0 ? "0" : "1000");
-        List<Topology> releases = List.of(
-                FIRST,
-                topology(
-                        1,
-                        subtopology("0", "a", "b", ">rep"),
-                        subtopology("1", "*rep", "+log"),
-                        subtopology("2", "c")));
-
-        for (int step = 0; step < 200; step++) {
-            // When
-            String id = "m" + random.nextInt(6);
+        for (int step = 0; step < STEPS; step++) {
+            int thread = random.nextInt(6);
+            String id = "m" + thread;
             group.pass(random.nextInt(400));
             if (!application.memberIds().contains(id)) {
-                send(join(id, releases.get(step / 100), "host" + id.charAt(1) / 2));
+                send(join(id, releaseAtStep.apply(step), "host" + thread / 2));
             } else if (random.nextInt(6) == 0) {
                 application.send(StreamsApplication.leave(id));
                 continue;
             } else {
                 send(application.heartbeat(id, OffsetReport.UNCHANGED));
             }
-
-            // Then
             assertIsTrue(Objects.requireNonNull(known.get(id)));
         }
     }
@@ -113,6 +131,7 @@ class MemberEndpointsTest {
                 .ifPresent(endpoints -> known.put(heartbeat.memberId(), endpoints));
     }
 
+    /** Each live host is named once, each topic has all its partitions or none, and each partition is at its reader. */
     private void assertIsTrue(List<EndpointPartitions> endpoints) {
         StreamsGroup streams = StreamsGroup.of(group.group());
         Set<Endpoint> live = streams.members().all().stream()
