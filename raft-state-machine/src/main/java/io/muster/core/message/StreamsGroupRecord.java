@@ -64,7 +64,7 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
      *
      * @param assignedAtMillis when the last target was computed, milliseconds since 1970; 0 if the next one need not wait
      * @param validatedTopologyEpoch epoch of the topology in force if it fits the topics, -1 if it does not
-     * @param topologyInForce the epoch of the topology that tasks are assigned from, which is an older one until the newest is ready;
+     * @param topologyInForce the epoch of the topology that tasks are assigned from, which is an older one until the current one is ready;
      *     -1 before the first member joins
      * @param numStandbyReplicas the number of standby replicas that the group epoch was raised with
      * @param assignmentConfigs other configs of the assignment that the group epoch was raised with, see

@@ -37,7 +37,7 @@ final class InternalTopics {
             return List.of();
         }
         if (configured.missing().isEmpty()) {
-            if (readiness.newest().isReady() && !creation.equals(TopicCreation.IDLE)) {
+            if (readiness.current().isReady() && !creation.equals(TopicCreation.IDLE)) {
                 remember(draft, TopicCreation.IDLE);
             }
             return List.of();

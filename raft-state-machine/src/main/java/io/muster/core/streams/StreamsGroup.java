@@ -129,7 +129,7 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
 
     /** The group's topology. */
     Optional<Topology> topology() {
-        return topologies.newest();
+        return topologies.current();
     }
 
     /** The topology that a member has; the group's if its own is not known. */
@@ -167,10 +167,10 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
                 .toList();
     }
 
-    /** The older topology that stays in force until the newest is ready, provided that a member still uses it. */
+    /** The older topology that stays in force until the current one is ready, provided that a member still uses it. */
     Optional<Topology> olderInForce() {
         int epoch = status.topologyInForce();
-        boolean isOlder = topology().filter(newest -> epoch != newest.epoch()).isPresent();
+        boolean isOlder = topology().filter(current -> epoch != current.epoch()).isPresent();
         return isOlder && members.topologyEpochs().contains(epoch) ? topologies.find(epoch) : Optional.empty();
     }
 

@@ -110,12 +110,12 @@ final class TopologyEpochs implements TopologyRules {
     @Override
     public void note(GroupDraft draft, String memberId) {
         TopologyReadiness readiness = TopologyReadiness.of(draft);
-        int newest = readiness.newest().topology().epoch();
+        int current = readiness.current().topology().epoch();
         String waits =
-                readiness.newest().whyNotReady().map(reason -> ": " + reason).orElse("");
-        String detail = readiness.newest().isReady()
-                ? TopologyUpdates.inForceSince(newest, "")
-                : "topology epoch " + newest + " waits for its topics" + waits;
+                readiness.current().whyNotReady().map(reason -> ": " + reason).orElse("");
+        String detail = readiness.current().isReady()
+                ? TopologyUpdates.inForceSince(current, "")
+                : "topology epoch " + current + " waits for its topics" + waits;
         if (readiness.isUpdating()) {
             detail += "; topology epoch " + readiness.inForce().topology().epoch() + " stays in force";
         }

@@ -12,10 +12,10 @@ import java.util.function.Function;
 /**
  * The readiness of a group's topologies (KIP-1071, "Topology updates").
  *
- * @param newest the group's topology
- * @param inForce the topology that tasks are assigned from, which is an older one until the newest is ready
+ * @param current the group's topology
+ * @param inForce the topology that tasks are assigned from, which is an older one until the current one is ready
  */
-record TopologyReadiness(ConfiguredTopology newest, ConfiguredTopology inForce) {
+record TopologyReadiness(ConfiguredTopology current, ConfiguredTopology inForce) {
     /** The group must have a topology. */
     static TopologyReadiness of(StreamsGroup group, KnownTopics topics) {
         return of(group, topology -> group.configured(topics, topology));
@@ -28,20 +28,22 @@ record TopologyReadiness(ConfiguredTopology newest, ConfiguredTopology inForce) 
     }
 
     private static TopologyReadiness of(StreamsGroup group, Function<Topology, ConfiguredTopology> configure) {
-        ConfiguredTopology newest = configure.apply(group.topology().orElseThrow());
+        ConfiguredTopology current = configure.apply(group.topology().orElseThrow());
         return new TopologyReadiness(
-                newest,
-                newest.isReady() ? newest : group.olderInForce().map(configure).orElse(newest));
+                current,
+                current.isReady()
+                        ? current
+                        : group.olderInForce().map(configure).orElse(current));
     }
 
     /** Whether an older topology is in force because the group's is not ready. */
     boolean isUpdating() {
-        return inForce.topology().epoch() != newest.topology().epoch();
+        return inForce.topology().epoch() != current.topology().epoch();
     }
 
     /**
      * The topology whose status and missing topics a member receives: its own version. A member whose own topology epoch is neither
-     * the newest nor in force receives none.
+     * current nor in force receives none.
      */
     ConfiguredTopology reportedTo(GroupDraft draft, StreamsMember member) {
         StreamsGroup group = StreamsGroup.of(draft);
@@ -49,21 +51,21 @@ record TopologyReadiness(ConfiguredTopology newest, ConfiguredTopology inForce) 
             return group.configured(draft, group.topologyOf(member));
         }
         int topologyEpoch = member.profile().topologyEpoch();
-        if (topologyEpoch == newest.topology().epoch()) {
-            return newest;
+        if (topologyEpoch == current.topology().epoch()) {
+            return current;
         }
-        return topologyEpoch == inForce.topology().epoch() ? inForce : ConfiguredTopology.undecided(newest.topology());
+        return topologyEpoch == inForce.topology().epoch() ? inForce : ConfiguredTopology.undecided(current.topology());
     }
 
     /** What the group waits for, for operators. */
     List<String> describeWaits(StreamsGroup group, KnownTopics topics, LeaderMemory memory) {
         List<String> sentences = new ArrayList<>();
-        addProblem(sentences, newest, memory);
+        addProblem(sentences, current, memory);
         if (isUpdating()) {
             addProblem(sentences, inForce, memory);
             sentences.add("topology epoch " + inForce.topology().epoch()
                     + " stays in force until the topics of topology epoch "
-                    + newest.topology().epoch() + " are ready");
+                    + current.topology().epoch() + " are ready");
         }
         OrphanedTasks.describe(group, inForce, topics).ifPresent(sentences::add);
         return sentences;

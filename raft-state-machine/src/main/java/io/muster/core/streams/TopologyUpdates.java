@@ -25,8 +25,8 @@ final class TopologyUpdates {
             draft.refuse(index, GroupError.NON_EMPTY_GROUP, "The group is not empty.");
             return;
         }
-        Optional<Topology> newest = group.topology();
-        if (newest.isPresent()) {
+        Optional<Topology> current = group.topology();
+        if (current.isPresent()) {
             List.copyOf(group.topologies().byEpoch().keySet())
                     .forEach(epoch -> draft.emit(new TopologyForgotten(epoch)));
             VersionRecords.forgetAll(draft);
@@ -34,7 +34,7 @@ final class TopologyUpdates {
             draft.history(
                     Reason.TOPOLOGY_CHANGED,
                     "",
-                    "topology epoch " + newest.get().epoch()
+                    "topology epoch " + current.get().epoch()
                             + " was reset, the next member brings the group's topology");
         }
         draft.reply(index, new Response.Done());
@@ -46,10 +46,10 @@ final class TopologyUpdates {
         if (!group.topologies().areMany()) {
             return;
         }
-        int newest = group.topology().orElseThrow().epoch();
+        int current = group.topology().orElseThrow().epoch();
         List<Integer> unused = group.topologies().byEpoch().keySet().stream()
                 .filter(epoch ->
-                        epoch != newest && !group.members().topologyEpochs().contains(epoch))
+                        epoch != current && !group.members().topologyEpochs().contains(epoch))
                 .toList();
         unused.forEach(epoch -> draft.emit(new TopologyForgotten(epoch)));
     }

@@ -45,7 +45,7 @@ public record Topologies(
     }
 
     /** The group's topology, which is not the highest epoch after a roll-back; empty before the first join and after a reset. */
-    public Optional<Topology> newest() {
+    public Optional<Topology> current() {
         return byEpoch.isEmpty() ? Optional.empty() : find(versions.current().orElse(byEpoch.lastKey()));
     }
 
