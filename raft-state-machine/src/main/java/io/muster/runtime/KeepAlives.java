@@ -1,5 +1,6 @@
 package io.muster.runtime;
 
+import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberRequest.Connection;
 import io.muster.core.message.Response;
@@ -44,10 +45,15 @@ final class KeepAlives {
     void remember(GroupMailbox mailbox, PendingReplies replies) {
         for (Decision.Reply reply : replies.decision().replies()) {
             PendingCommand pending = replies.commands().get(reply.arrival());
+            if (pending.command() instanceof GroupCommand.ConnectionClosed closed) {
+                mailbox.dropKeepAliveOfOtherConnection(
+                        closed.memberId(), closed.connection().id());
+            }
             if (!(pending.command() instanceof MemberHeartbeat heartbeat)) {
                 continue;
             }
-            mailbox.dropKeepAliveOfOtherConnection(heartbeat);
+            mailbox.dropKeepAliveOfOtherConnection(
+                    heartbeat.memberId(), heartbeat.connection().id());
             if (pending.arrivedAtMillis() < reply.reusableUntilMillis()) {
                 TimerQueue.Armed session = timers.sessionOf(mailbox.groupId(), heartbeat.memberId());
                 MemberHeartbeat kept = heartbeat

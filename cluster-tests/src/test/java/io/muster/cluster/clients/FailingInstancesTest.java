@@ -6,6 +6,7 @@ import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.nodes.MusterCluster;
+import io.muster.cluster.order.GroupConnection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,10 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.UnreleasedInstanceIdException;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
@@ -35,12 +40,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Streams instances that fail or are killed work again at once. Sessions outlast the tests, so none of this waits for one to end. */
+/** Streams instances and static consumers that fail or are killed work again at once. Sessions outlast the tests, so none of this waits for one to end. */
 @Tag("full")
 class FailingInstancesTest {
     private static final int PARTITIONS = 2;
-    private static final String SETTINGS = """
+    private static final String SETTINGS = MusterCluster.NEVER_STALE + """
             coordinator:
+              consumer:
+                heartbeatInterval: 500ms
+                minHeartbeatInterval: 500ms
+                sessionTimeout: 1h
+                maxSessionTimeout: 1h
               streams:
                 heartbeatInterval: 500ms
                 minHeartbeatInterval: 500ms
@@ -133,6 +143,49 @@ class FailingInstancesTest {
                     restarted.failure() != null || restarted.active().size() == PARTITIONS);
             assertThat(restarted.failure()).isNull();
         }
+    }
+
+    /** A consumer has no process id, so it gets a retriable error while the old member could still reconnect. */
+    @Test
+    void staticConsumer_replacesOneThatDoesNotReconnect() throws Exception {
+        String id = createInput("killed-consumer");
+        try (GroupConnection victim = connect(id)) {
+            // Given
+            victim.join(victim.heartbeat("victim", 0, "pod"));
+            assertThat(joinAsTwin(id)).isEqualTo(Errors.UNRELEASED_INSTANCE_ID);
+        }
+        await().until(() -> joinAsTwin(id) != Errors.UNRELEASED_INSTANCE_ID);
+        Map<String, Object> config = Map.of(
+                "bootstrap.servers",
+                muster.bootstrap(),
+                "group.protocol",
+                "consumer",
+                "group.id",
+                id,
+                "group.instance.id",
+                "pod");
+
+        // When
+        try (var restarted = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+            restarted.subscribe(List.of(id));
+
+            // Then
+            await().pollInSameThread().until(() -> {
+                restarted.poll(Duration.ZERO);
+                return restarted.assignment().size() == PARTITIONS;
+            });
+        }
+    }
+
+    private static Errors joinAsTwin(String id) {
+        try (GroupConnection twin = connect(id)) {
+            return GroupConnection.errorOf(
+                    twin.callTogether(twin.heartbeat("twin", 0, "pod")).get(0));
+        }
+    }
+
+    private static GroupConnection connect(String id) {
+        return GroupConnection.open(muster.nodes().get(0).gatewayPort(), id, id, Uuid.ZERO_UUID);
     }
 
     /** Returns once each runs a task. */

@@ -61,7 +61,7 @@ public record GroupConnection(RawKafka raw, String group, String topic, Uuid top
         return heartbeat(member, epoch, null);
     }
 
-    Sending heartbeat(String member, int epoch, @Nullable String instanceId) {
+    public Sending heartbeat(String member, int epoch, @Nullable String instanceId) {
         ConsumerGroupHeartbeatRequestData request = new ConsumerGroupHeartbeatRequestData()
                 .setGroupId(group)
                 .setMemberId(member)
@@ -101,7 +101,7 @@ public record GroupConnection(RawKafka raw, String group, String topic, Uuid top
     }
 
     /** Sends this heartbeat until it is accepted; the member's epoch. */
-    int join(Sending heartbeat) {
+    public int join(Sending heartbeat) {
         ApiMessage answer = Awaitility.await()
                 .atMost(LIMIT)
                 .until(() -> callTogether(heartbeat).get(0), said -> errorOf(said) == Errors.NONE);

@@ -8,7 +8,6 @@ import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
 import io.muster.core.state.GroupMembers;
 import io.muster.core.state.KnownTopics;
-import io.muster.core.state.MemberConnections;
 import io.muster.core.state.TypedGroup;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
@@ -83,7 +82,7 @@ public final class GroupValidation {
         boolean isKnown = group.members()
                 .findOrStatic(heartbeat.memberId(), heartbeat.instanceId())
                 .isPresent();
-        return sizeRefusal(draft, heartbeat.groupType(), isKnown).or(() -> unreleasedRefusal(draft, heartbeat));
+        return sizeRefusal(draft, heartbeat.groupType(), isKnown).or(() -> InstanceIds.refusal(draft, heartbeat));
     }
 
     /** @param isKnown whether the group has the joining member, by its id or its instance id */
@@ -111,24 +110,6 @@ public final class GroupValidation {
                         .filter(KnownTopics.of(draft)::isUnknown)
                         .count())
                 .map(message -> new Refused(GroupError.COORDINATOR_NOT_AVAILABLE, message));
-    }
-
-    /** Whether a static member has left for a while, or seems dead. Kafka knows only the first, and waits for the session to end. */
-    public static boolean hasReleasedInstanceId(GroupDraft draft, GroupMember owner) {
-        return owner.epoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH
-                || MemberConnections.isDisconnected(draft, owner.id());
-    }
-
-    private static Optional<Refused> unreleasedRefusal(GroupDraft draft, MemberHeartbeat heartbeat) {
-        return draft.group()
-                .typed()
-                .findStatic(heartbeat.instanceId())
-                .filter(owner -> !hasReleasedInstanceId(draft, owner) && !owner.isClassic())
-                .map(owner -> new Refused(
-                        GroupError.UNRELEASED_INSTANCE_ID,
-                        "Static member " + heartbeat.memberId() + " with instance id " + heartbeat.instanceId()
-                                + " cannot join the group because the instance id is owned by " + owner.id()
-                                + " member."));
     }
 
     /** Refuses a sender that is not a member, or no longer the one with its instance id. */

@@ -6,6 +6,7 @@ import io.muster.core.message.GroupDescription;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberProfile;
+import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.value.ClassicProfile;
 import io.muster.core.value.MemberAssignments;
 import io.muster.core.value.MemberOrigin;
@@ -44,6 +45,12 @@ public interface GroupMember {
     /** Whether it has exactly what the target of this epoch gives it. */
     default boolean isReconciledTo(int assignmentEpoch) {
         return epoch() == assignmentEpoch && current().hasReached(target());
+    }
+
+    /** Whether the join names this member's process id. Kafka Streams keeps it in a directory that only one process can lock. */
+    default boolean isOfSameProcess(MemberHeartbeat join) {
+        return join instanceof StreamsHeartbeat streams
+                && profile().processId().equals(streams.process().processId());
     }
 
     /** Whether the heartbeat reports owning only a subset of the member's assignment. */

@@ -35,7 +35,7 @@ public record KnownConnections(
      * @param firstUsedAtMillis when its first request arrived
      * @param firstUsedAt the logical time of the decision on that request
      * @param replacedId the connection before it; empty if there was none
-     * @param closed whether its gateway has reported that the client's side closed it
+     * @param closedAtMillis when its gateway reported that the client's side closed it; {@link #OPEN} if it has not
      */
     public record Newest(
             String id,
@@ -43,13 +43,19 @@ public record KnownConnections(
             long firstUsedAtMillis,
             ShardTime firstUsedAt,
             String replacedId,
-            boolean closed) {
-        Newest openedAt(long millis) {
-            return new Newest(id, millis, firstUsedAtMillis, firstUsedAt, replacedId, closed);
+            long closedAtMillis) {
+        static final long OPEN = Long.MAX_VALUE;
+
+        boolean isClosed() {
+            return closedAtMillis != OPEN;
         }
 
-        Newest asClosed() {
-            return new Newest(id, openedAtMillis, firstUsedAtMillis, firstUsedAt, replacedId, true);
+        Newest openedAt(long millis) {
+            return new Newest(id, millis, firstUsedAtMillis, firstUsedAt, replacedId, closedAtMillis);
+        }
+
+        Newest closedAt(long millis) {
+            return new Newest(id, openedAtMillis, firstUsedAtMillis, firstUsedAt, replacedId, millis);
         }
     }
 

@@ -44,32 +44,41 @@ public final class MemberConnections {
 
     /** Whether the member has used a connection that was opened later, or may have; otherwise this is its newest from now on. */
     public static boolean isSuperseded(GroupDraft draft, MemberRequest request, long arrivedAtMillis) {
-        return request.connection().isKnown()
-                && !new MemberConnections(draft, request.connection(), arrivedAtMillis)
-                        .accept(RequestUses.of(draft.group().typed(), request));
+        MemberConnections connections = new MemberConnections(draft, request.connection(), arrivedAtMillis);
+        if (request.connection().isKnown()) {
+            return !connections.accept(RequestUses.of(draft.group().typed(), request));
+        }
+        if (request instanceof MemberHeartbeat heartbeat) {
+            connections.markConnected(heartbeatsOf(heartbeat.memberId()));
+        }
+        return false;
     }
 
     /**
      * Notes that a connection is closed, unless its member is gone or has another one. A leader that knows none takes this one.
      *
      * @param report not {@linkplain #isSuperseded superseded}
-     * @return whether the member {@link #isDisconnected} now, and was not before
+     * @return whether the member is {@linkplain #disconnectedAtMillis disconnected} now, and was not before
      */
     public static boolean markClosed(GroupDraft draft, GroupCommand.ConnectionClosed report, long arrivedAtMillis) {
         return report.connection().isKnown()
                 && draft.findMember(report.memberId()).isPresent()
                 && new MemberConnections(draft, report.connection(), arrivedAtMillis)
-                        .markClosed(new ConnectionUse(report.memberId(), ConnectionUse.HEARTBEATS));
+                        .markClosed(heartbeatsOf(report.memberId()));
     }
 
-    /** Whether this leader was told that the member's client closed its connection, and has had no heartbeat on another one since. */
-    public static boolean isDisconnected(GroupDraft draft, String memberId) {
+    /** When this leader was told that the member's client closed its connection; empty if it was not, or has had a heartbeat since. */
+    public static Optional<Long> disconnectedAtMillis(GroupDraft draft, String memberId) {
         return draft.memory()
                 .connections()
                 .newest()
-                .find(new ConnectionUse(memberId, ConnectionUse.HEARTBEATS))
-                .filter(Newest::closed)
-                .isPresent();
+                .find(heartbeatsOf(memberId))
+                .filter(Newest::isClosed)
+                .map(Newest::closedAtMillis);
+    }
+
+    private static ConnectionUse heartbeatsOf(String memberId) {
+        return new ConnectionUse(memberId, ConnectionUse.HEARTBEATS);
     }
 
     /** Writes the connection of an accepted request to the log, unless it is there, so that the next leader knows it too. */
@@ -125,9 +134,17 @@ public final class MemberConnections {
             becomeNewest(use);
         }
         Optional<Newest> open =
-                known().newest().find(use).filter(newest -> newest.id().equals(connection.id()) && !newest.closed());
-        open.ifPresent(newest -> remember(known().with(use, newest.asClosed())));
+                known().newest().find(use).filter(newest -> newest.id().equals(connection.id()) && !newest.isClosed());
+        open.ifPresent(newest -> remember(known().with(use, newest.closedAt(arrivedAtMillis))));
         return open.isPresent();
+    }
+
+    /** A gateway of an older release names no connection, so its heartbeats do not replace a closed one. */
+    private void markConnected(ConnectionUse use) {
+        known().newest()
+                .find(use)
+                .filter(Newest::isClosed)
+                .ifPresent(newest -> remember(known().with(use, newest.closedAt(Newest.OPEN))));
     }
 
     private boolean accept(RequestUses uses) {
@@ -202,7 +219,9 @@ public final class MemberConnections {
                     .orElse("");
             ShardTime now = draft.context().time();
             remember(known().boundedFor(members)
-                    .with(use, new Newest(connection.id(), openedAtMillis, arrivedAtMillis, now, replacedId, false))
+                    .with(
+                            use,
+                            new Newest(connection.id(), openedAtMillis, arrivedAtMillis, now, replacedId, Newest.OPEN))
                     .announcing(now));
         }
     }

@@ -60,8 +60,9 @@ final class ApplicationShutdown {
     static void endIfObeyed(GroupDraft draft) {
         StreamsMembers members = StreamsGroup.of(draft).members();
         if (!members.exempt().isEmpty() && members.exempt().size() == members.size()) {
+            String requester = StreamsGroup.of(draft).status().shutdownMemberId();
             replaceRequest(draft, "");
-            draft.history(Reason.MEMBER_CHANGED, "", HistoryMessages.SHUTDOWN_IS_OVER);
+            draft.history(Reason.MEMBER_CHANGED, requester, HistoryMessages.SHUTDOWN_IS_OVER);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.muster.core.streams;
 
-import io.muster.core.group.GroupValidation;
+import io.muster.core.group.InstanceIds;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.value.HistoryEntry.Reason;
@@ -22,7 +22,7 @@ final class ReplacedThreads {
     static void onJoin(GroupDraft draft, String memberId) {
         StreamsGroup group = StreamsGroup.of(draft);
         otherThreads(group, group.members().get(memberId)).stream()
-                .filter(other -> GroupValidation.hasReleasedInstanceId(draft, other))
+                .filter(other -> InstanceIds.isAway(draft, other))
                 .findFirst()
                 .ifPresent(failed -> remove(draft, failed));
     }

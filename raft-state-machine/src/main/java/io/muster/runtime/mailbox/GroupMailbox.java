@@ -1,7 +1,6 @@
 package io.muster.runtime.mailbox;
 
 import io.muster.core.claim.ClaimStatus;
-import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.state.Decision;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupWeight;
@@ -183,13 +182,11 @@ public final class GroupMailbox {
         keepAlives.put(last.heartbeat().memberId(), last);
     }
 
-    /** The decision on this heartbeat may have superseded the connection of the member's last keep-alive. */
-    public void dropKeepAliveOfOtherConnection(MemberHeartbeat heartbeat) {
+    /** A decision about this connection may have superseded that of the member's last keep-alive, or marked the member as disconnected. */
+    public void dropKeepAliveOfOtherConnection(String memberId, String connectionId) {
         if (keepAlives != null) {
-            String connectionId = heartbeat.connection().id();
             keepAlives.computeIfPresent(
-                    heartbeat.memberId(),
-                    (id, last) -> last.heartbeat().connection().id().equals(connectionId) ? last : null);
+                    memberId, (id, last) -> last.heartbeat().connection().id().equals(connectionId) ? last : null);
         }
     }
 
