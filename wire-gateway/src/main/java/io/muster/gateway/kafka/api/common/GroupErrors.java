@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.api.common;
 
+import io.muster.core.message.StreamsHeartbeat;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.message.KafkaRequest;
@@ -79,7 +80,7 @@ public final class GroupErrors {
             add(asked.groupId(), asked.memberId(), answer.errorCode(), answer.errorMessage());
         } else if (request instanceof StreamsGroupHeartbeatRequestData asked
                 && response instanceof StreamsGroupHeartbeatResponseData answer) {
-            add(asked.groupId(), asked.memberId(), answer.errorCode(), answer.errorMessage());
+            addOfStreamsHeartbeat(asked, answer);
         } else {
             findInOffsets(request, response);
             findInMembership(request, response);
@@ -210,6 +211,15 @@ public final class GroupErrors {
             answer.results()
                     .forEach(each -> addOfConfig(
                             each.resourceType(), each.resourceName(), each.errorCode(), each.errorMessage()));
+        }
+    }
+
+    /** A fence is how an instance that waited for a classic application is told to join (ADR 15). */
+    private void addOfStreamsHeartbeat(
+            StreamsGroupHeartbeatRequestData asked, StreamsGroupHeartbeatResponseData answer) {
+        if (asked.memberEpoch() != StreamsHeartbeat.WAITING_EPOCH
+                || answer.errorCode() != Errors.FENCED_MEMBER_EPOCH.code()) {
+            add(asked.groupId(), asked.memberId(), answer.errorCode(), answer.errorMessage());
         }
     }
 

@@ -2,6 +2,7 @@ package io.muster.gateway.kafka.api.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.message.StreamsHeartbeat;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -14,6 +15,8 @@ import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +55,17 @@ final class GroupErrorsTest {
                                         .setErrorCode(Errors.NOT_COORDINATOR.code()))));
 
         assertThat(found).containsExactly(new GroupErrors.Found("b", "", Errors.NOT_COORDINATOR, ""));
+    }
+
+    @Test
+    void fence_ofAStreamsInstance_countsUnlessItEndsTheWaitForAClassicApplication() {
+        var fence = new StreamsGroupHeartbeatResponseData().setErrorCode(Errors.FENCED_MEMBER_EPOCH.code());
+        var heartbeat = new StreamsGroupHeartbeatRequestData().setGroupId("g");
+
+        errors.find(heartbeat.setMemberId("waiting").setMemberEpoch(StreamsHeartbeat.WAITING_EPOCH), fence);
+        errors.find(heartbeat.setMemberId("late").setMemberEpoch(3), fence);
+
+        assertThat(found).extracting(GroupErrors.Found::memberId).containsExactly("late");
     }
 
     @Test
