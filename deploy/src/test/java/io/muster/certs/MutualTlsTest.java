@@ -109,6 +109,7 @@ class MutualTlsTest {
                             "ExplainGroup",
                             "ListRefusals",
                             "WhatIf",
+                            "DescribeTopology",
                             "WatchGroup",
                             "WatchCluster",
                             "GroupHistory");
