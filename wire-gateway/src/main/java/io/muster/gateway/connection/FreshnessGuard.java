@@ -36,6 +36,7 @@ public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
     private long unreadSinceNanos;
 
     private boolean clientGone;
+    private boolean goneDuringPause;
     private volatile boolean reset;
 
     /** What serves the connection. */
@@ -81,7 +82,7 @@ public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
         holder = requests;
         clock.addPauseListener(pauseListener);
         var unused = channel.closeFuture().addListener(closed -> {
-            clientGone = true;
+            onClientGone();
             channel.eventLoop().execute(this::checkUntilFinished);
         });
     }
@@ -121,7 +122,7 @@ public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
 
     /** Whether the gateway has neither just been paused nor kept a request waiting, either of which makes a live client hang up. */
     boolean hasKeptUp() {
-        return check() && !clock.isCatchingUp();
+        return check() && !goneDuringPause;
     }
 
     /** Whether a command for the client may be sent to the coordinator now. Any thread. */
@@ -146,10 +147,16 @@ public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
-            clientGone = true;
+            onClientGone();
             checkUntilClosed();
         }
         context.fireUserEventTriggered(event);
+    }
+
+    /** Runs in the poll that finds the end of the connection. The pipeline hears of it later, when the loop may have caught up. */
+    private void onClientGone() {
+        goneDuringPause |= clock.isCatchingUp();
+        clientGone = true;
     }
 
     /** A socket that is not read may hold bytes, too. */
