@@ -6,11 +6,13 @@ import io.muster.core.state.GroupDraft;
 import io.muster.core.value.HistoryEntry.Reason;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
- * Removes the static member of a stream thread that its process has replaced. Kafka Streams appends the thread's number to the instance
+ * Removes the static member of a stream thread that its instance has replaced. Kafka Streams appends the thread's number to the instance
  * id. A failed thread leaves as if it would return, and the new one has another number, so the tasks would wait for the session to end.
- * The leave and the join arrive in either order. A wrong guess costs a rebalance.
+ * The leave and the join arrive in either order. The same happens when that instance restarts and numbers its threads from 1 again,
+ * as after a shutdown, for which Kafka Streams adds a thread. A wrong guess costs a rebalance.
  */
 final class ReplacedThreads {
     /** Threads are numbered from 1, and free numbers are used again. */
@@ -46,10 +48,10 @@ final class ReplacedThreads {
     }
 
     private static void remove(GroupDraft draft, StreamsMember failed) {
-        StreamsGroupEpoch.REMOVAL.remove(draft, List.of(failed), Reason.LEFT, "its process has a new thread");
+        StreamsGroupEpoch.REMOVAL.remove(draft, List.of(failed), Reason.LEFT, "its instance has a new thread");
     }
 
-    /** The members of the same process whose instance ids differ only in the thread's number. */
+    /** The members of the same instance, whose instance ids differ only in the thread's number; the highest first. */
     private static List<StreamsMember> otherThreads(StreamsGroup group, StreamsMember member) {
         String instanceId = member.profile().instanceId();
         int dash = instanceId == null ? -1 : instanceId.lastIndexOf('-');
@@ -58,14 +60,23 @@ final class ReplacedThreads {
         }
         List<StreamsMember> others = new ArrayList<>();
         String prefix = instanceId.substring(0, dash + 1);
-        for (int number = 1; number <= MAX_THREADS; number++) {
+        for (int number = MAX_THREADS; number >= 1; number--) {
             group.members()
                     .findStatic(prefix + number)
                     .filter(other -> !other.id().equals(member.id()))
-                    .filter(other ->
-                            other.profile().processId().equals(member.profile().processId()))
+                    .filter(other -> isNumberedByThread(member)
+                            || other.profile()
+                                    .processId()
+                                    .equals(member.profile().processId()))
                     .ifPresent(others::add);
         }
         return others;
+    }
+
+    /** Whether its client id shows that the end of its instance id is a thread's number. A restart can change the process id. */
+    private static boolean isNumberedByThread(StreamsMember member) {
+        String instanceId = Objects.requireNonNull(member.profile().instanceId());
+        String number = instanceId.substring(instanceId.lastIndexOf('-') + 1);
+        return member.profile().client().clientId().endsWith("-StreamThread-" + number + "-consumer");
     }
 }

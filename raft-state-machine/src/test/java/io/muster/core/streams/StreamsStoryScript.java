@@ -120,7 +120,7 @@ public final class StreamsStoryScript extends StoryScript {
                         options.get("i"),
                         options.get("rack"),
                         timeout(words, options),
-                        new ClientInfo("client", "/10.0.0.1"),
+                        new ClientInfo(options.getOrDefault("client", "client"), "/10.0.0.1"),
                         1),
                 Integer.parseInt(options.getOrDefault("endpoints", "0")),
                 joins ? topologies.get(words.get(2)) : null,
