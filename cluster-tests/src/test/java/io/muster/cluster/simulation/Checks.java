@@ -18,6 +18,7 @@ final class Checks {
     /** What the gateways' connections must go through in a run. */
     enum Reached {
         CONNECTIONS_RESET_AS_STALE,
+        CLOSED_CONNECTIONS_REPORTED,
         REQUESTS_THAT_WAITED_FOR_EARLIER_ONES,
         COMMITS_THAT_SHARED_AN_ADMISSION
     }

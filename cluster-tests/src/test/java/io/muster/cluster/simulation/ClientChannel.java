@@ -137,7 +137,7 @@ final class ClientChannel {
             }
             closed = true;
             socket = null;
-            toGateway.send(() -> accepted.close());
+            toGateway.send(() -> accepted.onHangUp());
             List<Sent> lost = List.copyOf(unanswered);
             unanswered.clear();
             if (established && !lost.isEmpty()) {

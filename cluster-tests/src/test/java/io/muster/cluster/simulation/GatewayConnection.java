@@ -6,6 +6,7 @@ import io.muster.core.message.MemberRequest;
 import io.muster.core.value.ClientInfo;
 import io.muster.core.value.MusterMembers;
 import io.muster.gateway.connection.DrivenFreshness;
+import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ApiDispatcher;
 import io.muster.gateway.kafka.CachedCoordinators;
 import io.muster.gateway.kafka.ClientSession;
@@ -53,6 +54,7 @@ final class GatewayConnection implements ClientSession, ClientUpstream {
     private final ConnectedMember connectedMember = new ConnectedMember();
     private final SimulatedCluster cluster;
     private final ApiDispatcher dispatcher;
+    private final Coordinator coordinator;
     private final SimulatedLoop loop;
     private final Consumer<ApiMessage> toClient;
     private final Runnable closeClient;
@@ -65,20 +67,22 @@ final class GatewayConnection implements ClientSession, ClientUpstream {
     private BrokerSocket upstream;
     private boolean reset;
     private boolean routing;
+    private boolean clientHungUp;
 
     /** Must be made on the gateway's loop. */
     GatewayConnection(
             SimulatedCluster cluster, SimulatedGateway gateway, Consumer<ApiMessage> toClient, Runnable closeClient) {
         this.cluster = cluster;
         this.dispatcher = gateway.dispatcher();
+        this.coordinator = gateway.coordinator();
         this.loop = gateway.loop();
         this.toClient = toClient;
         this.closeClient = closeClient;
         this.freshness = new DrivenFreshness(loop.clock(), this::onClosed, this::onReset);
-        this.offsets = freshness.offsets(gateway.coordinator(), this, loop);
+        this.offsets = freshness.offsets(coordinator, this, loop);
         this.permissions = new Permissions(
                 this, new PermissionRefresh(Duration.ofMinutes(1), loop::nanoTime, () -> 0), PermissionMemory.ofHeap());
-        this.order = new RequestOrder(loop, HEARTBEAT_MAX_WAIT, () -> {});
+        this.order = new RequestOrder(loop, HEARTBEAT_MAX_WAIT, this::reportHangUpIfDone);
         this.cachedCoordinators = new CachedCoordinators(loop.nanoTime());
         this.upstream = new BrokerSocket(cluster, loop::onReadable);
         MemberRequest any = offsets.onThisConnection(new GroupCommand.ShortenSession("", ""));
@@ -100,8 +104,20 @@ final class GatewayConnection implements ClientSession, ClientUpstream {
         });
     }
 
-    void close() {
+    /** The client has closed its socket. */
+    void onHangUp() {
+        clientHungUp = freshness.isOpenAndKeptUp();
         freshness.close();
+        reportHangUpIfDone();
+    }
+
+    private void reportHangUpIfDone() {
+        if (clientHungUp && responses.isEmpty() && order.isEmpty()) {
+            connectedMember.takeReport().ifPresent(report -> {
+                cluster.checks().count(Checks.Reached.CLOSED_CONNECTIONS_REPORTED);
+                var unused = coordinator.submit(offsets.onThisConnection(report), this::isFresh);
+            });
+        }
     }
 
     private void onClosed() {
@@ -127,6 +143,7 @@ final class GatewayConnection implements ClientSession, ClientUpstream {
         while (!responses.isEmpty() && responses.element().isDone()) {
             var unused = responses.remove().thenAccept(toClient);
         }
+        reportHangUpIfDone();
     }
 
     /** One request from its arrival to its response. */
@@ -207,7 +224,7 @@ final class GatewayConnection implements ClientSession, ClientUpstream {
                 } else {
                     requireExpected(failure instanceof CompletionException ? failure.getCause() : failure);
                     response.completeExceptionally(failure);
-                    close();
+                    freshness.close();
                 }
                 sendResponses();
             }));

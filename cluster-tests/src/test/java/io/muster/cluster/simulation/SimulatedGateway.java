@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -82,8 +83,7 @@ final class SimulatedGateway {
                         brokerId -> false),
                 new UpstreamVersions(),
                 partitions -> CompletableFuture.completedFuture(List.of()),
-                (groupId, partitions) ->
-                        CompletableFuture.failedFuture(new UnsupportedOperationException("no lag is read")),
+                (groupId, partitions) -> countUnreadRecords(),
                 topics -> CompletableFuture.failedFuture(new UnsupportedOperationException("no topic is created")),
                 (groupIds, brokerId) -> CompletableFuture.completedFuture(Set.of()),
                 cluster.config());
@@ -104,6 +104,15 @@ final class SimulatedGateway {
     /** @param reset what the client notices when this process ends */
     void onEnd(Runnable reset) {
         socketResets.add(reset);
+    }
+
+    /** The simulation has no records, so the count is drawn. It may take long, or fail. */
+    private CompletableFuture<OptionalLong> countUnreadRecords() {
+        CompletableFuture<OptionalLong> count = new CompletableFuture<>();
+        OptionalLong records = time.chance(20) ? OptionalLong.empty() : OptionalLong.of(time.pick(2));
+        var unused =
+                loop.schedule(Duration.ofMillis(time.chance(20) ? time.pick(4_000) : 5), () -> count.complete(records));
+        return count;
     }
 
     private void dial(String nodeId, ClientResponseObserver<Wire.GatewayFrame, Wire.NodeFrame> observer) {

@@ -66,6 +66,11 @@ public final class DrivenFreshness {
         return freshness.isFresh();
     }
 
+    /** Whether a close that is seen now would be the client's own doing: the gateway has neither closed the socket nor stood still. */
+    public boolean isOpenAndKeptUp() {
+        return channel.isOpen() && freshness.hasKeptUp();
+    }
+
     public void close() {
         var unused = channel.close();
     }
