@@ -67,6 +67,7 @@ public final class CommandCodec {
             case RESET_TOPOLOGY -> new StreamsCommand.ResetTopology(groupId);
             case APPROVE_TOPOLOGY -> new StreamsCommand.ApproveTopology(groupId, message.getApproveTopology());
             case ROLL_BACK_TOPOLOGY -> decode(groupId, message.getRollBackTopology());
+            case ABANDONED_TOPICS_COUNTED -> decode(groupId, message.getAbandonedTopicsCounted());
             case UNREAD_RECORDS_COUNTED -> decode(groupId, message.getUnreadRecordsCounted());
             case REMOVE_MEMBERS -> removeMembers(groupId, message.getRemoveMembers());
             case SHORTEN_SESSION -> new GroupCommand.ShortenSession(groupId, message.getShortenSession());
@@ -137,6 +138,10 @@ public final class CommandCodec {
     private static StreamsCommand decode(String groupId, Wire.RollBackTopology message) {
         return new StreamsCommand.RollBackTopology(
                 groupId, message.hasVersion() ? OptionalInt.of(message.getVersion()) : OptionalInt.empty());
+    }
+
+    private static StreamsCommand decode(String groupId, Wire.AbandonedTopicsCounted message) {
+        return new StreamsCommand.AbandonedTopicsCounted(groupId, message.getTopicsList(), message.getRecords());
     }
 
     private static StreamsCommand decode(String groupId, Wire.UnreadRecordsCounted message) {

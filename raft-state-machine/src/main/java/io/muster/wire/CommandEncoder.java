@@ -89,6 +89,13 @@ record CommandEncoder(Wire.Command.Builder message)
     }
 
     @Override
+    public Wire.Command.Builder on(StreamsCommand.AbandonedTopicsCounted command) {
+        return message.setAbandonedTopicsCounted(Wire.AbandonedTopicsCounted.newBuilder()
+                .addAllTopics(command.topics())
+                .setRecords(command.records()));
+    }
+
+    @Override
     public Wire.Command.Builder on(StreamsCommand.UnreadRecordsCounted command) {
         return message.setUnreadRecordsCounted(Wire.UnreadRecordsCounted.newBuilder()
                 .setVersion(command.version())

@@ -158,6 +158,10 @@ public final class ResponseCodec {
                         TopologyCodec.encodeTopics(answer.followUps().topicsToCreate()))
                 .addAllPatternsToResolve(answer.followUps().patternsToResolve())
                 .setEndOffsetsToRead(ValueCodec.encodeNames(answer.followUps().endOffsetsToRead()));
+        if (!answer.followUps().abandonedToCount().isEmpty()) {
+            message.setAbandonedToCount(
+                    ValueCodec.encodeNames(answer.followUps().abandonedToCount()));
+        }
         answer.status()
                 .forEach(status -> message.addStatus(Wire.StreamsHeartbeatAnswer.StreamsStatus.newBuilder()
                         .setCode(status.code().name())
@@ -196,7 +200,8 @@ public final class ResponseCodec {
                         message.getTopologyDescriptionRequired(),
                         TopologyCodec.decodeTopics(message.getTopicsToCreateList()),
                         ValueCodec.decodeNames(message.getEndOffsetsToRead()),
-                        new TreeSet<>(message.getPatternsToResolveList())));
+                        new TreeSet<>(message.getPatternsToResolveList()),
+                        ValueCodec.decodeNames(message.getAbandonedToCount())));
     }
 
     private static StreamsStatus decode(Wire.StreamsHeartbeatAnswer.StreamsStatus message) {

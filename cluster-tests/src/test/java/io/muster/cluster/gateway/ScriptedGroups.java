@@ -105,6 +105,7 @@ final class ScriptedGroups implements Coordinator {
                 List.of(),
                 null,
                 new Response.EndpointInformation(0, null),
-                new Response.FollowUps(false, List.of(topic), Partitions.none(), Collections.emptySortedSet()));
+                new Response.FollowUps(
+                        false, List.of(topic), Partitions.none(), Collections.emptySortedSet(), Partitions.none()));
     }
 }

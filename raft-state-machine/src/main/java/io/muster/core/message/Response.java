@@ -125,14 +125,16 @@ public sealed interface Response
      * @param topicsToCreate internal topics that the gateway creates on the client's own connection, with final partition counts
      * @param endOffsetsToRead partitions by topic whose ends the gateway reads and reports
      * @param patternsToResolve patterns whose topics the gateway looks up on the client's own connection
+     * @param abandonedToCount partitions by topic that have lost their last reader, whose unread records the gateway counts
      */
     record FollowUps(
             boolean topologyDescriptionRequired,
             List<Topology.InternalTopic> topicsToCreate,
             Partitions<String> endOffsetsToRead,
-            SortedSet<String> patternsToResolve) {
+            SortedSet<String> patternsToResolve,
+            Partitions<String> abandonedToCount) {
         public static final FollowUps NONE =
-                new FollowUps(false, List.of(), Partitions.none(), Collections.emptySortedSet());
+                new FollowUps(false, List.of(), Partitions.none(), Collections.emptySortedSet(), Partitions.none());
     }
 
     /** A status of a Streams group; the code's meaning is Kafka's (kip-1071). */

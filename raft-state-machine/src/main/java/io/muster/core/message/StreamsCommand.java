@@ -13,6 +13,7 @@ public sealed interface StreamsCommand extends Command
                 StreamsCommand.ApproveTopology,
                 StreamsCommand.RollBackTopology,
                 StreamsCommand.UnreadRecordsCounted,
+                StreamsCommand.AbandonedTopicsCounted,
                 StreamsCommand.UpdateTopologyDescription,
                 StreamsCommand.InternalTopicsReported,
                 StreamsCommand.SourcePatternsResolved,
@@ -28,6 +29,8 @@ public sealed interface StreamsCommand extends Command
         T on(RollBackTopology rollBack);
 
         T on(UnreadRecordsCounted counted);
+
+        T on(AbandonedTopicsCounted counted);
 
         T on(UpdateTopologyDescription update);
 
@@ -84,6 +87,23 @@ public sealed interface StreamsCommand extends Command
      */
     record UnreadRecordsCounted(String groupId, int version, long historySequence, long records)
             implements StreamsCommand, GatewayReport {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * The unread records that a gateway found in repartition topics that have lost their last reader.
+     *
+     * @param records -1 if they could not be counted
+     */
+    record AbandonedTopicsCounted(String groupId, List<String> topics, long records)
+            implements StreamsCommand, GatewayReport {
+        public AbandonedTopicsCounted {
+            topics = List.copyOf(topics);
+        }
+
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

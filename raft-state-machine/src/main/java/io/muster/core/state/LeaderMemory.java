@@ -319,6 +319,7 @@ public record LeaderMemory(
      * @param descriptionAskedAtMillis when a member was last asked to describe the topology; {@link #NEVER} if none was
      * @param reading the state of reading changelog end offsets
      * @param justCreated whether the group has had only its first heartbeat; describe shows no partition counts until the second
+     * @param abandonedTopics the partition counts of repartition topics that lost their last reader, until a gateway is asked to count
      */
     public record StreamsMemory(
             TopicCreation creation,
@@ -327,7 +328,8 @@ public record LeaderMemory(
             long descriptionAskedAtMillis,
             EndOffsetReading reading,
             boolean justCreated,
-            CopyProgress progress) {
+            CopyProgress progress,
+            SortedMap<String, Integer> abandonedTopics) {
         public static final StreamsMemory EMPTY = new StreamsMemory(
                 TopicCreation.IDLE,
                 EndpointInformation.NONE,
@@ -335,40 +337,96 @@ public record LeaderMemory(
                 NEVER,
                 EndOffsetReading.IDLE,
                 false,
-                CopyProgress.NONE);
+                CopyProgress.NONE,
+                Collections.emptySortedMap());
 
         public StreamsMemory withCreation(TopicCreation next) {
             return new StreamsMemory(
-                    next, endpoints, delayEndsAtMillis, descriptionAskedAtMillis, reading, justCreated, progress);
+                    next,
+                    endpoints,
+                    delayEndsAtMillis,
+                    descriptionAskedAtMillis,
+                    reading,
+                    justCreated,
+                    progress,
+                    abandonedTopics);
         }
 
         public StreamsMemory withEndpoints(EndpointInformation next) {
             return new StreamsMemory(
-                    creation, next, delayEndsAtMillis, descriptionAskedAtMillis, reading, justCreated, progress);
+                    creation,
+                    next,
+                    delayEndsAtMillis,
+                    descriptionAskedAtMillis,
+                    reading,
+                    justCreated,
+                    progress,
+                    abandonedTopics);
         }
 
         public StreamsMemory withDelayEndsAtMillis(long next) {
             return new StreamsMemory(
-                    creation, endpoints, next, descriptionAskedAtMillis, reading, justCreated, progress);
+                    creation,
+                    endpoints,
+                    next,
+                    descriptionAskedAtMillis,
+                    reading,
+                    justCreated,
+                    progress,
+                    abandonedTopics);
         }
 
         public StreamsMemory withDescriptionAskedAtMillis(long next) {
-            return new StreamsMemory(creation, endpoints, delayEndsAtMillis, next, reading, justCreated, progress);
+            return new StreamsMemory(
+                    creation, endpoints, delayEndsAtMillis, next, reading, justCreated, progress, abandonedTopics);
         }
 
         public StreamsMemory withJustCreated(boolean next) {
             return new StreamsMemory(
-                    creation, endpoints, delayEndsAtMillis, descriptionAskedAtMillis, reading, next, progress);
+                    creation,
+                    endpoints,
+                    delayEndsAtMillis,
+                    descriptionAskedAtMillis,
+                    reading,
+                    next,
+                    progress,
+                    abandonedTopics);
         }
 
         public StreamsMemory withReading(EndOffsetReading next) {
             return new StreamsMemory(
-                    creation, endpoints, delayEndsAtMillis, descriptionAskedAtMillis, next, justCreated, progress);
+                    creation,
+                    endpoints,
+                    delayEndsAtMillis,
+                    descriptionAskedAtMillis,
+                    next,
+                    justCreated,
+                    progress,
+                    abandonedTopics);
         }
 
         public StreamsMemory withProgress(CopyProgress next) {
             return new StreamsMemory(
-                    creation, endpoints, delayEndsAtMillis, descriptionAskedAtMillis, reading, justCreated, next);
+                    creation,
+                    endpoints,
+                    delayEndsAtMillis,
+                    descriptionAskedAtMillis,
+                    reading,
+                    justCreated,
+                    next,
+                    abandonedTopics);
+        }
+
+        public StreamsMemory withAbandonedTopics(SortedMap<String, Integer> next) {
+            return new StreamsMemory(
+                    creation,
+                    endpoints,
+                    delayEndsAtMillis,
+                    descriptionAskedAtMillis,
+                    reading,
+                    justCreated,
+                    progress,
+                    next);
         }
     }
 

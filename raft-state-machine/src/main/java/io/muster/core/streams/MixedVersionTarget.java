@@ -24,7 +24,7 @@ final class MixedVersionTarget {
 
     MixedVersionTarget(AssignorInput input) {
         this.input = input;
-        ranges = new VersionPreferences(input.group(), input.topologies()).narrow(TaskRange.of(input.topologies()));
+        ranges = VersionPreferences.of(input.group(), input.topologies()).narrow(TaskRange.of(input.topologies()));
         for (ConfiguredTopology configured : input.topologies()) {
             int version = configured.topology().epoch();
             numberings.put(version, new VersionNumbering(version, ranges));

@@ -8,13 +8,17 @@ import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.state.KnownTopics;
+import io.muster.core.topology.Topologies;
 import io.muster.core.topology.TopologyDifference;
+import io.muster.core.value.Topology;
 import io.muster.core.value.TopologyVersion;
 import io.muster.core.value.TopologyVersion.UnreadRecords;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -26,17 +30,26 @@ import java.util.stream.IntStream;
  *
  * @param partitionCounts by topic
  * @param isWritten whether a running member's topology writes to one of them
+ * @param undrainable those that the old members would write to until the last of them stops
  */
-record RemovedTopics(SortedMap<String, Integer> partitionCounts, boolean isWritten) {
+record RemovedTopics(SortedMap<String, Integer> partitionCounts, boolean isWritten, SortedSet<String> undrainable) {
     /** How long a count is used, in milliseconds. */
     private static final long COUNT_LIFETIME_MILLIS = 10_000;
 
-    static RemovedTopics of(StreamsGroup group, KnownTopics topics, TopologyDifference difference) {
+    static RemovedTopics of(StreamsGroup group, KnownTopics topics, Topology next, TopologyDifference difference) {
         SortedMap<String, Integer> counts = new TreeMap<>();
         difference.removedRepartitionTopics().stream()
                 .filter(name -> !topics.isAbsent(name))
                 .forEach(name -> counts.put(name, topics.partitions(name)));
-        return new RemovedTopics(counts, !counts.isEmpty() && hasWriter(group, counts.keySet()));
+        if (counts.isEmpty() || !hasWriter(group, counts.keySet())) {
+            return new RemovedTopics(counts, false, Collections.emptySortedSet());
+        }
+        Topologies all = group.topologies();
+        Topology current = all.indexOf(group.topology().orElseThrow()).topology();
+        return new RemovedTopics(
+                counts,
+                true,
+                VersionPreferences.undrainable(current, all.indexOf(next).topology()));
     }
 
     private static boolean hasWriter(StreamsGroup group, Set<String> names) {
@@ -56,10 +69,14 @@ record RemovedTopics(SortedMap<String, Integer> partitionCounts, boolean isWritt
     }
 
     Response countRequest(GroupDraft draft, int number) {
+        return new Response.CountUnreadRecords(number, historySequence(draft), allPartitions(partitionCounts));
+    }
+
+    static Partitions<String> allPartitions(SortedMap<String, Integer> partitionCounts) {
         SortedMap<String, List<Integer>> partitions = new TreeMap<>();
         partitionCounts.forEach((topic, count) ->
                 partitions.put(topic, IntStream.range(0, count).boxed().toList()));
-        return new Response.CountUnreadRecords(number, historySequence(draft), Partitions.copyOf(partitions));
+        return Partitions.copyOf(partitions);
     }
 
     /** A member that joins or returns adds to the history, which makes an earlier count invalid. */
@@ -90,10 +107,15 @@ record RemovedTopics(SortedMap<String, Integer> partitionCounts, boolean isWritt
         if (partitionCounts.isEmpty() || (records == 0 && !isWritten)) {
             return difference;
         }
-        String topics = " in repartition topic " + HistoryMessages.abbreviated(partitionCounts.keySet());
-        String unread = records == UnreadRecords.UNKNOWN
-                ? "any unread records" + topics + ", which could not be counted"
-                : records + (records == 1 ? " unread record" : " unread records") + topics;
-        return difference.withLoss(unread + (isWritten ? ", and what the running members still write there" : ""));
+        String unread = VersionMessages.unread(partitionCounts.keySet(), records);
+        return difference.withLoss(isWritten ? unread + stillWritten() : unread);
+    }
+
+    private String stillWritten() {
+        return undrainable.isEmpty()
+                ? ", and what the running members still write there, if the last old instance stops before it has read them"
+                : ", and what the running members still write there (a roll cannot drain "
+                        + HistoryMessages.abbreviated(undrainable)
+                        + ": the old instances write to it until the last one stops, so pause the input first)";
     }
 }

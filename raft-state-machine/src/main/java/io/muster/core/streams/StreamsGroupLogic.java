@@ -73,6 +73,13 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
             }
 
             @Override
+            public GroupDraft on(StreamsCommand.AbandonedTopicsCounted counted) {
+                AbandonedTopics.onCounted(draft, counted);
+                draft.reply(index, new Response.Done());
+                return draft;
+            }
+
+            @Override
             public GroupDraft on(StreamsCommand.UpdateTopologyDescription update) {
                 TopologyDescriptions.store(draft, index, update);
                 return draft;
@@ -135,6 +142,7 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
 
     @Override
     protected void answerOpen(GroupDraft draft, SortedMap<Integer, Arrival> open, Collection<Arrival> accepted) {
+        AbandonedTopics.watch(draft);
         TopologyUpdates.forgetUnused(draft);
         TopologyRollbacks.watch(draft);
         SourcePatterns.removeStale(draft);

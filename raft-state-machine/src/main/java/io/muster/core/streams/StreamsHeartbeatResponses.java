@@ -127,7 +127,8 @@ final class StreamsHeartbeatResponses {
                         TopologyDescriptions.ask(draft, heartbeat, member),
                         topicsToCreate,
                         endOffsetsToRead(draft),
-                        patternsToResolve(draft)));
+                        patternsToResolve(draft),
+                        AbandonedTopics.request(draft)));
     }
 
     private SortedSet<String> patternsToResolve(GroupDraft draft) {

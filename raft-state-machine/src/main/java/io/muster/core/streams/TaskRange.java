@@ -1,6 +1,7 @@
 package io.muster.core.streams;
 
 import io.muster.core.topology.ConfiguredTopology;
+import io.muster.core.value.Topology;
 import io.muster.core.value.Topology.Subtopology;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,8 +31,20 @@ record TaskRange(String id, int from, int to, SortedMap<Integer, List<Subtopolog
 
     /** Divides all tasks of these ready versions into ranges. */
     static List<TaskRange> of(List<ConfiguredTopology> versions) {
+        return ofParts(parts(versions));
+    }
+
+    /** The same for topologies whose topics may not exist, as if each subtopology had one task. */
+    static List<TaskRange> ofFirstTasks(List<Topology> versions) {
+        return ofParts(versions.stream()
+                .flatMap(version ->
+                        version.subtopologies().stream().map(subtopology -> new Part(version.epoch(), subtopology, 1)))
+                .toList());
+    }
+
+    private static List<TaskRange> ofParts(List<Part> parts) {
         List<TaskRange> ranges = new ArrayList<>();
-        for (List<Part> linked : linked(parts(versions))) {
+        for (List<Part> linked : linked(parts)) {
             SortedSet<Integer> ends = new TreeSet<>();
             linked.forEach(part -> ends.add(part.taskCount()));
             int from = 0;

@@ -100,6 +100,6 @@ public final class TopologyOverview {
             return difference;
         }
         KnownTopics stored = new KnownTopics(TopicCatalogue.EMPTY, group.topicBasis(), false);
-        return RemovedTopics.of(streams, stored, difference).addLoss(difference, later.unread());
+        return RemovedTopics.of(streams, stored, later.topology(), difference).addLoss(difference, later.unread());
     }
 }

@@ -70,7 +70,7 @@ final class TopologyProposals {
 
     private static boolean needsNoApproval(GroupDraft draft, int index, Topology current, Topology sent) {
         TopologyDifference ofTopologies = TopologyComparison.compare(current, sent);
-        RemovedTopics removed = RemovedTopics.of(StreamsGroup.of(draft), KnownTopics.of(draft), ofTopologies);
+        RemovedTopics removed = RemovedTopics.of(StreamsGroup.of(draft), KnownTopics.of(draft), sent, ofTopologies);
         Optional<TopologyVersion> known = VersionRecords.stored(draft).find(sent.epoch());
         if (removed.needsCount(draft, known)) {
             remember(draft, current, sent, ofTopologies);

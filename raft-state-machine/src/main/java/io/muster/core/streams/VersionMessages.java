@@ -7,6 +7,8 @@ import io.muster.core.state.HistoryMessages;
 import io.muster.core.topology.TopologyComparison;
 import io.muster.core.topology.TopologyDifference;
 import io.muster.core.value.Topology;
+import io.muster.core.value.TopologyVersion.UnreadRecords;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -71,6 +73,29 @@ final class VersionMessages {
                         ? ""
                         : "; version " + current.epoch() + " does not read what is left in "
                                 + HistoryMessages.abbreviated(unread));
+    }
+
+    static String abandoned(int number, Collection<String> topics) {
+        return "nobody reads " + repartitionTopic(topics) + " any more; only version " + number
+                + " does, and no member runs it";
+    }
+
+    static String leftBehind(Collection<String> topics, long records) {
+        if (records == 0) {
+            return repartitionTopic(topics) + " was drained";
+        }
+        return unread(topics, records) + ": lost, unless an instance of the version that reads it runs again";
+    }
+
+    /** @param records may be {@link UnreadRecords#UNKNOWN} */
+    static String unread(Collection<String> topics, long records) {
+        return records == UnreadRecords.UNKNOWN
+                ? "any unread records in " + repartitionTopic(topics) + ", which could not be counted"
+                : records + (records == 1 ? " unread record in " : " unread records in ") + repartitionTopic(topics);
+    }
+
+    private static String repartitionTopic(Collection<String> topics) {
+        return "repartition topic " + HistoryMessages.abbreviated(topics);
     }
 
     private static String list(List<String> clauses) {

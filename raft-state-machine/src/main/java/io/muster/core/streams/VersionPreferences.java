@@ -1,6 +1,7 @@
 package io.muster.core.streams;
 
 import io.muster.core.topology.ConfiguredTopology;
+import io.muster.core.value.Topology;
 import io.muster.core.value.Topology.InternalTopic;
 import io.muster.core.value.Topology.Subtopology;
 import java.util.Collections;
@@ -9,7 +10,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -33,8 +36,17 @@ final class VersionPreferences {
     /** The versions that run on at least half of the processes, the leading one first. */
     private final List<Integer> widespread;
 
+    private VersionPreferences(List<Topology> versions, int leading, List<Integer> widespread) {
+        this.leading = leading;
+        this.widespread = widespread;
+        versions.forEach(version -> removed.addAll(repartitionTopics(version.subtopologies())));
+        versions.stream()
+                .filter(version -> version.epoch() == leading)
+                .forEach(version -> removed.removeAll(repartitionTopics(version.subtopologies())));
+    }
+
     /** @param versions the ready versions that have members, ascending; not empty */
-    VersionPreferences(StreamsGroup group, List<ConfiguredTopology> versions) {
+    static VersionPreferences of(StreamsGroup group, List<ConfiguredTopology> versions) {
         Map<Integer, Set<String>> processes = new TreeMap<>();
         versions.forEach(version -> processes.put(version.topology().epoch(), new HashSet<>()));
         for (StreamsMember member : group.members().all()) {
@@ -44,19 +56,30 @@ final class VersionPreferences {
             }
         }
         int current = group.topology().orElseThrow().epoch();
-        leading = processes.containsKey(current) ? current : Collections.max(processes.keySet());
+        int leading = processes.containsKey(current) ? current : Collections.max(processes.keySet());
         int total = processes.values().stream().mapToInt(Set::size).sum();
-        widespread = processes.entrySet().stream()
+        List<Integer> widespread = processes.entrySet().stream()
                 .filter(version -> 2 * version.getValue().size() >= total)
                 .map(Map.Entry::getKey)
                 .sorted((one, other) -> Boolean.compare(other == leading, one == leading))
                 .toList();
-        versions.forEach(
-                version -> removed.addAll(repartitionTopics(version.topology().subtopologies())));
-        versions.stream()
-                .filter(version -> version.topology().epoch() == leading)
-                .forEach(version ->
-                        removed.removeAll(repartitionTopics(version.topology().subtopologies())));
+        return new VersionPreferences(
+                versions.stream().map(ConfiguredTopology::topology).toList(), leading, widespread);
+    }
+
+    /**
+     * The removed repartition topics that still get new input at the end of a roll, because these rules leave their writer with the old
+     * version: it is linked to the topic's reader, or the next version has no counterpart of it.
+     */
+    static SortedSet<String> undrainable(Topology old, Topology next) {
+        List<Topology> both = List.of(old, next);
+        VersionPreferences atTheEnd = new VersionPreferences(both, next.epoch(), List.of(next.epoch()));
+        return atTheEnd.narrow(TaskRange.ofFirstTasks(both)).stream()
+                .flatMap(range -> range.subtopologies(old.epoch()).stream())
+                .filter(subtopology -> !atTheEnd.removed.containsAll(subtopology.allSources()))
+                .flatMap(subtopology -> subtopology.repartitionSinkTopics().stream())
+                .filter(atTheEnd.removed::contains)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** The ranges, each with the versions that may run it. */
@@ -126,7 +149,7 @@ final class VersionPreferences {
                 range.byVersion().values().stream().flatMap(List::stream).toList());
     }
 
-    private static Set<String> repartitionTopics(List<Subtopology> subtopologies) {
+    static Set<String> repartitionTopics(List<Subtopology> subtopologies) {
         return subtopologies.stream()
                 .flatMap(subtopology -> subtopology.repartitionSourceTopics().stream())
                 .map(InternalTopic::name)

@@ -95,6 +95,10 @@ final class StreamsStoryFormat implements StoryText.TypeFormat {
             line.append(", read ends of ")
                     .append(answer.followUps().endOffsetsToRead().byKey());
         }
+        if (!answer.followUps().abandonedToCount().isEmpty()) {
+            line.append(", count the unread records of ")
+                    .append(partitions(answer.followUps().abandonedToCount()));
+        }
         if (!answer.followUps().topicsToCreate().isEmpty()) {
             line.append(", create ")
                     .append(answer.followUps().topicsToCreate().stream()

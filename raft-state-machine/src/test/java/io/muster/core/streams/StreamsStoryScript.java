@@ -59,6 +59,9 @@ public final class StreamsStoryScript extends StoryScript {
                         GroupStory.GROUP,
                         words.stream().skip(1).mapToInt(Integer::parseInt).findFirst());
             case "counted" -> counted(words);
+            case "abandoned" ->
+                new StreamsCommand.AbandonedTopicsCounted(
+                        GroupStory.GROUP, List.of(words.get(1)), Long.parseLong(words.get(2)));
             case "describes" ->
                 new StreamsCommand.UpdateTopologyDescription(
                         GroupStory.GROUP,

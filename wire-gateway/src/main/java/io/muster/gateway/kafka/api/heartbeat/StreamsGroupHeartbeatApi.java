@@ -95,6 +95,9 @@ final class StreamsGroupHeartbeatApi implements Api {
                     .read(answer.followUps().endOffsetsToRead())
                     .thenCompose(ends -> coordinator.submit(new StreamsCommand.EndOffsetsRead(groupId, ends)));
         }
+        if (!answer.followUps().abandonedToCount().isEmpty()) {
+            unreadRecords.countAbandoned(groupId, answer.followUps().abandonedToCount());
+        }
         return answer.followUps().topicsToCreate().isEmpty()
                 ? CompletableFuture.completedFuture(answer)
                 : creation.create(groupId, answer, session);

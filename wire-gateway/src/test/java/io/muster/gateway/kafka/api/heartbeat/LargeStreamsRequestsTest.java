@@ -99,7 +99,8 @@ class LargeStreamsRequestsTest {
                 List.of(),
                 null,
                 new Response.EndpointInformation(0, null),
-                new Response.FollowUps(false, topics, Partitions.none(), Collections.emptySortedSet()));
+                new Response.FollowUps(
+                        false, topics, Partitions.none(), Collections.emptySortedSet(), Partitions.none()));
 
         // When
         new InternalTopicCreation(coordinator, controller)
