@@ -14,12 +14,10 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /**
- * Turns the entries of one shard of a backup into those of a new cluster's store. Groups keep their configs, history, topology and claim.
+ * Turns the entries of one shard of a backup into those of a new cluster's store. Groups keep their configs, history, topology versions and claim.
  * They lose their members, whose epochs and assignments may have moved on since the backup (ADR 13).
  */
 public final class RestoredRecords {
@@ -27,16 +25,6 @@ public final class RestoredRecords {
     public static final int EPOCH_JUMP = 1_000_000;
 
     private static final int MAX_JUMP_TARGET = 2_000_000_000;
-
-    /** The other sections exist only for the sake of members. */
-    private static final Set<Section> KEPT = EnumSet.of(
-            Section.CONFIGS,
-            Section.HISTORY,
-            Section.TOKEN,
-            Section.CLAIM,
-            Section.TOPIC_BASIS,
-            Section.TOPOLOGY,
-            Section.TOPOLOGY_DESCRIPTION);
 
     private final String cause;
     private final Instant now;
@@ -108,13 +96,34 @@ public final class RestoredRecords {
                 Section.ofKey(withinGroup).orElseThrow(() -> new UnknownRecordException("a key of no section"));
         if (section == Section.GROUP) {
             addEmptied(GroupRecordCodec.decode(withinGroup, value), batch);
-        } else if (KEPT.contains(section)) {
+        } else if (outlastsMembers(section)) {
             batch.put(key, value);
         }
         if (section == Section.HISTORY
                 && GroupRecordCodec.decode(withinGroup, value) instanceof CommonRecord.HistoryAppended appended) {
             nextSequence = appended.entry().sequence() + 1;
         }
+    }
+
+    /** Has no default, so that a new section does not compile until it is placed. */
+    private static boolean outlastsMembers(Section section) {
+        return switch (section) {
+            case CONFIGS, HISTORY, TOKEN, CLAIM, TOPIC_BASIS, GROUP, TOPOLOGY, TOPOLOGY_DESCRIPTION, TOPOLOGY_VERSION ->
+                true;
+            case PATTERN,
+                    FORMER_PROCESS,
+                    MIGRATION,
+                    MEMBER,
+                    TASK_OFFSETS,
+                    TARGET,
+                    CURRENT,
+                    COMMIT_CONNECTION,
+                    SESSION_REMAINDER,
+                    SHUTDOWN_EXEMPTION,
+                    FREEZE,
+                    VACANCY,
+                    NEWCOMER -> false;
+        };
     }
 
     /** Adds the group as it is after its last member has left, and a line of history. */

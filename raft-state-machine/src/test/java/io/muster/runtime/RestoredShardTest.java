@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.codec.RestoredRecords;
 import io.muster.core.message.Response;
+import io.muster.core.message.StreamsCommand;
 import io.muster.core.message.StreamsGroupRecord;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.streams.StreamsApplication;
+import io.muster.core.streams.TopologyNotation;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.HistoryEntry;
@@ -57,6 +61,29 @@ final class RestoredShardTest {
 
         assertThat(((Response.Refused) restored.ask(SampleHeartbeats.beat("younger", "m", 4))).error())
                 .isEqualTo(GroupError.GROUP_ID_NOT_FOUND);
+    }
+
+    @Test
+    void groupWithSeveralVersions_takesItsMembersBack_andKeepsItsApprovals() {
+        ShardFixture rolling = new ShardFixture();
+        rolling.lead();
+        rolling.ask(streamsJoin("old", "0(orders)"));
+        rolling.ask(streamsJoin("new", "0(orders) 1(orders)"));
+        rolling.ask(streamsJoin("refused", "7(orders)"));
+        assertThat(rolling.ask(new StreamsCommand.ApproveTopology("g", 2))).isEqualTo(new Response.Done());
+        ShardFixture next = new ShardFixture();
+        next.restoreFrom(rolling);
+        next.lead();
+
+        assertThat(List.of(
+                        next.ask(streamsJoin("old", "0(orders)")),
+                        next.ask(streamsJoin("new", "0(orders) 1(orders)")),
+                        next.ask(streamsJoin("approved", "7(orders)"))))
+                .hasOnlyElementsOfType(Response.StreamsHeartbeatResponse.class);
+    }
+
+    private static StreamsHeartbeat streamsJoin(String memberId, String subtopologies) {
+        return StreamsApplication.join(memberId, TopologyNotation.parse(0, subtopologies));
     }
 
     private static void assertUnknown(Response answer) {
