@@ -1,6 +1,7 @@
 package io.muster.core.assignor.task;
 
 import io.muster.core.assignor.task.MemberSlot.ProcessSlot;
+import io.muster.core.assignor.task.StandbySpread.Moves;
 import io.muster.core.assignor.task.TaskCopies.Copy;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,6 +17,11 @@ import java.util.stream.IntStream;
  * their state is; a process's loss restores nothing ({@link StandbySpread}).
  */
 final class StandbyPlacement {
+    private static final int MAX_PROCESSES_TO_RESTORE_FOR = 32;
+
+    /** Levelling can undo a part of the spread. */
+    private static final int MAX_ROUNDS = 4;
+
     private final TaskPlan plan;
     private final PreviousTarget before;
     private final TaskCopies states;
@@ -51,18 +57,39 @@ final class StandbyPlacement {
             fill(task, lacking[task], this::leastLoaded);
         }
         level();
-        if (new StandbySpread(plan, states, shared).improve()) {
-            level();
+        spread(shared, Moves.FREE);
+    }
+
+    /**
+     * Moves standbys that have caught up, where that saves a start without state. This is for an assignor without warm-ups. It does not pay
+     * with several standbys, which leave few tasks at risk, or with many processes, of which only one is lost next.
+     */
+    void spreadFurther(IntPredicate shared) {
+        boolean moved = copies == 1 && plan.processes.size() <= MAX_PROCESSES_TO_RESTORE_FOR;
+        for (int round = 0; moved && round < MAX_ROUNDS; round++) {
+            moved = spread(shared, Moves.RESTORING);
         }
     }
 
-    /** The tasks that lack a copy, one process's after the other. The least loaded members take turns, which spreads each one's. */
+    private boolean spread(IntPredicate shared, Moves allowed) {
+        boolean moved = new StandbySpread(plan, states, shared, allowed).improve();
+        if (moved) {
+            level();
+        }
+        return moved;
+    }
+
+    /**
+     * The tasks that lack a copy, by process and within it by member. The least loaded members take turns, which spreads each one's. The
+     * sessions of a dead process's members end one by one.
+     */
     private List<Integer> byOwner(int[] lacking) {
+        Comparator<MemberSlot> owners =
+                Comparator.<MemberSlot>comparingInt(slot -> slot.process.index).thenComparingInt(slot -> slot.index);
         return IntStream.range(0, lacking.length)
                 .filter(task -> lacking[task] > 0)
                 .boxed()
-                .sorted(Comparator.comparingInt(
-                        task -> plan.owner(task) == null ? -1 : plan.requireOwner(task).process.index))
+                .sorted(Comparator.comparing(plan::owner, Comparator.nullsFirst(owners)))
                 .toList();
     }
 

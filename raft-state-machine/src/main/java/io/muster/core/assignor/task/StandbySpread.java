@@ -16,11 +16,9 @@ import org.jspecify.annotations.Nullable;
  * shares are still even.
  *
  * <p>It looks for short chains: a standby moves to another member, which passes one of its own on, until one reaches the first member or
- * a less loaded one. No chain makes the loads less even or the tags less diverse, or restores more: it only chooses among the copies that
- * start or move anyway. The search has a budget that is linear in the standbys.
+ * a less loaded one. No chain makes the loads less even or the tags less diverse. The search has a budget that is linear in the standbys.
  */
 final class StandbySpread {
-    private static final int MAX_CHAIN = 4;
     private static final int FREE_TRIES = 30_000;
     private static final int TRIES_PER_STANDBY = 4;
 
@@ -35,6 +33,23 @@ final class StandbySpread {
 
     private static final int COLD = 2;
 
+    /** Which chains are allowed. */
+    enum Moves {
+        /** Those that restore no more: they only choose among the copies that start or move anyway. */
+        FREE(4, 0),
+
+        /** Also a move or a swap of standbys that have caught up. They restore in the background, while their tasks keep running. */
+        RESTORING(2, 2 * COLD);
+
+        private final int maxLength;
+        private final int maxRestores;
+
+        Moves(int maxLength, int maxRestores) {
+            this.maxLength = maxLength;
+            this.maxRestores = maxRestores;
+        }
+    }
+
     /** One of a task's standbys, wherever it is. */
     private record Standby(int task, int place) {}
 
@@ -46,6 +61,7 @@ final class StandbySpread {
     private final TaskPlan plan;
     private final TaskCopies states;
     private final Takeovers takeovers;
+    private final Moves allowed;
 
     /** Those that may move: all but the ones that are about to become active. */
     private final List<Standby> standbys = new ArrayList<>();
@@ -65,7 +81,8 @@ final class StandbySpread {
     private int firstMember;
 
     /** @param shared the tasks that the assignor splits evenly */
-    StandbySpread(TaskPlan plan, TaskCopies states, IntPredicate shared) {
+    StandbySpread(TaskPlan plan, TaskCopies states, IntPredicate shared, Moves allowed) {
+        this.allowed = allowed;
         this.plan = plan;
         this.states = states;
         takeovers = new Takeovers(plan, shared);
@@ -96,7 +113,7 @@ final class StandbySpread {
     boolean improve() {
         boolean moved = false;
         int length = 1;
-        while (length <= MAX_CHAIN && takeovers.cold() > 0 && tries > 0) {
+        while (length <= allowed.maxLength && takeovers.cold() > 0 && tries > 0) {
             int before = takeovers.cold();
             moved |= improve(length);
             length += takeovers.cold() < before ? 0 : 1;
@@ -193,7 +210,7 @@ final class StandbySpread {
                 return false;
             }
             int restores = restoresBefore + restore(move.to().process, task) - restore(move.from().process, task);
-            if (restores > maxRestore * (length - moves.size() - 1)) {
+            if (restores > allowed.maxRestores + maxRestore * (length - moves.size() - 1)) {
                 return false;
             }
             ProcessSlot former = successors[task];
@@ -208,7 +225,7 @@ final class StandbySpread {
         }
 
         private boolean goOn(MemberSlot reached, int restores) {
-            if (restores <= 0 && (reached == origin || reached.load < origin.load)) {
+            if (restores <= allowed.maxRestores && (reached == origin || reached.load < origin.load)) {
                 return true;
             }
             if (reached == origin || moves.size() == length) {

@@ -24,7 +24,9 @@ public final class StickyTaskAssignor implements TaskAssignor {
         PreviousTarget before = new PreviousTarget(plan.table, plan.members);
         TaskCopies copies = new TaskCopies(plan);
         new ActivePlacement(plan, copies, task -> true, before::active).place(ActivePlacement.Surcharge.NONE);
-        new StandbyPlacement(plan, before, copies, tasks.copies()).place(task -> true);
+        StandbyPlacement standbys = new StandbyPlacement(plan, before, copies, tasks.copies());
+        standbys.place(task -> true);
+        standbys.spreadFurther(task -> true);
         return plan.assignment();
     }
 }

@@ -24,7 +24,7 @@ class StandbySpreadTest {
     }
 
     @ParameterizedTest(name = "{0} instances of {1} threads, {2} tasks, {3} standbys")
-    @CsvSource({"3,1,24,1", "4,1,8,1", "4,1,12,1", "4,2,16,1", "4,1,12,2"})
+    @CsvSource({"3,1,24,1", "4,1,8,1", "4,1,12,1", "4,2,16,1", "5,1,20,1", "5,1,30,1", "6,1,24,1", "4,1,12,2"})
     void loss_afterAScaleOutAndARollingRestart_restoresNothing(int instances, int threads, int tasks, int standbys) {
         for (TaskAssignor assignor : ASSIGNORS) {
             SteadyApplication application = new SteadyApplication(assignor, threads, tasks, standbys);
@@ -42,17 +42,25 @@ class StandbySpreadTest {
         }
     }
 
-    /** No more is restored for the sake of the spread, so some histories leave a few tasks at risk. */
-    @ParameterizedTest(name = "{0} instances, {1} tasks")
-    @CsvSource({"5,20", "5,30", "6,24"})
-    void loss_afterALongerScaleOut_restoresLittle(int instances, int tasks) {
-        SteadyApplication application = new SteadyApplication(new StickyTaskAssignor(), 1, tasks, 1);
+    @ParameterizedTest(name = "{0} instances of {1} threads, {2} tasks")
+    @CsvSource({"3,2,24", "4,2,16", "3,4,24"})
+    void loss_ofOneThreadAfterTheOther_restoresNothing(int instances, int threads, int tasks) {
+        SteadyApplication application = new SteadyApplication(new StickyTaskAssignor(), threads, tasks, 1);
 
-        for (int instance = 0; instance < instances; instance++) {
-            application.start(1);
-        }
+        application.start(instances);
 
-        assertThat(application.coldStarts()).isLessThanOrEqualTo(tasks / 8);
+        assertThat(application.stalledTasks()).isZero();
+    }
+
+    /** Only some instances have room for a lost one's tasks, and even loads do not let them hold all standbys. */
+    @ParameterizedTest(name = "{0} instances of {1} threads, {2} tasks")
+    @CsvSource({"4,1,6", "5,1,8", "6,1,20", "5,2,16"})
+    void loss_withUnevenShares_stallsNoTaskIfTheAssignorWarmsUp(int instances, int threads, int tasks) {
+        SteadyApplication application = new SteadyApplication(new HighlyAvailableTaskAssignor(), threads, tasks, 1);
+
+        application.start(instances);
+
+        assertThat(application.stalledTasks()).isZero();
     }
 
     @Test

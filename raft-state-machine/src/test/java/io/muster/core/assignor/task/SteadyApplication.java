@@ -76,6 +76,25 @@ final class SteadyApplication {
         return cold;
     }
 
+    /** Over the loss of each instance, one thread per rebalance: the tasks that would run without state. No copy catches up meanwhile. */
+    int stalledTasks() {
+        int cold = 0;
+        for (String lost : processes()) {
+            SortedMap<String, TaskAssignment> left = new TreeMap<>(assigned);
+            for (int thread = 0; thread < threads; thread++) {
+                left.remove(lost + "/" + thread);
+                left = new TreeMap<>(assignor.assign(tasks(left, assigned)));
+            }
+            for (var last : left.entrySet()) {
+                cold += last.getValue()
+                        .active()
+                        .minus(stateOf(assigned, last.getKey()))
+                        .size();
+            }
+        }
+        return cold;
+    }
+
     private void settle() {
         for (int round = 0; round < 200; round++) {
             SortedMap<String, TaskAssignment> next = assignor.assign(tasks(assigned));
@@ -96,6 +115,10 @@ final class SteadyApplication {
     }
 
     private Tasks tasks(SortedMap<String, TaskAssignment> held) {
+        return tasks(held, held);
+    }
+
+    private Tasks tasks(SortedMap<String, TaskAssignment> held, SortedMap<String, TaskAssignment> caughtUp) {
         TreeMap<String, Member> members = new TreeMap<>();
         held.forEach((id, mine) -> members.put(
                 id,
@@ -104,7 +127,7 @@ final class SteadyApplication {
                         mine,
                         new TreeMap<>(),
                         true,
-                        new LocalState(mine.active(), stateOf(held, id), List.of(), true))));
+                        new LocalState(mine.active(), stateOf(caughtUp, id), List.of(), true))));
         return new Tasks(members, subtopologies, copies);
     }
 
