@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +65,7 @@ final class Deployment implements AutoCloseable {
     private final List<Pod> started = new ArrayList<>();
     private Function<String, Pod.Launcher> launchers = name -> Pod.Launcher.IN_THIS_JVM;
     private boolean isStatic;
+    private int stores = 1;
 
     Deployment(String id, String brokers, Operator operator, Path stateDir)
             throws ExecutionException, InterruptedException, IOException {
@@ -97,6 +97,11 @@ final class Deployment implements AutoCloseable {
     /** Later pods have their name as {@code group.instance.id}. */
     void useStaticMembers() {
         isStatic = true;
+    }
+
+    /** A second store will count from 1 on. */
+    void expectStoreToStartEmpty() {
+        stores++;
     }
 
     /** Starts the pods, and waits until they are settled. Pauses count from then on. */
@@ -254,35 +259,21 @@ final class Deployment implements AutoCloseable {
     void awaitExactCounts() {
         load.pause();
         await("the last round is counted", () -> load.hasReached(load.rounds()));
-        load.assertExact();
+        load.assertExact(stores);
     }
 
     /** Checks the whole deploy, which must have ended with this release and version, and prints its longest pause. */
     void finish(Release release, int version) {
         awaitSettled(release);
         awaitExactCounts();
-        assertOneOwnerAtATime();
+        Tenure.assertOneOwnerAtATime(
+                started.stream().flatMap(pod -> pod.tenures().stream()).toList());
         assertThat(currentVersion()).isEqualTo(version);
         LOG.warn(
                 "{}: {} records counted exactly, longest pause of a partition {} ms",
                 id,
                 load.rounds() * Load.KEYS,
                 load.takeLongestPause().toMillis());
-    }
-
-    /** No two pods read a partition, or wrote a partition of a changelog, at the same time. */
-    private void assertOneOwnerAtATime() {
-        started.stream()
-                .flatMap(pod -> pod.tenures().stream())
-                .sorted(Comparator.comparing(Pod.Tenure::from))
-                .collect(Collectors.groupingBy(Pod.Tenure::partition))
-                .forEach((partition, tenures) -> {
-                    for (int i = 1; i < tenures.size(); i++) {
-                        assertThat(tenures.get(i).from())
-                                .as("%s follows %s", tenures.get(i), tenures.get(i - 1))
-                                .isAfterOrEqualTo(tenures.get(i - 1).to());
-                    }
-                });
     }
 
     private void succeed(String command) {
@@ -303,6 +294,7 @@ final class Deployment implements AutoCloseable {
                                 .isEmpty()));
         try {
             wait.until(condition);
+            LOG.info("{}: {}", id, what);
         } catch (ConditionTimeoutException e) {
             throw new AssertionError(id + ": timed out until " + what + "\n" + diagnosis(), e);
         }

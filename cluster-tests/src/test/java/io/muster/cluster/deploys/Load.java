@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cluster.clients.ReadGaps;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -34,8 +31,6 @@ final class Load implements AutoCloseable {
 
     private static final long ROUND_MILLIS = 50;
 
-    private record Output(int round, int count) {}
-
     private final String brokers;
     private final Release.Topics topics;
     private final KafkaProducer<String, String> producer;
@@ -43,7 +38,7 @@ final class Load implements AutoCloseable {
     private final ScheduledFuture<?> writing;
     private final CompletableFuture<Void> reading;
     private final AtomicInteger rounds = new AtomicInteger();
-    private final Map<String, List<Output>> outputs = new TreeMap<>();
+    private final Counts counts = new Counts(KEYS);
     private final ReadGaps gaps = new ReadGaps();
     private boolean isPaused;
 
@@ -83,40 +78,17 @@ final class Load implements AutoCloseable {
     }
 
     /** Whether every key has an output for each round up to this one. */
-    synchronized boolean hasReached(int round) {
+    boolean hasReached(int round) {
         if (reading.isDone()) {
             reading.join();
         }
         assertThat(writing.isDone()).as("the writer has failed").isFalse();
-        return outputs.size() == KEYS
-                && outputs.values().stream()
-                        .allMatch(ofKey -> ofKey.stream()
-                                        .filter(output -> output.round() <= round)
-                                        .count()
-                                >= round);
+        return counts.hasReached(round);
     }
 
-    /** Every key has each round once, and each count from 1 on once. */
-    synchronized void assertExact() {
-        List<Integer> expected = IntStream.rangeClosed(1, rounds()).boxed().toList();
-        assertThat(outputs).hasSize(KEYS);
-        outputs.forEach((key, ofKey) -> {
-            assertSequence(
-                    "rounds of " + key,
-                    ofKey.stream().map(Output::round).sorted().toList(),
-                    expected);
-            assertSequence(
-                    "counts of " + key,
-                    ofKey.stream().map(Output::count).sorted().toList(),
-                    expected);
-        });
-    }
-
-    private static void assertSequence(String what, List<Integer> actual, List<Integer> expected) {
-        for (int i = 0; i < Math.min(actual.size(), expected.size()); i++) {
-            assertThat(actual.get(i)).as(what).isEqualTo(expected.get(i));
-        }
-        assertThat(actual.size()).as("number of " + what).isEqualTo(expected.size());
+    /** See {@link Counts#assertExact}. */
+    void assertExact(int stores) {
+        counts.assertExact(rounds(), stores);
     }
 
     /** The longest time without committed output of some partition, since the last call. */
@@ -156,10 +128,8 @@ final class Load implements AutoCloseable {
         }
     }
 
-    private synchronized void onOutput(ConsumerRecord<String, String> record) {
-        String[] numbers = record.value().split(":");
-        outputs.computeIfAbsent(record.key(), key -> new ArrayList<>())
-                .add(new Output(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1])));
+    private void onOutput(ConsumerRecord<String, String> record) {
+        counts.add(record.key(), record.value());
         gaps.read(record.partition());
     }
 

@@ -5,22 +5,13 @@ import io.muster.cluster.kafka.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** One run of an instance, from its start to its end. */
 final class Pod {
-    /** A time in which a pod worked on a partition. It ends at {@link Instant#MAX} while it lasts. */
-    record Tenure(String partition, String pod, Instant from, Instant to) {
-        boolean lasts() {
-            return to.equals(Instant.MAX);
-        }
-    }
-
     /** Starts pods in one kind of process. */
     interface Launcher {
         Launcher IN_THIS_JVM = (release, journal, settings) -> {
@@ -85,22 +76,7 @@ final class Pod {
     }
 
     List<Tenure> tenures() {
-        List<Tenure> tenures = new ArrayList<>();
-        Map<String, Instant> open = new TreeMap<>();
-        Instant end = Instant.MAX;
-        for (Journal.Event event : journal.read()) {
-            if (event.kind() == Journal.Kind.OPENED) {
-                open.putIfAbsent(event.detail(), event.time());
-            } else if (event.kind() == Journal.Kind.CLOSED && open.containsKey(event.detail())) {
-                tenures.add(new Tenure(event.detail(), name(), open.remove(event.detail()), event.time()));
-            } else if (event.kind() == Journal.Kind.KILLED) {
-                end = event.time();
-            }
-        }
-        for (Map.Entry<String, Instant> each : open.entrySet()) {
-            tenures.add(new Tenure(each.getKey(), name(), each.getValue(), end));
-        }
-        return tenures;
+        return Tenure.of(name(), journal.read());
     }
 
     /** The partitions that it works on now. */

@@ -175,37 +175,69 @@ abstract class RollingDeployContract {
     }
 
     @Test
-    void renamedStoreAndImpossiblePartitions_areRefusedWhileTheOldPodsGoOn(@TempDir Path stateDir) throws Exception {
-        try (Deployment deployment = begin("refused", stateDir, FIRST, "a", "b")) {
+    void splitSubtopology_onceApproved_movesTheStoreBehindTheNewRepartitionTopic(@TempDir Path stateDir)
+            throws Exception {
+        try (Deployment deployment = begin("split", stateDir, WITHOUT_REPARTITION, "a", "b")) {
+            deployment.stop("a");
+            String refusal = deployment.startRefused("a", FIRST);
+            assertThat(refusal).contains(REFUSED, "is split");
+
+            deployment.approve(refusal);
+            deployment.start("a", FIRST);
+            operator.killLeader();
+            deployment.awaitReady();
+            deployment.roll(FIRST, "b");
+
+            deployment.finish(FIRST, 1);
+        }
+    }
+
+    @Test
+    void renamedStore_onceApproved_startsEmptyAndMissesNoRecord(@TempDir Path stateDir) throws Exception {
+        try (Deployment deployment = begin("renamed", stateDir, FIRST, "a", "b")) {
             Release.Topics topics = deployment.topics();
             deployment.stop("a");
-            assertThat(deployment.startRefused("a", MORE_PARTITIONS))
-                    .contains(REFUSED, topics.repartition())
-                    .doesNotContain("topology approve");
-            operator.killLeader();
-            assertThat(deployment.startRefused("a", RENAMED_STORE))
-                    .contains(REFUSED, topics.changelog("counts"), topics.changelog("totals"), "topology approve");
+            String refusal = deployment.startRefused("a", RENAMED_STORE);
+            assertThat(refusal).contains(REFUSED, topics.changelog("counts"), topics.changelog("totals"));
 
-            deployment.start("a", FIRST);
+            deployment.approve(refusal);
+            deployment.expectStoreToStartEmpty();
+            deployment.start("a", RENAMED_STORE);
+            operator.killLeader();
+            deployment.awaitReady();
+            deployment.roll(RENAMED_STORE, "b");
+
+            deployment.finish(RENAMED_STORE, 1);
+        }
+    }
+
+    @Test
+    void impossiblePartitionCount_isRefusedWhileTheOldPodsGoOn(@TempDir Path stateDir) throws Exception {
+        try (Deployment deployment = begin("impossible", stateDir, FIRST, "a", "b")) {
+            deployment.stop("a");
+            operator.killLeader();
+            assertThat(deployment.startRefused("a", MORE_PARTITIONS))
+                    .contains(REFUSED, deployment.topics().repartition())
+                    .doesNotContain("topology approve");
+
             deployment.finish(FIRST, 0);
         }
     }
 
     @Test
-    void rollback_makesTheOldVersionCurrentAndBarsTheNewOne(@TempDir Path stateDir) throws Exception {
-        try (Deployment deployment = begin("rollback", stateDir, FIRST, "a", "b")) {
-            deployment.roll(EXTENDED, "a", "b");
-            deployment.awaitSettled(EXTENDED);
+    void removedStoreAndSource_roll_untilARollbackBarsThem(@TempDir Path stateDir) throws Exception {
+        try (Deployment deployment = begin("rollback", stateDir, EXTENDED, "a", "b")) {
+            deployment.rollThroughFailOver(FIRST, "a");
+            deployment.roll(FIRST, "b");
+            assertThat(deployment.currentVersion()).isOne();
 
             deployment.rollBack();
             assertThat(deployment.currentVersion()).isZero();
-            deployment.awaitReady();
-            deployment.rollThroughFailOver(FIRST, "a");
-            deployment.roll(FIRST, "b");
-            deployment.awaitSettled(FIRST);
-            assertThat(deployment.startRefused("c", EXTENDED)).contains(REFUSED, "rolled it back");
+            deployment.rollThroughFailOver(EXTENDED, "a");
+            deployment.roll(EXTENDED, "b");
+            assertThat(deployment.startRefused("c", FIRST)).contains(REFUSED, "rolled it back");
 
-            deployment.finish(FIRST, 0);
+            deployment.finish(EXTENDED, 0);
         }
     }
 
