@@ -3,6 +3,7 @@ package io.muster.cluster.deploys;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.apache.kafka.common.serialization.Serdes;
@@ -17,7 +18,7 @@ public final class CountingService {
     private final KafkaStreams streams;
 
     /** @param settings must have the application id, the bootstrap servers and the state directory */
-    CountingService(Release release, Journal journal, Map<String, String> settings) {
+    private CountingService(Release release, Journal journal, Map<String, String> settings) {
         Release.Topics topics = new Release.Topics(settings.get(StreamsConfig.APPLICATION_ID_CONFIG));
         streams = new KafkaStreams(release.topology(topics, journal), config(release, settings));
         streams.setStateListener((state, before) -> journal.write(Journal.Kind.STATE, state.name()));
@@ -28,30 +29,32 @@ public final class CountingService {
         streams.start();
     }
 
-    /** @param args the release, the journal's file, and settings as {@code key=value} */
+    /** See {@link #start}. */
     public static void main(String[] args) {
-        System.out.println(
-                KafkaStreams.class.getProtectionDomain().getCodeSource().getLocation());
+        Runtime.getRuntime().addShutdownHook(new Thread(start(List.of(args))));
+    }
+
+    /**
+     * Returns what stops it.
+     *
+     * @param args the release, the journal's file, and settings as {@code key=value}
+     */
+    public static Runnable start(List<String> args) {
         Map<String, String> settings = new HashMap<>();
-        for (int i = 2; i < args.length; i++) {
-            String[] setting = args[i].split("=", 2);
+        for (String arg : args.subList(2, args.size())) {
+            String[] setting = arg.split("=", 2);
             settings.put(setting[0], setting[1]);
         }
         CountingService service =
-                new CountingService(Release.valueOf(args[0]), new Journal(Path.of(args[1])), settings);
-        Runtime.getRuntime().addShutdownHook(new Thread(service::stop));
-    }
-
-    void stop() {
-        streams.close(CLOSE_LIMIT);
+                new CountingService(Release.valueOf(args.get(0)), new Journal(Path.of(args.get(1))), settings);
+        return () -> service.streams.close(CLOSE_LIMIT);
     }
 
     private static Properties config(Release release, Map<String, String> settings) {
         Properties config = new Properties();
         config.put(StreamsConfig.GROUP_PROTOCOL_CONFIG, "streams");
         config.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
-        config.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, 250);
-        config.put(StreamsConfig.REPARTITION_PURGE_INTERVAL_MS_CONFIG, 2_000);
+        config.put(StreamsConfig.REPARTITION_PURGE_INTERVAL_MS_CONFIG, 5_000);
         config.put(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);
         config.put(StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);
         config.putAll(release.settings());

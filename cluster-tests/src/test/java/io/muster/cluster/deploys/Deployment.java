@@ -42,22 +42,28 @@ final class Deployment implements AutoCloseable {
     static final String SETTINGS = """
             coordinator:
               streams:
-                sessionTimeout: 10s
-                minSessionTimeout: 10s
+                sessionTimeout: 15s
+                minSessionTimeout: 15s
                 heartbeatInterval: 500ms
                 minHeartbeatInterval: 500ms
                 initialRebalanceDelay: 0ms
                 numStandbyReplicas: 1
-                taskOffsetInterval: 1s
+                taskOffsetInterval: 5s
             """;
 
     private static final Logger LOG = LoggerFactory.getLogger(Deployment.class);
     private static final Duration LIMIT = Duration.ofSeconds(Long.getLong("deploys.limitSeconds", 120));
+    private static final long ROUND_MILLIS = 50;
+
+    /** The default with {@code exactly_once_v2}. */
+    private static final long COMMIT_MILLIS = 100;
+
     private static final Pattern APPROVE = Pattern.compile("muster (groups topology approve \\S+ \\d+)");
 
     private final String id;
     private final Operator operator;
     private final Path stateDir;
+    private final int slowdown;
     private final Path journals;
     private final Load load;
     private final Admin admin;
@@ -67,17 +73,22 @@ final class Deployment implements AutoCloseable {
     private boolean isStatic;
     private int stores = 1;
 
-    Deployment(String id, String brokers, Operator operator, Path stateDir)
-            throws ExecutionException, InterruptedException, IOException {
+    /** @param slowdown stretches the time between rounds of input and between commits, for applications that share the machine */
+    Deployment(String id, String brokers, Operator operator, Path stateDir, int slowdown) {
         this.id = id;
         this.operator = operator;
         this.stateDir = stateDir;
-        this.journals = Files.createTempDirectory(
-                Files.createDirectories(Path.of("target", "deploys").toAbsolutePath()), id + "-");
-        for (String topic : List.of(topics().input(), topics().secondInput(), topics().output())) {
-            NumberedTopic.create(brokers, topic, Release.PARTITIONS, 1);
+        this.slowdown = slowdown;
+        try {
+            this.journals = Files.createTempDirectory(
+                    Files.createDirectories(Path.of("target", "deploys").toAbsolutePath()), id + "-");
+            for (String topic : List.of(topics().input(), topics().secondInput(), topics().output())) {
+                NumberedTopic.create(brokers, topic, Release.PARTITIONS, 1);
+            }
+        } catch (IOException | ExecutionException | InterruptedException e) {
+            throw new IllegalStateException("cannot set up " + id, e);
         }
-        this.load = new Load(brokers, topics());
+        this.load = new Load(brokers, topics(), slowdown * ROUND_MILLIS);
         this.admin = Admin.create(Map.of("bootstrap.servers", operator.bootstrap()));
     }
 
@@ -118,7 +129,8 @@ final class Deployment implements AutoCloseable {
         settings.put("application.id", id);
         settings.put("bootstrap.servers", operator.bootstrap());
         settings.put("client.id", id + "-" + name);
-        settings.put("state.dir", stateDir.resolve(name).toString());
+        settings.put("state.dir", stateDir.resolve(id + "-" + name).toString());
+        settings.put("commit.interval.ms", Long.toString(slowdown * COMMIT_MILLIS));
         if (isStatic) {
             settings.put("group.instance.id", name);
         }
@@ -142,8 +154,9 @@ final class Deployment implements AutoCloseable {
         }
     }
 
-    void kill(String name) {
-        pods.remove(name).kill();
+    /** Kills a pod, and Muster's leader right after it. */
+    void killWithLeader(String name) {
+        operator.killLeaderAfter(() -> pods.remove(name).kill());
     }
 
     /** Replaces one pod after the other, each as soon as the previous one is ready and every partition has made progress. */
@@ -157,10 +170,16 @@ final class Deployment implements AutoCloseable {
 
     /** Replaces a pod, and kills Muster's leader while its tasks move. */
     void rollThroughFailOver(Release release, String name) {
-        stop(name);
-        start(name, release);
-        operator.killLeader();
+        operator.killLeaderAfter(() -> {
+            stop(name);
+            start(name, release);
+        });
         awaitReady();
+    }
+
+    /** Starts a pod, and kills Muster's leader while it joins. */
+    void startThroughFailOver(String name, Release release) {
+        operator.killLeaderAfter(() -> start(name, release));
     }
 
     /** Starts a pod that Muster must refuse, and returns what it died of. */
@@ -191,7 +210,7 @@ final class Deployment implements AutoCloseable {
     }
 
     /** What {@code muster groups topology} shows. */
-    JsonNode topology() {
+    private JsonNode topology() {
         try {
             return new ObjectMapper()
                     .readTree(operator.run("groups topology " + id + " -o json").output());
@@ -202,6 +221,10 @@ final class Deployment implements AutoCloseable {
 
     int currentVersion() {
         return topology().required("currentVersion").asInt();
+    }
+
+    void awaitCurrentVersion(int version) {
+        await("version " + version + " is current", () -> describe().topologyEpoch() == version);
     }
 
     /** Waits until all pods run, and then until a record that is written to each partition has been counted. */
@@ -218,17 +241,17 @@ final class Deployment implements AutoCloseable {
                 () -> pods.get(name).partitions().stream().anyMatch(partition -> partition.startsWith(topic)));
     }
 
-    /** Waits until the pod works on nothing but partitions of this topic. */
+    /** Waits until the pod works on all partitions of this topic, and on no other. */
     void awaitReadingOnly(String name, String topic) {
         await(
                 name + " reads only " + topic,
-                () -> pods.get(name).partitions().stream().allMatch(partition -> partition.startsWith(topic)));
+                () -> pods.get(name).partitions().stream().sorted().toList().equals(partitionsOf(topic)));
     }
 
     /** Waits until the group is stable, each partition of the release has a reader, and each store a standby if there are two pods. */
     void awaitSettled(Release release) {
         List<String> partitions = release.sources(topics()).stream()
-                .flatMap(topic -> IntStream.range(0, Release.PARTITIONS).mapToObj(number -> topic + "-" + number))
+                .flatMap(topic -> partitionsOf(topic).stream())
                 .toList();
         await(
                 release + " is settled",
@@ -238,6 +261,10 @@ final class Deployment implements AutoCloseable {
                                 .containsAll(partitions)
                         && isStable());
         awaitReady();
+    }
+
+    private static List<String> partitionsOf(String topic) {
+        return IntStream.range(0, Release.PARTITIONS).mapToObj(number -> topic + "-" + number).toList();
     }
 
     private boolean isStable() throws ExecutionException, InterruptedException {
@@ -281,10 +308,10 @@ final class Deployment implements AutoCloseable {
         assertThat(run.exit()).as(run.output()).isZero();
     }
 
-    void await(String what, Callable<Boolean> condition) {
+    private void await(String what, Callable<Boolean> condition) {
         ConditionFactory wait = Awaitility.await(what)
                 .atMost(LIMIT)
-                .pollInterval(Duration.ofMillis(100))
+                .pollInterval(Duration.ofMillis(200))
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .ignoreException(ExecutionException.class)

@@ -23,13 +23,11 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Feeds an application 400 records a second and follows its committed output, both directly on the brokers. The input comes in
+ * Feeds an application and follows its committed output, both directly on the brokers. The input comes in
  * rounds: one record for each key, whose value is the round's number. A key has the same partition number in every topic.
  */
 final class Load implements AutoCloseable {
     static final int KEYS = 20;
-
-    private static final long ROUND_MILLIS = 50;
 
     private final String brokers;
     private final Release.Topics topics;
@@ -42,11 +40,11 @@ final class Load implements AutoCloseable {
     private final ReadGaps gaps = new ReadGaps();
     private boolean isPaused;
 
-    Load(String brokers, Release.Topics topics) {
+    Load(String brokers, Release.Topics topics, long roundMillis) {
         this.brokers = brokers;
         this.topics = topics;
         this.producer = producer(Map.of());
-        this.writing = threads.scheduleWithFixedDelay(this::write, 0, ROUND_MILLIS, TimeUnit.MILLISECONDS);
+        this.writing = threads.scheduleWithFixedDelay(this::write, 0, roundMillis, TimeUnit.MILLISECONDS);
         this.reading = CompletableFuture.runAsync(this::read, threads);
     }
 

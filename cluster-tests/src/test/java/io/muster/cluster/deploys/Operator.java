@@ -4,17 +4,22 @@ import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.Phaser;
+import org.jspecify.annotations.Nullable;
 
-/** Runs commands on a cluster and kills its leader, for tests that run side by side. At most one node is down. */
+/** Runs commands on a cluster for deploys that run side by side. They share one kill of the leader, because a node's start is expensive. */
 final class Operator {
     private final MusterCluster muster;
-    private final AtomicInteger kills = new AtomicInteger();
-    private List<MusterNode> up;
+    private volatile Phaser deploys = new Phaser();
+    private @Nullable MusterNode killed;
 
     Operator(MusterCluster muster) {
         this.muster = muster;
-        this.up = muster.nodes();
+    }
+
+    /** @param count how many will run side by side, and call {@link #onDeployEnded} */
+    void expectDeploys(int count) {
+        deploys = new Phaser(count);
     }
 
     String bootstrap() {
@@ -23,22 +28,36 @@ final class Operator {
 
     /** @param command what follows {@code muster} */
     synchronized AdminRun run(String command) {
-        return muster.awaitLeader(up).run(command);
+        return muster.awaitLeader(liveNodes()).run(command);
     }
 
-    /** Kills the leader as {@code kill -9} does, and starts it again. Callers that wait for the previous node's start share one kill. */
-    void killLeader() {
-        int before = kills.get();
-        synchronized (this) {
-            if (kills.get() == before) {
-                muster.nodes().forEach(MusterNode::awaitReady);
-                MusterNode leader = muster.awaitLeader(muster.nodes());
-                kills.incrementAndGet();
-                leader.kill();
-                up = muster.others(leader);
-                muster.awaitLeader(up);
-                leader.launch();
-            }
+    /** Waits for the other deploys, so that all take their step together. Then kills the leader as {@code kill -9} does. Once per deploy. */
+    void killLeaderAfter(Runnable step) {
+        deploys.arriveAndAwaitAdvance();
+        step.run();
+        deploys.arriveAndAwaitAdvance();
+        killLeaderOnce();
+    }
+
+    private synchronized void killLeaderOnce() {
+        if (killed == null) {
+            killed = muster.awaitLeader(muster.nodes());
+            killed.kill();
         }
+    }
+
+    void onDeployEnded() {
+        deploys.arriveAndDeregister();
+    }
+
+    synchronized void restartKilledNode() {
+        if (killed != null) {
+            killed.restart();
+            killed = null;
+        }
+    }
+
+    private List<MusterNode> liveNodes() {
+        return killed == null ? muster.nodes() : muster.others(killed);
     }
 }

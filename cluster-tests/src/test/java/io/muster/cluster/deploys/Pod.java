@@ -2,8 +2,6 @@ package io.muster.cluster.deploys;
 
 import io.muster.cluster.clients.StreamsRelease;
 import io.muster.cluster.kafka.ChildProcess;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,27 +12,19 @@ import java.util.Optional;
 final class Pod {
     /** Starts pods in one kind of process. */
     interface Launcher {
-        Launcher IN_THIS_JVM = (release, journal, settings) -> {
-            CountingService service = new CountingService(release, journal, settings);
-            return new Pod(journal, service::stop, service::stop);
-        };
+        Launcher IN_THIS_JVM = (release, journal, settings) ->
+                new Pod(journal, CountingService.start(args(release, journal, settings)));
 
         /** For a pod that will be killed. */
-        Launcher IN_OWN_JVM = (release, journal, settings) ->
-                spawn(System.getProperty("java.class.path"), release, journal, settings);
+        Launcher IN_OWN_JVM = Pod::spawn;
 
         /** The pods {@code a}, {@code b} and {@code c} run Kafka Streams 4.1, 4.2 and 4.3. */
         static Launcher withOlderStreams(String name) {
             StreamsRelease streams = Map.of(
                             "a", StreamsRelease.V4_1, "b", StreamsRelease.V4_2, "c", StreamsRelease.V4_3)
                     .get(name);
-            return (release, journal, settings) -> {
-                try {
-                    return spawn(streams.classPath(), release, journal, settings);
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            };
+            return (release, journal, settings) ->
+                    new Pod(journal, OlderStreams.start(streams, args(release, journal, settings)));
         }
 
         Pod start(Release release, Journal journal, Map<String, String> settings);
@@ -50,17 +40,26 @@ final class Pod {
         this.kill = kill;
     }
 
-    private static Pod spawn(String classPath, Release release, Journal journal, Map<String, String> settings) {
+    private Pod(Journal journal, Runnable stop) {
+        this(journal, stop, stop);
+    }
+
+    private static List<String> args(Release release, Journal journal, Map<String, String> settings) {
+        List<String> args = new ArrayList<>(List.of(release.name(), journal.file().toString()));
+        settings.forEach((key, value) -> args.add(key + "=" + value));
+        return args;
+    }
+
+    private static Pod spawn(Release release, Journal journal, Map<String, String> settings) {
         Path file = journal.file();
-        List<String> mainAndArgs =
-                new ArrayList<>(List.of(CountingService.class.getName(), release.name(), file.toString()));
-        settings.forEach((key, value) -> mainAndArgs.add(key + "=" + value));
+        List<String> mainAndArgs = new ArrayList<>(List.of(CountingService.class.getName()));
+        mainAndArgs.addAll(args(release, journal, settings));
         Path scratch = Path.of(settings.get("state.dir")).getParent();
         ChildProcess process = ChildProcess.start(
                 "pod " + file.getFileName(),
                 file.resolveSibling(file.getFileName() + ".log"),
                 List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + scratch),
-                classPath,
+System.getProperty("java.class.path"),
                 mainAndArgs);
         return new Pod(journal, process::stop, process::kill);
     }

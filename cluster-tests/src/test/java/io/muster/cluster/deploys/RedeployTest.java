@@ -7,120 +7,99 @@ import static io.muster.cluster.deploys.Release.SHIFTED;
 import static io.muster.cluster.deploys.Release.WITHOUT_REPARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.cluster.deploys.Deploys.Deploy;
+import java.util.List;
+import org.apache.kafka.clients.producer.Producer;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.nodes.MusterCluster;
 import java.nio.file.Path;
-import org.apache.kafka.clients.producer.Producer;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The other ways to deploy a release, on Kafka 3.9: by stop and start, with static members, and with Kafka Streams 4.1 to 4.3. */
 @Tag("full")
-@Execution(ExecutionMode.CONCURRENT)
 class RedeployTest {
     @RegisterExtension
     static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.of(KafkaVersion.V3_9));
 
-    private static MusterCluster muster;
+    @AutoClose
+    private final MusterCluster muster = MusterCluster.startOne(KAFKA.brokers(), Deployment.SETTINGS);
 
-    @TempDir
-    Path stateDir;
-
-    @BeforeAll
-    static void start() {
-        muster = MusterCluster.startOne(KAFKA.brokers(), Deployment.SETTINGS);
+    @TestFactory
+    Stream<DynamicTest> deploys(@TempDir Path stateDir) {
+        return new Deploys("redeploy", KAFKA.brokers(), muster, stateDir).sideBySide(List.of(
+ new Deploy("stop-start", RedeployTest::stopAndStart_withASettingThenAStoreAndBack_goesOnFromTheOldCounts),
+ new Deploy("unread", RedeployTest::stopAndStart_withoutARepartitionTopic_countsItsUnreadRecords),
+ new Deploy("static", RedeployTest::staticMembers_throughASettingAStoreAndShiftedIds_goOnFromTheOldCounts),
+ new Deploy("older", RedeployTest::addedStore_rollsPodByPod).withOlderStreams()));
     }
 
-    @AfterAll
-    static void stop() {
-        muster.close();
+    private static void stopAndStart_withASettingThenAStoreAndBack_goesOnFromTheOldCounts(Deployment deployment) {
+        deployment.begin(FIRST, "a");
+
+        deployment.roll(OTHER_TOPIC_CONFIGS, "a");
+        assertThat(deployment.currentVersion()).isZero();
+        deployment.roll(EXTENDED, "a");
+        deployment.awaitSettled(EXTENDED);
+        assertThat(deployment.currentVersion()).isOne();
+        deployment.roll(FIRST, "a");
+        deployment.awaitCurrentVersion(0);
+
+        deployment.finish(FIRST, 0);
     }
 
-    @Test
-    void stopAndStart_withASettingThenAStoreAndBack_goesOnFromTheOldCounts() throws Exception {
-        try (Deployment deployment = deployment("redeploy-stop-start")) {
-            deployment.begin(FIRST, "a");
-
-            deployment.roll(OTHER_TOPIC_CONFIGS, "a");
-            assertThat(deployment.currentVersion()).isZero();
-            deployment.roll(EXTENDED, "a");
-            deployment.awaitSettled(EXTENDED);
-            assertThat(deployment.currentVersion()).isOne();
-            deployment.roll(FIRST, "a");
-
-            deployment.await("the group goes back", () -> deployment.currentVersion() == 0);
-            deployment.finish(FIRST, 0);
+    private static void stopAndStart_withoutARepartitionTopic_countsItsUnreadRecords(Deployment deployment) {
+        // Given one unread round, and the markers of transactions
+        deployment.begin(FIRST, "a");
+        deployment.awaitExactCounts();
+        deployment.stop("a");
+        try (Producer<String, String> writer = deployment.load().beginRepartitionedRound()) {
+            writer.commitTransaction();
         }
+
+        String refusal = deployment.startRefused("a", WITHOUT_REPARTITION);
+        assertThat(refusal).contains(deployment.topics().repartition(), " " + Load.KEYS + " unread record");
+
+        // When the old release has read them
+        deployment.start("a", FIRST);
+        deployment.awaitExactCounts();
+        deployment.stop("a");
+        String afterDraining = deployment.startRefused("a", WITHOUT_REPARTITION);
+        assertThat(afterDraining).doesNotContain("unread record");
+        deployment.approve(afterDraining);
+        deployment.start("a", WITHOUT_REPARTITION);
+        deployment.load().resume();
+
+        deployment.finish(WITHOUT_REPARTITION, 1);
     }
 
-    @Test
-    void stopAndStart_withoutARepartitionTopic_countsItsUnreadRecords() throws Exception {
-        try (Deployment deployment = deployment("redeploy-unread")) {
-            // Given one unread round, and the markers of transactions
-            deployment.begin(FIRST, "a");
-            deployment.awaitExactCounts();
-            deployment.stop("a");
-            try (Producer<String, String> writer = deployment.load().beginRepartitionedRound()) {
-                writer.commitTransaction();
-            }
+    private static void staticMembers_throughASettingAStoreAndShiftedIds_goOnFromTheOldCounts(Deployment deployment) {
+        deployment.useStaticMembers();
+        deployment.begin(FIRST, "a", "b");
 
-            String refusal = deployment.startRefused("a", WITHOUT_REPARTITION);
-            assertThat(refusal).contains(deployment.topics().repartition(), " " + Load.KEYS + " unread record");
+        deployment.roll(OTHER_TOPIC_CONFIGS, "a");
+        deployment.roll(EXTENDED, "a", "b");
+        deployment.stop("a");
+        deployment.approve(deployment.startRefused("a", SHIFTED));
+        deployment.start("a", SHIFTED);
+        deployment.awaitReady();
+        deployment.roll(SHIFTED, "b");
 
-            // When the old release has read them
-            deployment.start("a", FIRST);
-            deployment.awaitExactCounts();
-            deployment.stop("a");
-            String afterDraining = deployment.startRefused("a", WITHOUT_REPARTITION);
-            assertThat(afterDraining).doesNotContain("unread record");
-            deployment.approve(afterDraining);
-            deployment.start("a", WITHOUT_REPARTITION);
-            deployment.load().resume();
-
-            deployment.finish(WITHOUT_REPARTITION, 1);
-        }
+        deployment.finish(SHIFTED, 2);
     }
 
-    @Test
-    void staticMembers_throughASettingAStoreAndShiftedIds_goOnFromTheOldCounts() throws Exception {
-        try (Deployment deployment = deployment("redeploy-static")) {
-            deployment.useStaticMembers();
-            deployment.begin(FIRST, "a", "b");
+    private static void addedStore_rollsPodByPod(Deployment deployment) {
+        deployment.begin(FIRST, "a", "b", "c");
 
-            deployment.roll(OTHER_TOPIC_CONFIGS, "a");
-            deployment.roll(EXTENDED, "a", "b");
-            deployment.awaitSettled(EXTENDED);
-            deployment.stop("a");
-            deployment.approve(deployment.startRefused("a", SHIFTED));
-            deployment.start("a", SHIFTED);
-            deployment.awaitReady();
-            deployment.roll(SHIFTED, "b");
+        deployment.roll(EXTENDED, "a", "b", "c");
 
-            deployment.finish(SHIFTED, 2);
-        }
-    }
-
-    @Test
-    void olderStreams_withAnAddedStore_rollsPodByPod() throws Exception {
-        try (Deployment deployment = deployment("redeploy-older-streams")) {
-            deployment.launchWith(Pod.Launcher::withOlderStreams);
-            deployment.begin(FIRST, "a", "b", "c");
-
-            deployment.roll(EXTENDED, "a", "b", "c");
-
-            deployment.finish(EXTENDED, 1);
-        }
-    }
-
-    private Deployment deployment(String id) throws Exception {
-        return new Deployment(id, KAFKA.brokers().bootstrap(), new Operator(muster), stateDir);
+        deployment.finish(EXTENDED, 1);
     }
 }

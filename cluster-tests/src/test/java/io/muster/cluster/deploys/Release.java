@@ -40,7 +40,7 @@ enum Release {
     static final int PARTITIONS = 3;
     static final String FAULT = "a bug in the new release";
 
-    private static final int RECORDS_BEFORE_FAULT = 50;
+    private static final int RECORDS_BEFORE_FAULT = 20;
 
     /** Has the names of one application's topics. */
     record Topics(String applicationId) {

@@ -1,25 +1,30 @@
 package io.muster.cluster.deploys;
 
-import io.muster.cluster.kafka.KafkaBrokers;
+import io.muster.cluster.deploys.Deploys.Deploy;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.nodes.MusterCluster;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
-/** The pods run Kafka Streams 4.1, 4.2 and 4.3, each in a JVM of its own. Needs {@code -Pfull} too, for their jars. */
+/** The pods run Kafka Streams 4.1, 4.2 and 4.3. Needs {@code -Pfull} too, for their jars. */
 @Tag("soak")
-class RollingDeployOfOlderStreamsTest extends RollingDeployContract {
+class RollingDeployOfOlderStreamsTest {
     @RegisterExtension
     static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
 
-    @Override
-    KafkaBrokers brokers() {
-        return KAFKA.brokers();
-    }
+    @AutoClose
+    private final MusterCluster muster = MusterCluster.start(KAFKA.brokers(), Deployment.SETTINGS);
 
-    @Override
-    Pod.Launcher launcher(String name) {
-        return Pod.Launcher.withOlderStreams(name);
+    @TestFactory
+    Stream<DynamicTest> deploys(@TempDir Path stateDir) {
+        return new Deploys("rolling-older", KAFKA.brokers(), muster, stateDir).sideBySide(RollingDeploys.ALL.stream().map(Deploy::withOlderStreams).toList());
     }
 }

@@ -1,20 +1,30 @@
 package io.muster.cluster.deploys;
 
-import io.muster.cluster.kafka.KafkaBrokers;
+
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.nodes.MusterCluster;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Kafka Streams 4.4 on Kafka 3.9. One deploy runs at a time, so its pause is its own. */
+/** Kafka Streams 4.4 on Kafka 3.9. The pauses in docs/performance.md are from here. */
 @Tag("soak")
-class RollingDeployOnKafka39Test extends RollingDeployContract {
+class RollingDeployOnKafka39Test {
     @RegisterExtension
     static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.of(KafkaVersion.V3_9));
 
-    @Override
-    KafkaBrokers brokers() {
-        return KAFKA.brokers();
+    @AutoClose
+    private final MusterCluster muster = MusterCluster.start(KAFKA.brokers(), Deployment.SETTINGS);
+
+    @TestFactory
+    Stream<DynamicTest> deploys(@TempDir Path stateDir) {
+        return new Deploys("rolling-alone", KAFKA.brokers(), muster, stateDir).oneAtATime(RollingDeploys.ALL);
     }
 }

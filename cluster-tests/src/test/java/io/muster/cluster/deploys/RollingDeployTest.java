@@ -1,23 +1,30 @@
 package io.muster.cluster.deploys;
 
-import io.muster.cluster.kafka.KafkaBrokers;
+
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.nodes.MusterCluster;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Kafka Streams 4.4 on Kafka 4.4. The deploys run side by side, so each also meets the others' fail-overs. */
+/** Kafka Streams 4.4 on Kafka 4.4. */
 @Tag("full")
-@Execution(ExecutionMode.CONCURRENT)
-class RollingDeployTest extends RollingDeployContract {
+class RollingDeployTest {
     @RegisterExtension
     static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
 
-    @Override
-    KafkaBrokers brokers() {
-        return KAFKA.brokers();
+    @AutoClose
+    private final MusterCluster muster = MusterCluster.start(KAFKA.brokers(), Deployment.SETTINGS);
+
+    @TestFactory
+    Stream<DynamicTest> deploys(@TempDir Path stateDir) {
+        return new Deploys("rolling", KAFKA.brokers(), muster, stateDir).sideBySide(RollingDeploys.ALL);
     }
 }
