@@ -264,7 +264,9 @@ final class Deployment implements AutoCloseable {
     }
 
     private static List<String> partitionsOf(String topic) {
-        return IntStream.range(0, Release.PARTITIONS).mapToObj(number -> topic + "-" + number).toList();
+        return IntStream.range(0, Release.PARTITIONS)
+                .mapToObj(number -> topic + "-" + number)
+                .toList();
     }
 
     private boolean isStable() throws ExecutionException, InterruptedException {

@@ -10,6 +10,8 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes a test of each deploy. {@code -Ddeploys.only=REGEX} chooses some by their names.
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.DynamicTest;
  * @param prefix sets the application ids apart from those of other classes that share the brokers
  */
 record Deploys(String prefix, KafkaBrokers brokers, MusterCluster muster, Path stateDir) {
+    private static final Logger LOG = LoggerFactory.getLogger(Deploys.class);
     private static final String ONLY = System.getProperty("deploys.only", ".*");
 
     record Deploy(String name, Consumer<Deployment> steps) {
@@ -43,7 +46,7 @@ record Deploys(String prefix, KafkaBrokers brokers, MusterCluster muster, Path s
     Stream<DynamicTest> sideBySide(List<Deploy> deploys) {
         List<Deploy> chosen = chosen(deploys);
         Operator operator = new Operator(muster);
- operator.expectDeploys(chosen.size());
+        operator.expectDeploys(chosen.size());
         return chosen.stream()
                 .map(deploy -> {
                     FutureTask<Void> result = new FutureTask<>(() -> run(deploy, operator, chosen.size()), null);
@@ -62,6 +65,9 @@ record Deploys(String prefix, KafkaBrokers brokers, MusterCluster muster, Path s
         String id = prefix + "-" + deploy.name();
         try (Deployment deployment = new Deployment(id, brokers.bootstrap(), operator, stateDir, slowdown)) {
             deploy.steps().accept(deployment);
+        } catch (RuntimeException | AssertionError e) {
+            LOG.error("{} failed", id, e);
+            throw e;
         } finally {
             operator.onDeployEnded();
         }

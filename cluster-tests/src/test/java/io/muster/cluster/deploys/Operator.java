@@ -11,10 +11,12 @@ import org.jspecify.annotations.Nullable;
 final class Operator {
     private final MusterCluster muster;
     private volatile Phaser deploys = new Phaser();
+    private List<MusterNode> liveNodes;
     private @Nullable MusterNode killed;
 
     Operator(MusterCluster muster) {
         this.muster = muster;
+        this.liveNodes = muster.nodes();
     }
 
     /** @param count how many will run side by side, and call {@link #onDeployEnded} */
@@ -28,11 +30,12 @@ final class Operator {
 
     /** @param command what follows {@code muster} */
     synchronized AdminRun run(String command) {
-        return muster.awaitLeader(liveNodes()).run(command);
+        return muster.awaitLeader(liveNodes).run(command);
     }
 
     /** Waits for the other deploys, so that all take their step together. Then kills the leader as {@code kill -9} does. Once per deploy. */
     void killLeaderAfter(Runnable step) {
+        muster.nodes().forEach(MusterNode::awaitReady);
         deploys.arriveAndAwaitAdvance();
         step.run();
         deploys.arriveAndAwaitAdvance();
@@ -43,6 +46,7 @@ final class Operator {
         if (killed == null) {
             killed = muster.awaitLeader(muster.nodes());
             killed.kill();
+            liveNodes = muster.others(killed);
         }
     }
 
@@ -50,14 +54,11 @@ final class Operator {
         deploys.arriveAndDeregister();
     }
 
+    /** Returns before it is ready. */
     synchronized void restartKilledNode() {
         if (killed != null) {
-            killed.restart();
+            killed.launch();
             killed = null;
         }
-    }
-
-    private List<MusterNode> liveNodes() {
-        return killed == null ? muster.nodes() : muster.others(killed);
     }
 }

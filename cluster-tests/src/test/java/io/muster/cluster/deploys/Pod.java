@@ -45,7 +45,8 @@ final class Pod {
     }
 
     private static List<String> args(Release release, Journal journal, Map<String, String> settings) {
-        List<String> args = new ArrayList<>(List.of(release.name(), journal.file().toString()));
+        List<String> args =
+                new ArrayList<>(List.of(release.name(), journal.file().toString()));
         settings.forEach((key, value) -> args.add(key + "=" + value));
         return args;
     }
@@ -59,7 +60,7 @@ final class Pod {
                 "pod " + file.getFileName(),
                 file.resolveSibling(file.getFileName() + ".log"),
                 List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + scratch),
-System.getProperty("java.class.path"),
+                System.getProperty("java.class.path"),
                 mainAndArgs);
         return new Pod(journal, process::stop, process::kill);
     }

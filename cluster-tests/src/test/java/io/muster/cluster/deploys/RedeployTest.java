@@ -8,14 +8,14 @@ import static io.muster.cluster.deploys.Release.WITHOUT_REPARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cluster.deploys.Deploys.Deploy;
-import java.util.List;
-import org.apache.kafka.clients.producer.Producer;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.nodes.MusterCluster;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.Producer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -34,11 +34,17 @@ class RedeployTest {
 
     @TestFactory
     Stream<DynamicTest> deploys(@TempDir Path stateDir) {
-        return new Deploys("redeploy", KAFKA.brokers(), muster, stateDir).sideBySide(List.of(
- new Deploy("stop-start", RedeployTest::stopAndStart_withASettingThenAStoreAndBack_goesOnFromTheOldCounts),
- new Deploy("unread", RedeployTest::stopAndStart_withoutARepartitionTopic_countsItsUnreadRecords),
- new Deploy("static", RedeployTest::staticMembers_throughASettingAStoreAndShiftedIds_goOnFromTheOldCounts),
- new Deploy("older", RedeployTest::addedStore_rollsPodByPod).withOlderStreams()));
+        return new Deploys("redeploy", KAFKA.brokers(), muster, stateDir)
+                .sideBySide(List.of(
+                        new Deploy(
+                                "stop-start",
+                                RedeployTest::stopAndStart_withASettingThenAStoreAndBack_goesOnFromTheOldCounts),
+                        new Deploy(
+                                "unread", RedeployTest::stopAndStart_withoutARepartitionTopic_countsItsUnreadRecords),
+                        new Deploy(
+                                "static",
+                                RedeployTest::staticMembers_throughASettingAStoreAndShiftedIds_goOnFromTheOldCounts),
+                        new Deploy("older", RedeployTest::addedStore_rollsPodByPod).withOlderStreams()));
     }
 
     private static void stopAndStart_withASettingThenAStoreAndBack_goesOnFromTheOldCounts(Deployment deployment) {

@@ -25,6 +25,9 @@ class RollingDeployOfOlderStreamsTest {
 
     @TestFactory
     Stream<DynamicTest> deploys(@TempDir Path stateDir) {
-        return new Deploys("rolling-older", KAFKA.brokers(), muster, stateDir).sideBySide(RollingDeploys.ALL.stream().map(Deploy::withOlderStreams).toList());
+        return new Deploys("rolling-older", KAFKA.brokers(), muster, stateDir)
+                .sideBySide(RollingDeploys.ALL.stream()
+                        .map(Deploy::withOlderStreams)
+                        .toList());
     }
 }

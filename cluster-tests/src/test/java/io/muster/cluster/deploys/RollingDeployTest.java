@@ -1,6 +1,5 @@
 package io.muster.cluster.deploys;
 
-
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
