@@ -12,6 +12,7 @@ import io.muster.core.value.TaskOffset;
 import io.muster.core.value.TopicInfo;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -466,7 +467,7 @@ public record LeaderMemory(
      * @param failures consecutive incomplete answers, for back-off
      * @param notBeforeMillis no further request before this time
      * @param readAtMillis time of the last answer; {@link #NEVER} if there was none
-     * @param ends the sums of ends by task in that answer
+     * @param ends the sums of ends in that answer, by topology epoch and ordered by task
      */
     public record EndOffsetReading(
             long askedAtMillis,
@@ -474,11 +475,11 @@ public record LeaderMemory(
             int failures,
             long notBeforeMillis,
             long readAtMillis,
-            List<TaskOffset> ends) {
-        public static final EndOffsetReading IDLE = new EndOffsetReading(NEVER, false, 0, NEVER, NEVER, List.of());
+            Map<Integer, List<TaskOffset>> ends) {
+        public static final EndOffsetReading IDLE = new EndOffsetReading(NEVER, false, 0, NEVER, NEVER, Map.of());
 
         public EndOffsetReading {
-            ends = List.copyOf(ends);
+            ends = Map.copyOf(ends);
         }
 
         public EndOffsetReading askedAt(long millis) {
@@ -489,7 +490,7 @@ public record LeaderMemory(
             return new EndOffsetReading(askedAtMillis, true, failures, notBeforeMillis, readAtMillis, ends);
         }
 
-        public EndOffsetReading readAt(long millis, List<TaskOffset> sums) {
+        public EndOffsetReading readAt(long millis, Map<Integer, List<TaskOffset>> sums) {
             return new EndOffsetReading(NEVER, stale, 0, NEVER, millis, sums);
         }
 

@@ -10,13 +10,14 @@ import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.LeaderMemory;
 import io.muster.core.state.LeaderMemory.EndOffsetReading;
+import io.muster.core.topology.ConfiguredTopology;
 import io.muster.core.value.TaskOffset;
 import io.muster.core.value.Topology;
 import io.muster.core.value.Topology.TaskId;
 import io.muster.support.Backoff;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -78,43 +79,45 @@ final class EndOffsets {
         if (StreamsGroup.of(draft).isEmpty()) {
             return;
         }
-        Map<TaskId, Long> sums = new LinkedHashMap<>();
-        boolean all = sum(draft, command.ends(), sums);
+        Map<Integer, List<TaskOffset>> ends = new TreeMap<>();
+        boolean all = sum(draft, command.ends(), ends);
         long now = draft.clock().nowMillis();
-        List<TaskOffset> ends = new ArrayList<>();
-        sums.forEach((task, end) -> ends.add(new TaskOffset(task.subtopologyId(), task.partition(), end)));
-        List<TaskId> affected =
-                StreamsGroup.of(draft).members().reported().withoutEnd().keys();
+        Map<Integer, Collection<TaskId>> affected = new TreeMap<>();
+        StreamsGroup.of(draft)
+                .members()
+                .reported()
+                .forEach((epoch, reported) ->
+                        affected.put(epoch, reported.withoutEnd().keys()));
         TaskOffsets.reassessAfter(draft, Set.of(), affected, () -> {
             EndOffsetReading reading = reading(draft).readAt(now, ends);
             remember(draft, all ? reading : failed(reading, now));
         });
     }
 
-    /** The recently read end offsets, summed by task. */
-    static List<TaskOffset> known(GroupDraft draft) {
+    /** The recently read end offsets, summed by task, for each topology epoch. */
+    static Map<Integer, List<TaskOffset>> known(GroupDraft draft) {
         EndOffsetReading reading = reading(draft);
         long keptMillis = 2 * intervalMillis(draft) + READ_TIMEOUT_MILLIS;
-        return draft.clock().isBefore(reading.readAtMillis() + keptMillis) ? reading.ends() : List.of();
+        return draft.clock().isBefore(reading.readAtMillis() + keptMillis) ? reading.ends() : Map.of();
     }
 
     /**
-     * @param sums receives the sum for each task whose end offsets were all read, in the order of the tasks
+     * @param sums receives the sum for each task whose end offsets were all read, by topology epoch and in the order of the tasks
      * @return whether every requested task was complete
      */
-    private static boolean sum(GroupDraft draft, List<PartitionEnd> ends, Map<TaskId, Long> sums) {
+    private static boolean sum(GroupDraft draft, List<PartitionEnd> ends, Map<Integer, List<TaskOffset>> sums) {
         Map<String, Map<Integer, Long>> byTopic = new HashMap<>();
         ends.forEach(end ->
                 byTopic.computeIfAbsent(end.topic(), topic -> new HashMap<>()).put(end.partition(), end.offset()));
-        Topology topology = TopologyReadiness.of(draft).inForce().topology();
         boolean all = true;
-        for (Map.Entry<String, List<Integer>> some : tasks(draft).entrySet()) {
-            List<Map<Integer, Long>> changelogs = topology.changelogs(some.getKey()).stream()
+        for (DormantTasks some : dormantTasks(draft)) {
+            List<Map<Integer, Long>> changelogs = some.changelogs().stream()
                     .map(topic -> byTopic.getOrDefault(topic, Map.of()))
                     .toList();
-            for (int partition : some.getValue()) {
+            List<TaskOffset> ofEpoch = sums.computeIfAbsent(some.topologyEpoch(), epoch -> new ArrayList<>());
+            for (int partition : some.partitions()) {
                 OptionalLong sum = sum(changelogs, partition);
-                sum.ifPresent(end -> sums.put(new TaskId(some.getKey(), partition), end));
+                sum.ifPresent(end -> ofEpoch.add(new TaskOffset(some.subtopologyId(), partition, end)));
                 all &= sum.isPresent();
             }
         }
@@ -134,22 +137,39 @@ final class EndOffsets {
     }
 
     private static Partitions<String> changelogs(GroupDraft draft) {
-        Topology topology = TopologyReadiness.of(draft).inForce().topology();
         Map<String, List<Integer>> partitions = new HashMap<>();
-        tasks(draft)
-                .forEach((id, numbers) -> topology.changelogs(id)
-                        .forEach(topic -> partitions
-                                .computeIfAbsent(topic, name -> new ArrayList<>())
-                                .addAll(numbers)));
+        for (DormantTasks some : dormantTasks(draft)) {
+            some.changelogs()
+                    .forEach(topic -> partitions
+                            .computeIfAbsent(topic, name -> new ArrayList<>())
+                            .addAll(some.partitions()));
+        }
         return Partitions.copyOf(partitions);
     }
 
-    /** The tasks with state on a member that does not run them, and with no reported end offset; by subtopology id, in order. */
-    private static SortedMap<String, List<Integer>> tasks(GroupDraft draft) {
+    /** Tasks with state on a member that does not run them, and with no reported end offset. */
+    private record DormantTasks(
+            int topologyEpoch, String subtopologyId, List<String> changelogs, List<Integer> partitions) {}
+
+    /** In the order of their ids, for each topology that tasks are assigned from. */
+    private static List<DormantTasks> dormantTasks(GroupDraft draft) {
         StreamsMembers members = StreamsGroup.of(draft).members();
-        Map<String, Integer> counts = TopologyReadiness.of(draft).inForce().taskCounts();
+        List<DormantTasks> dormant = new ArrayList<>();
+        for (ConfiguredTopology configured :
+                AssignorInput.readyTopologies(draft, TopologyReadiness.of(draft).inForce())) {
+            Topology topology = configured.topology();
+            dormantTasks(members, configured)
+                    .forEach((id, numbers) ->
+                            dormant.add(new DormantTasks(topology.epoch(), id, topology.changelogs(id), numbers)));
+        }
+        return dormant;
+    }
+
+    private static SortedMap<String, List<Integer>> dormantTasks(
+            StreamsMembers members, ConfiguredTopology configured) {
+        Map<String, Integer> counts = configured.taskCounts();
         TreeMap<String, List<Integer>> tasks = new TreeMap<>();
-        members.reported().withoutEnd().forEach((task, reports) -> {
+        members.reported(configured.topology().epoch()).withoutEnd().forEach((task, reports) -> {
             boolean exists = task.partition() >= 0 && task.partition() < counts.getOrDefault(task.subtopologyId(), 0);
             if (exists && isDormant(members, task, reports.offsetsWithoutEnd())) {
                 tasks.computeIfAbsent(task.subtopologyId(), id -> new ArrayList<>())

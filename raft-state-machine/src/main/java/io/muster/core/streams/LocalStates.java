@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
  * So is a copy whose member does not know the end, as with an empty changelog. Unknown lag counts as not caught up.
  *
  * @param acceptableLag how many records a copy may be behind and still count as caught up
- * @param readEnds sums of the ends that a gateway read, ordered by task
+ * @param readEnds sums of the ends that a gateway read, by topology epoch and ordered by task
  * @param unobservable by member id, the copies that moves no longer wait for
  */
 record LocalStates(
         StreamsGroup group,
         long acceptableLag,
-        List<TaskOffset> readEnds,
+        Map<Integer, List<TaskOffset>> readEnds,
         PersistentMap<String, Partitions<String>> unobservable) {
     private static final Comparator<TaskOffset> BY_TASK =
             Comparator.comparing(TaskOffset::subtopologyId).thenComparingInt(TaskOffset::partition);
@@ -79,7 +79,9 @@ record LocalStates(
         return copies.minus(caughtUp(member)).filter((id, partition) -> {
             TaskId task = new TaskId(id, partition);
             Long offset = now.get(task);
-            return offset == null || offset.equals(before.get(task)) || endOf(task) == null;
+            return offset == null
+                    || offset.equals(before.get(task))
+                    || endOf(member.profile().topologyEpoch(), task) == null;
         });
     }
 
@@ -94,7 +96,8 @@ record LocalStates(
                 ForeignState.of(group, member).usable(member.offsets().offsets())) {
             TaskId task = TaskId.of(offset);
             Long own = ends.get(task);
-            if (offset.isKnown() && isCaughtUp(offset.offset(), own == null ? endOf(task) : new End(own, true))) {
+            End end = own == null ? endOf(member.profile().topologyEpoch(), task) : new End(own, true);
+            if (offset.isKnown() && isCaughtUp(offset.offset(), end)) {
                 tasks.computeIfAbsent(task.subtopologyId(), id -> new ArrayList<>())
                         .add(task.partition());
             }
@@ -106,14 +109,15 @@ record LocalStates(
     private record End(long offset, boolean isReported) {}
 
     /** The end offset for members that report none; null if it is unknown. */
-    private @Nullable End endOf(TaskId task) {
-        Optional<Long> reported = group.members().reported().of(task).latestEnd();
+    private @Nullable End endOf(int topologyEpoch, TaskId task) {
+        Optional<Long> reported =
+                group.members().reported(topologyEpoch).of(task).latestEnd();
         if (reported.isPresent()) {
             return new End(reported.get(), true);
         }
-        int place =
-                Collections.binarySearch(readEnds, new TaskOffset(task.subtopologyId(), task.partition(), 0), BY_TASK);
-        return place < 0 ? null : new End(readEnds.get(place).offset(), false);
+        List<TaskOffset> read = readEnds.getOrDefault(topologyEpoch, List.of());
+        int place = Collections.binarySearch(read, new TaskOffset(task.subtopologyId(), task.partition(), 0), BY_TASK);
+        return place < 0 ? null : new End(read.get(place).offset(), false);
     }
 
     /** An offset beyond an end that was read belongs to a different changelog, so its lag is unknown. */
@@ -131,34 +135,44 @@ record LocalStates(
      * The tasks on which members have caught up since an earlier state, by member id.
      *
      * @param reporters the members whose own report has changed since
-     * @param tasks the tasks whose end offset may have changed since
+     * @param tasks by topology epoch, the tasks whose end offset may have changed since
      */
     SortedMap<String, Partitions<String>> gainedSince(
-            LocalStates before, Set<String> reporters, Collection<TaskId> tasks) {
+            LocalStates before, Set<String> reporters, Map<Integer, Collection<TaskId>> tasks) {
         Map<String, Map<String, List<Integer>>> others = new HashMap<>();
-        for (TaskId task : tasks) {
-            PersistentMap<String, Long> offsets =
-                    group.members().reported().of(task).offsetsWithoutEnd();
-            if (offsets.isEmpty()) {
-                continue;
-            }
-            End old = before.endOf(task);
-            End now = endOf(task);
-            if (!Objects.equals(old, now)) {
-                offsets.forEach((id, offset) -> {
-                    if (isCaughtUp(offset, now) && !isCaughtUp(offset, old)) {
-                        others.computeIfAbsent(id, unused -> new HashMap<>())
+        tasks.forEach((epoch, some) -> {
+            for (TaskId task : some) {
+                caughtUpByNewEnd(before, epoch, task)
+                        .forEach(id -> others.computeIfAbsent(id, unused -> new HashMap<>())
                                 .computeIfAbsent(task.subtopologyId(), unused -> new ArrayList<>())
-                                .add(task.partition());
-                    }
-                });
+                                .add(task.partition()));
             }
-        }
+        });
         TreeMap<String, Partitions<String>> gained = new TreeMap<>();
         others.forEach((id, some) -> gained.put(id, Partitions.copyOf(some)));
         reporters.forEach(id -> gained.put(id, caughtUp(member(id)).minus(before.caughtUp(before.member(id)))));
         gained.values().removeIf(Partitions::isEmpty);
         return gained;
+    }
+
+    /** The members that report no end offset for the task, and count as caught up only since it has changed. */
+    private List<String> caughtUpByNewEnd(LocalStates before, int topologyEpoch, TaskId task) {
+        PersistentMap<String, Long> offsets =
+                group.members().reported(topologyEpoch).of(task).offsetsWithoutEnd();
+        if (offsets.isEmpty()) {
+            return List.of();
+        }
+        End old = before.endOf(topologyEpoch, task);
+        End now = endOf(topologyEpoch, task);
+        List<String> members = new ArrayList<>();
+        if (!Objects.equals(old, now)) {
+            offsets.forEach((id, offset) -> {
+                if (isCaughtUp(offset, now) && !isCaughtUp(offset, old)) {
+                    members.add(id);
+                }
+            });
+        }
+        return members;
     }
 
     private StreamsMember member(String id) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The members of a Streams group, with indexes derived from their records.
  *
  * @param offsets the last task offsets of each member that reported any
- * @param reported the same offsets by task
+ * @param reported the same offsets by task, for each topology epoch: ids and sums of different topologies do not compare
  * @param topologyEpochs how many members have the topology of each epoch
  * @param holders who holds each task
  * @param endpoints the user endpoint of each member that has one
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 record StreamsMembers(
         MemberIndex<MemberSet, CurrentSet, TaskAssignment> index,
         PersistentMap<String, TaskOffsetsSet> offsets,
-        ReportedTasks reported,
+        PersistentMap<Integer, ReportedTasks> reported,
         Counts<Integer> topologyEpochs,
         TaskHolders holders,
         PersistentMap<String, Endpoint> endpoints,
@@ -38,7 +38,7 @@ record StreamsMembers(
     static final StreamsMembers NONE = new StreamsMembers(
             MemberIndex.empty(CurrentSet::atJoin, TaskAssignment.EMPTY),
             PersistentMap.empty(),
-            ReportedTasks.NONE,
+            PersistentMap.empty(),
             Counts.none(),
             TaskHolders.NONE,
             PersistentMap.empty(),
@@ -71,7 +71,7 @@ record StreamsMembers(
         return new StreamsMembers(
                 index.withProfile(set),
                 offsets,
-                reported,
+                reportedUnder(id, set.topologyEpoch()),
                 epochsWithout(id).add(set.topologyEpoch(), 1),
                 holders,
                 endpoint == null ? endpoints.without(id) : endpoints.with(id, endpoint),
@@ -94,7 +94,7 @@ record StreamsMembers(
         return new StreamsMembers(
                 index,
                 offsets.with(set.memberId(), set),
-                reported.replace(offsetsOf(set.memberId()), set),
+                replace(reported, epochOf(set.memberId()), offsetsOf(set.memberId()), set),
                 topologyEpochs,
                 holders,
                 endpoints,
@@ -110,7 +110,7 @@ record StreamsMembers(
         return new StreamsMembers(
                 index.without(id),
                 offsets.without(id),
-                reported.replace(offsetsOf(id), TaskOffsetsSet.none(id)),
+                reportedWithout(id),
                 epochsWithout(id),
                 holders.replace(id, heldBy(id), TaskAssignment.EMPTY),
                 endpoints.without(id),
@@ -124,6 +124,36 @@ record StreamsMembers(
 
     TaskOffsetsSet offsetsOf(String id) {
         return offsets.find(id).orElseGet(() -> TaskOffsetsSet.none(id));
+    }
+
+    ReportedTasks reported(int topologyEpoch) {
+        return reported.find(topologyEpoch).orElse(ReportedTasks.NONE);
+    }
+
+    /** What counts towards the limit of task offsets in a group. */
+    long reportedCount() {
+        return reported.values().stream().mapToLong(ReportedTasks::size).sum();
+    }
+
+    private PersistentMap<Integer, ReportedTasks> reportedUnder(String id, int topologyEpoch) {
+        return topologyEpoch == epochOf(id)
+                ? reported
+                : replace(reportedWithout(id), topologyEpoch, TaskOffsetsSet.none(id), offsetsOf(id));
+    }
+
+    private PersistentMap<Integer, ReportedTasks> reportedWithout(String id) {
+        return replace(reported, epochOf(id), offsetsOf(id), TaskOffsetsSet.none(id));
+    }
+
+    private static PersistentMap<Integer, ReportedTasks> replace(
+            PersistentMap<Integer, ReportedTasks> all, int topologyEpoch, TaskOffsetsSet before, TaskOffsetsSet after) {
+        ReportedTasks next = all.find(topologyEpoch).orElse(ReportedTasks.NONE).replace(before, after);
+        return next.size() == 0 ? all.without(topologyEpoch) : all.with(topologyEpoch, next);
+    }
+
+    /** 0 until the member's profile is folded in, which may come after its offsets. */
+    private int epochOf(String memberId) {
+        return index.profile(memberId).map(MemberSet::topologyEpoch).orElse(0);
     }
 
     private Counts<Integer> epochsWithout(String memberId) {

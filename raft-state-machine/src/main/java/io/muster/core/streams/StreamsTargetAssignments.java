@@ -74,9 +74,12 @@ final class StreamsTargetAssignments {
                 * group.status().numStandbyReplicas()
                 * (1 + GroupConfigs.rackAwareTags(draft.group()).size());
         long rounds = followsLag(draft) && standbys > 0 ? USUAL_ROUNDS : 1;
-        // The assignor runs once for each set of versions that share tasks, and reads the reports each time.
-        long reports = ((1L << ready.size()) - 1) * group.members().reported().size();
-        return rounds * (tasks + standbys + reports);
+        // The assignor runs once for each set of versions that share tasks, and reads the members and their reports
+        // each time.
+        long runs = (1L << ready.size()) - 1;
+        long reads = runs * group.members().reportedCount()
+                + Math.max(0, runs - 1) * group.members().size();
+        return rounds * (tasks + standbys + reads);
     }
 
     private static StreamsTargetComputation computation(

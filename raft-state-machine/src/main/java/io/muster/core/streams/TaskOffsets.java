@@ -30,7 +30,8 @@ final class TaskOffsets {
 
     static void applyReport(GroupDraft draft, StreamsHeartbeat heartbeat) {
         StreamsGroup group = StreamsGroup.of(draft);
-        TaskOffsetsSet before = group.members().get(heartbeat.memberId()).offsets();
+        StreamsMember member = group.members().get(heartbeat.memberId());
+        TaskOffsetsSet before = member.offsets();
         TaskOffsetsSet after = updated(before, heartbeat.offsets());
         boolean reportsNow = heartbeat.offsets().offsets() != null
                 && !group.members().offsets().containsKey(heartbeat.memberId());
@@ -40,18 +41,19 @@ final class TaskOffsets {
         Set<TaskId> withEnds = new HashSet<>();
         before.endOffsets().forEach(end -> withEnds.add(TaskId.of(end)));
         after.endOffsets().forEach(end -> withEnds.add(TaskId.of(end)));
-        reassessAfter(draft, Set.of(heartbeat.memberId()), withEnds, () -> {
-            draft.emit(after);
-            if (!after.offsets().equals(before.offsets())) {
-                EndOffsets.readAgain(draft);
-            }
-        });
+        reassessAfter(
+                draft, Set.of(heartbeat.memberId()), Map.of(member.profile().topologyEpoch(), withEnds), () -> {
+                    draft.emit(after);
+                    if (!after.offsets().equals(before.offsets())) {
+                        EndOffsets.readAgain(draft);
+                    }
+                });
     }
 
     /** Such a report is ignored. Offsets only guide the assignor, and a refusal would end the member's stream thread. */
     private static boolean growsPastLimit(StreamsGroup group, TaskOffsetsSet before, TaskOffsetsSet after) {
         int growth = ReportedTasks.sizeOf(after) - ReportedTasks.sizeOf(before);
-        return growth > 0 && group.members().reported().size() + growth > ClientLimit.GROUP_TASK_OFFSETS.max();
+        return growth > 0 && group.members().reportedCount() + growth > ClientLimit.GROUP_TASK_OFFSETS.max();
     }
 
     /**
@@ -59,9 +61,10 @@ final class TaskOffsets {
      * target is pending only add history entries.
      *
      * @param reporters the members whose report the change replaces
-     * @param tasks the tasks whose end offset the change may affect
+     * @param tasks by topology epoch, the tasks whose end offset the change may affect
      */
-    static void reassessAfter(GroupDraft draft, Set<String> reporters, Collection<TaskId> tasks, Runnable change) {
+    static void reassessAfter(
+            GroupDraft draft, Set<String> reporters, Map<Integer, Collection<TaskId>> tasks, Runnable change) {
         boolean isBehind = StreamsTargetAssignments.isBehind(draft);
         if (!StreamsTargetAssignments.followsLag(draft) || (isBehind && !isDueToCopies(draft))) {
             change.run();

@@ -173,7 +173,7 @@ class StreamsLimitsTest {
 
         assertThat(group.decide(application.heartbeat("last", new OffsetReport(offsets(1), null))))
                 .isInstanceOf(StreamsHeartbeatResponse.class);
-        assertThat(StreamsGroup.of(group.group()).members().reported().size())
+        assertThat(StreamsGroup.of(group.group()).members().reportedCount())
                 .isEqualTo(ClientLimit.GROUP_TASK_OFFSETS.max());
         assertThat(group.decide(application.heartbeat("m0", new OffsetReport(null, offsets(each)))))
                 .isInstanceOf(StreamsHeartbeatResponse.class);
