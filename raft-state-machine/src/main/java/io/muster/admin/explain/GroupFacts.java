@@ -9,6 +9,7 @@ import io.muster.core.state.Group;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupMember;
 import io.muster.core.state.TypedGroup;
+import io.muster.core.streams.TaskFootprints;
 import io.muster.core.value.Durations;
 import io.muster.core.value.FreezeState;
 import io.muster.core.value.GroupState;
@@ -131,6 +132,10 @@ record GroupFacts(LeaderSnapshot leader, GroupInspection inspection, GroupType t
 
     List<MemberOrigin> origins(Predicate<MemberFacts> test) {
         return members.stream().filter(test).map(MemberFacts::origin).toList();
+    }
+
+    TaskFootprints footprints() {
+        return new TaskFootprints(group());
     }
 
     long processes() {

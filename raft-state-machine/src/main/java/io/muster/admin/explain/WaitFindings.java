@@ -11,6 +11,7 @@ import io.muster.core.message.GroupDescription.DescribedStreamsMember;
 import io.muster.core.message.Response;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.LeaderMemory;
+import io.muster.core.streams.TaskFootprints;
 import io.muster.core.value.Durations;
 import io.muster.core.value.FreezeState;
 import io.muster.core.value.GroupState;
@@ -21,6 +22,7 @@ import io.muster.core.value.TaskOffset;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.Topology.TaskId;
 import io.muster.rpc.proto.AdminWire.Finding;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -167,8 +169,10 @@ record WaitFindings(GroupFacts facts) {
     private Finding.Builder revocation(MemberFacts member) {
         long askedMillis = askedMillis(member);
         TaskAssignment kept = member.shares().pendingRevocation();
+        TaskFootprints footprints = facts.footprints();
+        Set<TaskId> held = new HashSet<>(footprints.of(member.id(), kept.active()));
         List<MemberOrigin> successors =
-                facts.origins(other -> !other.awaited().intersect(kept.active()).isEmpty());
+                facts.origins(other -> !Collections.disjoint(held, footprints.of(other.id(), other.awaited())));
         String text = Phrases.name(member.origin()) + " was asked " + Phrases.ago(askedMillis) + " to give up "
                 + facts.share(kept) + " and has not confirmed it.";
         String blocked = successors.isEmpty()
@@ -225,13 +229,15 @@ record WaitFindings(GroupFacts facts) {
     /** The members that can take their next step without waiting for another member. */
     private Stream<Finding.Builder> nextHeartbeats() {
         int epoch = facts.typed().assignmentEpoch();
+        TaskFootprints footprints = facts.footprints();
         Set<TaskId> held = new HashSet<>();
         facts.members()
-                .forEach(member -> member.held().active().forEach((key, number) -> held.add(new TaskId(key, number))));
+                .forEach(member ->
+                        held.addAll(footprints.of(member.id(), member.held().active())));
         Predicate<MemberFacts> mayStep =
                 member -> !member.isAway() && !member.member().current().isRevoking();
         Predicate<MemberFacts> awaitsFree = member -> !member.awaited()
-                .filter((key, number) -> !held.contains(new TaskId(key, number)))
+                .filter((key, number) -> Collections.disjoint(held, footprints.of(member.id(), key, number)))
                 .isEmpty();
         Predicate<MemberFacts> awaitsOnlyCopies =
                 member -> member.awaited().isEmpty() && !member.member().isReconciledTo(epoch);

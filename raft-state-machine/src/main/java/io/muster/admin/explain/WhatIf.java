@@ -7,6 +7,7 @@ import io.muster.core.assignor.partition.PartitionAssignors;
 import io.muster.core.assignor.task.TaskAssignors;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.GroupDescription;
+import io.muster.core.streams.TaskFootprints;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.HypotheticalChange;
@@ -24,6 +25,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -182,20 +184,21 @@ public final class WhatIf {
     }
 
     private void countMoves(WhatIfResponse.Builder response, Map<String, TaskAssignment> target) {
+        TaskFootprints footprints = facts.footprints();
         Map<TaskId, String> owners = new HashMap<>();
-        facts.members()
-                .forEach(member -> member.target()
-                        .active()
-                        .forEach((key, number) -> owners.put(new TaskId(key, number), member.id())));
+        for (MemberFacts member : facts.members()) {
+            footprints.of(member.id(), member.target().active()).forEach(part -> owners.put(part, member.id()));
+        }
         target.forEach((id, share) -> share.active().forEach((key, number) -> {
-            String owner = owners.get(new TaskId(key, number));
+            List<String> before = footprints.of(id, key, number).stream()
+                    .map(owners::get)
+                    .filter(Objects::nonNull)
+                    .toList();
             response.setTotal(response.getTotal() + 1);
-            if (!id.equals(owner)) {
+            if (before.isEmpty() || !before.stream().allMatch(id::equals)) {
                 response.setMoved(response.getMoved() + 1);
             }
-            if (owner != null
-                    && !id.equals(owner)
-                    && target.containsKey(owner)
+            if (before.stream().anyMatch(owner -> !id.equals(owner) && target.containsKey(owner))
                     && facts.typed().find(id).isPresent()) {
                 response.setMovedBetweenStaying(response.getMovedBetweenStaying() + 1);
             }
