@@ -91,6 +91,13 @@ final class DescriptionCodec {
                 .setAssignorName(description.assignorName())
                 .setTopologyDescription(ValueCodec.encode(description.topologyDescription()));
         Optional.ofNullable(description.topology()).map(TopologyCodec::encode).ifPresent(message::setTopology);
+        description
+                .topologies()
+                .stale()
+                .forEach(each -> message.addStaleSubtopologiesBuilder()
+                        .setTopologyEpoch(each.topologyEpoch())
+                        .setId(each.id())
+                        .addAllSources(each.sources()));
         description.members().forEach(member -> message.addMembers(encode(member)));
         return message.build();
     }
@@ -102,9 +109,18 @@ final class DescriptionCodec {
                 message.getGroupEpoch(),
                 message.getAssignmentEpoch(),
                 message.getAssignorName(),
+                topologies(message),
+                message.getMembersList().stream().map(DescriptionCodec::decode).toList());
+    }
+
+    private static GroupDescription.DescribedTopologies topologies(Wire.DescribedStreamsGroup message) {
+        return new GroupDescription.DescribedTopologies(
                 message.hasTopology() ? TopologyCodec.decode(message.getTopology()) : null,
-                message.getMembersList().stream().map(DescriptionCodec::decode).toList(),
-                ValueCodec.decode(message.getTopologyDescription()));
+                ValueCodec.decode(message.getTopologyDescription()),
+                message.getStaleSubtopologiesList().stream()
+                        .map(each -> new GroupDescription.StaleSubtopology(
+                                each.getTopologyEpoch(), each.getId(), each.getSourcesList()))
+                        .toList());
     }
 
     private static Wire.DescribedStreamsGroup.Member encode(DescribedStreamsMember member) {

@@ -8,7 +8,6 @@ import io.muster.core.collection.Partitions;
 import io.muster.core.message.GroupDescription;
 import io.muster.core.message.GroupDescription.DescribedConsumerMember;
 import io.muster.core.message.GroupInspection;
-import io.muster.core.value.Bytes;
 import io.muster.core.value.ClientInfo;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.HistoryEntry;
@@ -111,7 +110,13 @@ class GroupTextTest {
                 TaskAssignment.EMPTY);
         GroupInspection streams = new GroupInspection(
                 new GroupDescription.Streams(
-                        "app", GroupState.NOT_READY, 2, 2, "sticky", null, List.of(member), Bytes.EMPTY),
+                        "app",
+                        GroupState.NOT_READY,
+                        2,
+                        2,
+                        "sticky",
+                        GroupDescription.DescribedTopologies.NONE,
+                        List.of(member)),
                 "lost: reset",
                 List.of(),
                 List.of());

@@ -86,27 +86,43 @@ public sealed interface GroupDescription extends Response {
             boolean classic)
             implements DescribedMember {}
 
-    /**
-     * StreamsGroupDescribe.
-     *
-     * @param topology configured with partition counts if the group is ready, else as the members sent it; null if none
-     * @param topologyDescription as pushed by a member, empty if none
-     */
+    /** StreamsGroupDescribe. */
     record Streams(
             String groupId,
             GroupState state,
             int groupEpoch,
             int assignmentEpoch,
             String assignorName,
-            @Nullable Topology topology,
-            List<DescribedStreamsMember> members,
-            Bytes topologyDescription)
+            DescribedTopologies topologies,
+            List<DescribedStreamsMember> members)
             implements GroupDescription {
+        public @Nullable Topology topology() {
+            return topologies.current();
+        }
+
+        public Bytes topologyDescription() {
+            return topologies.description();
+        }
+
         @Override
         public <T> T match(Function<Consumer, T> consumer, Function<Streams, T> streams) {
             return streams.apply(this);
         }
     }
+
+    /**
+     * The topologies of a Streams group.
+     *
+     * @param current configured with partition counts if the group is ready, else as the members sent it; null if none
+     * @param description of the current one, as pushed by a member; empty if none
+     * @param stale the others that members run, in which a task id may mean other partitions
+     */
+    record DescribedTopologies(@Nullable Topology current, Bytes description, List<StaleSubtopology> stale) {
+        public static final DescribedTopologies NONE = new DescribedTopologies(null, Bytes.EMPTY, List.of());
+    }
+
+    /** @param sources repartition topics included */
+    record StaleSubtopology(int topologyEpoch, String id, List<String> sources) {}
 
     /** A member of a Streams group. */
     record DescribedStreamsMember(

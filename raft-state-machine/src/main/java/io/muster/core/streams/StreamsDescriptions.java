@@ -1,6 +1,7 @@
 package io.muster.core.streams;
 
 import io.muster.core.message.GroupDescription;
+import io.muster.core.message.GroupDescription.StaleSubtopology;
 import io.muster.core.message.StreamsGroupRecord.MemberSet;
 import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
@@ -8,6 +9,7 @@ import io.muster.core.state.KnownTopics;
 import io.muster.core.topology.ConfiguredTopology;
 import io.muster.core.value.Bytes;
 import io.muster.core.value.Topology;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Describes Streams groups. */
@@ -16,19 +18,27 @@ final class StreamsDescriptions {
 
     static GroupDescription describe(Group group, DecisionContext context) {
         StreamsGroup streams = StreamsGroup.of(group);
+        Bytes description = streams.topology()
+                .map(topology -> streams.topologies().descriptions().get(topology.epoch()))
+                .orElse(Bytes.EMPTY);
         return new GroupDescription.Streams(
                 group.id(),
                 streams.state(),
                 streams.groupEpoch(),
                 streams.assignmentEpoch(),
                 StreamsTargetAssignments.assignor(group).name(),
-                topology(group, context),
+                new GroupDescription.DescribedTopologies(topology(group, context), description, stale(streams)),
                 streams.members().all().stream()
                         .map(StreamsDescriptions::describe)
-                        .toList(),
-                streams.topology()
-                        .map(topology -> streams.topologies().descriptions().get(topology.epoch()))
-                        .orElse(Bytes.EMPTY));
+                        .toList());
+    }
+
+    private static List<StaleSubtopology> stale(StreamsGroup group) {
+        return group.runningTopologies().stream()
+                .filter(topology -> topology.epoch() != VersionRecords.currentNumber(group))
+                .flatMap(topology -> topology.subtopologies().stream()
+                        .map(each -> new StaleSubtopology(topology.epoch(), each.id(), each.allSources())))
+                .toList();
     }
 
     /**

@@ -3,6 +3,7 @@ package io.muster.gateway.kafka.api.common;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.GroupDescription;
+import io.muster.core.message.GroupDescription.StaleSubtopology;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.Topology;
 import io.muster.gateway.kafka.message.EmbeddedProtocol;
@@ -16,6 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 
@@ -57,7 +59,9 @@ public final class ClassicView {
                     consumers.members().forEach(member -> names.addAll(member.subscribedTopicNames()));
                     return names;
                 },
-                streams -> sources(streams).values().stream()
+                streams -> Stream.concat(
+                                sources(streams).values().stream(),
+                                streams.topologies().stale().stream().map(StaleSubtopology::sources))
                         .flatMap(List::stream)
                         .collect(Collectors.toCollection(TreeSet::new)));
     }
@@ -95,13 +99,18 @@ public final class ClassicView {
     }
 
     /**
-     * A member has the source partitions of its active tasks, and subscribes to their topics. A source may have fewer partitions than
+     * A member has the source partitions of its active tasks in its own topology, and subscribes to their topics. A source may have fewer partitions than
      * its subtopology has tasks.
      */
     private List<DescribedGroupMember> members(GroupDescription.Streams group) {
-        Map<String, List<String>> sources = sources(group);
+        Map<String, List<String>> current = sources(group);
+        Map<Integer, Map<String, List<String>>> stale = group.topologies().stale().stream()
+                .collect(Collectors.groupingBy(
+                        StaleSubtopology::topologyEpoch,
+                        Collectors.toMap(StaleSubtopology::id, StaleSubtopology::sources)));
         List<DescribedGroupMember> members = new ArrayList<>();
         for (GroupDescription.DescribedStreamsMember member : group.members()) {
+            Map<String, List<String>> sources = stale.getOrDefault(member.topologyEpoch(), current);
             Map<String, List<Integer>> assigned = new TreeMap<>();
             member.assignment().active().byKey().forEach((subtopologyId, tasks) -> {
                 for (String topic : sources.getOrDefault(subtopologyId, List.of())) {
@@ -117,7 +126,7 @@ public final class ClassicView {
         return members;
     }
 
-    /** The source topics of each subtopology, repartition topics included. */
+    /** The source topics of each subtopology of the current topology, repartition topics included. */
     private static Map<String, List<String>> sources(GroupDescription.Streams group) {
         Topology topology = group.topology();
         Map<String, List<String>> sources = new HashMap<>();
