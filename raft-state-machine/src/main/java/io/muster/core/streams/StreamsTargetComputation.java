@@ -10,6 +10,7 @@ import io.muster.core.value.TaskAssignment;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -31,7 +32,8 @@ record StreamsTargetComputation(
 
     /** A topology update is left to the assignor, which knows what members of other epochs may run. */
     private Optional<TargetAssignment<TaskAssignment>> frozen(TaskAssignor.Tasks tasks) {
-        if (!tasks.members().values().stream().allMatch(TaskAssignor.Member::takesNew)) {
+        if (!tasks.members().values().stream().allMatch(TaskAssignor.Member::takesNew)
+                || keepsCopiesWithoutState(tasks)) {
             return Optional.empty();
         }
         List<FrozenTarget.Holder> holders = group.members().all().stream()
@@ -41,6 +43,17 @@ record StreamsTargetComputation(
                 .collect(Collectors.toMap(TaskAssignor.Subtopology::id, TaskAssignor.Subtopology::taskCount));
         return FrozenTarget.of(freeze, holders, counts)
                 .map(kept -> new TargetAssignment<>(group, kept.byMember(), kept.filled(), TargetSet::new));
+    }
+
+    /** A vacancy may be from a version in which its task ids had state. */
+    private boolean keepsCopiesWithoutState(TaskAssignor.Tasks tasks) {
+        Set<String> stateful = tasks.subtopologies().stream()
+                .filter(TaskAssignor.Subtopology::stateful)
+                .map(TaskAssignor.Subtopology::id)
+                .collect(Collectors.toSet());
+        return freeze.vacancies().values().stream()
+                .map(vacancy -> vacancy.share().standby().plus(vacancy.share().warmup()))
+                .anyMatch(copies -> !stateful.containsAll(copies.byKey().keySet()));
     }
 
     /** The assignor's target, whether or not the group is frozen. */
