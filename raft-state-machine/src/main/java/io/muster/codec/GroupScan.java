@@ -3,6 +3,7 @@ package io.muster.codec;
 import io.muster.core.message.CommonRecord.HistoryAppended;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.StreamsGroupRecord.TopologySet;
+import io.muster.core.message.StreamsGroupRecord.TopologyVersionSet;
 import io.muster.core.value.HistoryEntry;
 import io.muster.runtime.log.AppliedGroups.StoredGroup;
 import io.muster.runtime.log.Token;
@@ -72,11 +73,11 @@ final class GroupScan {
         }
     }
 
-    /** Only an update of the topology orphans tasks. Decisions then need the last entry about them, wherever it is. */
+    /** Only an update of the topology orphans tasks, also if the group has gone back to version 0 since. Decisions then need the last entry about them, wherever it is. */
     private boolean mayHaveOrphanedTasks() {
         return records.stream()
-                .anyMatch(record ->
-                        record instanceof TopologySet set && set.topology().epoch() > 0);
+                .anyMatch(record -> record instanceof TopologyVersionSet
+                        || (record instanceof TopologySet set && set.topology().epoch() > 0));
     }
 
     private static HistoryEntry decodeHistory(byte[] bytes) {

@@ -24,6 +24,7 @@ import io.muster.core.value.Claim;
 import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.TopicInfo;
 import io.muster.core.value.Topology;
+import io.muster.core.value.TopologyVersion;
 import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LogEntry;
 import io.muster.runtime.log.ShardChange;
@@ -35,6 +36,7 @@ import io.muster.wire.RandomValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -176,6 +178,25 @@ final class StoredRecordsTest {
 
         write(store, GROUP, new StreamsGroupRecord.TopologySet(new Topology(1, List.of())));
         assertThat(StoredRecords.load(store, GROUP).records()).containsSequence(history);
+    }
+
+    @Test
+    void load_ofAGroupThatIsBackAtVersionZero_findsTheEntryAboutOrphans() {
+        InMemoryShardStore store = new InMemoryShardStore();
+        List<GroupRecord> history = IntStream.rangeClosed(1, 10)
+                .<GroupRecord>mapToObj(i -> new CommonRecord.HistoryAppended(new HistoryEntry(
+                        i, 0, i, i == 1 ? HistoryEntry.Reason.TASKS_ORPHANED : HistoryEntry.Reason.JOINED, "", "")))
+                .toList();
+        history.forEach(record -> write(store, GROUP, record));
+        Topology first = new Topology(0, List.of());
+        write(store, GROUP, new StreamsGroupRecord.TopologySet(first));
+        write(
+                store,
+                GROUP,
+                new StreamsGroupRecord.TopologyVersionSet(new TopologyVersion(
+                        first, TopologyVersion.State.CURRENT, 1, 0, TopologyVersion.NOT_APPROVED, Optional.empty())));
+
+        assertThat(StoredRecords.load(store, GROUP).records()).contains(history.get(0));
     }
 
     @Test

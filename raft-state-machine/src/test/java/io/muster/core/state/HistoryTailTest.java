@@ -17,6 +17,14 @@ final class HistoryTailTest {
                 .isEmpty();
     }
 
+    @Test
+    void entryAboutOrphans_isDropped_withTheGroup() {
+        HistoryTail tail = HistoryTail.EMPTY.with(entry(1, HistoryEntry.Reason.TASKS_ORPHANED));
+
+        assertThat(tail.with(entry(2, HistoryEntry.Reason.DELETED)).lastOrphaned())
+                .isEmpty();
+    }
+
     private static HistoryEntry entry(long sequence, HistoryEntry.Reason reason) {
         return new HistoryEntry(sequence, 0, 1, reason, "", "");
     }
