@@ -12,7 +12,9 @@ import io.muster.core.message.Response;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.OffsetsDigest;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -27,6 +29,8 @@ final class CommandChecks {
     /** The groups that were found vacant, and whose join has not ended. */
     private final Set<String> deferred = new HashSet<>();
 
+    private final Map<Class<?>, Integer> arrivals = new HashMap<>();
+
     CommandChecks(SimulatedCluster cluster) {
         this.cluster = cluster;
         this.time = cluster.time();
@@ -35,6 +39,7 @@ final class CommandChecks {
 
     /** Responses are checked in an event of their own, because a future would hide what is found. */
     void onCommand(ShardProcess process, Command command, CompletableFuture<Response> answer) {
+        arrivals.merge(command.getClass(), 1, Integer::sum);
         checks.requests().asked(process, command, answer);
         long arrivedAt = time.now();
         Consumer<Response> check = checkOf(process, command);
@@ -43,6 +48,11 @@ final class CommandChecks {
             checks.elections().answered(process, arrivedAt, response);
             time.after(0, () -> check.accept(response));
         });
+    }
+
+    /** How many commands of this kind have reached a node. */
+    int arrivals(Class<? extends Command> kind) {
+        return arrivals.getOrDefault(kind, 0);
     }
 
     private Consumer<Response> checkOf(ShardProcess process, Command command) {

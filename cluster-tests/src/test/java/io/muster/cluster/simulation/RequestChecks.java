@@ -6,6 +6,7 @@ import io.muster.core.message.Command;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.Refused;
+import io.muster.core.message.StreamsCommand;
 import io.muster.core.value.GroupError;
 import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LogEntry;
@@ -71,6 +72,9 @@ final class RequestChecks {
         }
         if (command instanceof GroupCommand.Freeze && refusal.message().contains("has no members")) {
             return;
+        }
+        if (command instanceof StreamsCommand.RollBackTopology || command instanceof StreamsCommand.ApproveTopology) {
+            return; // The operator does not look whether there is a version to go back to, and may approve too late.
         }
         refusedCommands++;
         if (!LargeRequests.isTooLarge(command)) {

@@ -79,6 +79,9 @@ final class RollLife {
             Stream.of(Reached.values())
                     .forEach(what -> seen.put(Checks.label(what), life.reached.getOrDefault(what, 0)));
             seen.put("offsets stored", life.cluster.checks().seen().get("offsets stored"));
+            CommandChecks commands = life.cluster.commandChecks();
+            seen.put("counts for a join", commands.arrivals(StreamsCommand.UnreadRecordsCounted.class));
+            seen.put("counts of abandoned topics", commands.arrivals(StreamsCommand.AbandonedTopicsCounted.class));
             return seen;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -104,6 +107,7 @@ final class RollLife {
                 checkAtRest();
             }
         }
+        cluster.settled();
     }
 
     private void configure() {
