@@ -59,7 +59,7 @@ class ClassicRollTest {
             """;
 
     @RegisterExtension
-    static final SharedKafka KAFKA_39 = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V3_9));
+    static final SharedKafka KAFKA_39 = new SharedKafka(KafkaSetup.of(KafkaVersion.V3_9));
 
     @RegisterExtension
     static final SharedKafka KAFKA_44 = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));

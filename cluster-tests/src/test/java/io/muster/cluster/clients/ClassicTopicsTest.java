@@ -44,7 +44,7 @@ class ClassicTopicsTest {
     private static final int KEYS = 20;
 
     @RegisterExtension
-    static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V3_9));
+    static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.of(KafkaVersion.V3_9));
 
     private final Map<String, Long> counts = new ConcurrentHashMap<>();
 
