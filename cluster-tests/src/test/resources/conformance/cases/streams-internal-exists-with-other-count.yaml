@@ -1,5 +1,5 @@
 topics: {foo: 2, c: 3, r1: 4}
-groupConfigs: {a: {streams.assignment.interval.ms: 0, streams.initial.rebalance.delay.ms: 0}}
+groupConfigs: {a: {streams.assignment.interval.ms: 0, streams.initial.rebalance.delay.ms: 0}, b: {streams.assignment.interval.ms: 0, streams.initial.rebalance.delay.ms: 0}}
 steps:
 - id: chg
   api: StreamsGroupHeartbeat

@@ -1,3 +1,4 @@
+topics: {foo: 2}
 groupConfigs: {a: {streams.assignment.interval.ms: 0, streams.initial.rebalance.delay.ms: 0}}
 steps:
 - id: regex-first
@@ -39,6 +40,13 @@ steps:
   api: StreamsGroupHeartbeat
   v: 1
   body: {groupId: '${g.a}', memberId: '${u.m1}', memberEpoch: 0, rebalanceTimeoutMs: 60000, activeTasks: [], standbyTasks: [], warmupTasks: [], processId: p1, clientTags: [],
-    topology: {epoch: 0, subtopologies: [{subtopologyId: '0', sourceTopics: [], sourceTopicRegex: [a.*], stateChangelogTopics: [], repartitionSinkTopics: [], repartitionSourceTopics: [],
+    topology: {epoch: 0, subtopologies: [{subtopologyId: '0', sourceTopics: [], sourceTopicRegex: ['(old-)?${t.foo}'], stateChangelogTopics: [], repartitionSinkTopics: [], repartitionSourceTopics: [],
           copartitionGroups: []}]}}
   strictMessages: true
+  capture: {e: /memberEpoch}
+- id: matched
+  api: StreamsGroupHeartbeat
+  v: 1
+  body: {groupId: '${g.a}', memberId: '${u.m1}', memberEpoch: '${e}'}
+  strictMessages: true
+  repeatUntil: {/activeTasks: {notNull: true}, timeoutMs: 15000, intervalMs: 200}

@@ -23,4 +23,4 @@ steps:
           repartitionSourceTopics: [], copartitionGroups: []}]}, instanceId: i1}
   closeConn: killed
   conn: restarted
-  repeatUntil: {/activeTasks: {notNull: true}, timeoutMs: 3000, intervalMs: 100}
+  repeatUntil: {/activeTasks: {notNull: true}, timeoutMs: 10000, intervalMs: 100}

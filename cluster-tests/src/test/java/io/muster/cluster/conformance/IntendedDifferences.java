@@ -48,7 +48,7 @@ final class IntendedDifferences {
             "a static thread that is away is removed when its process has a new one; Kafka keeps its tasks for a session";
 
     private static final String ENDPOINTS =
-            "a task that changes hands is listed at its next owner, and the endpoint epoch changes with the list; on Kafka look-ups go wrong";
+            "every partition is listed at a host, and the endpoint epoch changes with the list; on Kafka look-ups go wrong";
 
     private static final String SOURCE_PATTERNS =
             "source topics by pattern are resolved (KIP-1071); Kafka 4.4 refuses them";
@@ -56,9 +56,11 @@ final class IntendedDifferences {
     private static final Map<String, String> REASONS = Map.ofEntries(
             Map.entry("classic-streams-application-is-waited-for", CLASSIC_ROLL),
             Map.entry("streams-internal-exists-with-other-count", EXISTING_COUNT),
-            Map.entry("streams-endpoint-epochs", ENDPOINTS),
- Map.entry("streams-endpoint-two-members", ENDPOINTS),
- Map.entry("streams-source-patterns", SOURCE_PATTERNS),
+            Map.entry("streams-source-grows-before-repartition", EXISTING_COUNT),
+            Map.entry("streams-endpoint", ENDPOINTS),
+            Map.entry("streams-static-back-endpoint", ENDPOINTS),
+            Map.entry("streams-endpoint-two-members", ENDPOINTS),
+            Map.entry("streams-source-patterns", SOURCE_PATTERNS),
             Map.entry("classic-mixed-describe", OLD_TOOLS),
             Map.entry("consumer-type-errors", OLD_TOOLS),
             Map.entry("describe-groups-every-version", OLD_TOOLS),

@@ -22,8 +22,8 @@ record RandomComparison(int steps, Optional<String> difference, List<Explanation
     record Sequence(RandomKind kind, long seed, int count) {
         RandomComparison on(Target kafka, Target muster) throws IOException {
             String suffix = "r" + seed + "x" + Long.toString(System.nanoTime(), Character.MAX_RADIX);
-            try (RandomGroup onKafka = kind.open(new RandomTarget(kafka, suffix + "a"), seed);
-                    RandomGroup onMuster = kind.open(new RandomTarget(muster, suffix + "b"), seed)) {
+            try (RandomGroup onKafka = kind.open(new RandomTarget(kafka, suffix + "a", false), seed);
+                    RandomGroup onMuster = kind.open(new RandomTarget(muster, suffix + "b", !RandomRun.SELF), seed)) {
                 return compared(onKafka, onMuster);
             }
         }

@@ -25,7 +25,8 @@ enum RandomKind {
 
         @Override
         RandomGroup open(RandomTarget target, long seed) throws IOException {
-            return RandomStreams.committingUnderOldEpochs(target, RandomTopology.of(seed));
+            return RandomStreams.committingUnderOldEpochs(target, RandomTopology.of(seed))
+                    .withHosts();
         }
     },
     MIXED {

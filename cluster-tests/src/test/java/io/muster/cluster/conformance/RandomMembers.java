@@ -137,13 +137,8 @@ abstract class RandomMembers<M extends RandomMember> implements RandomGroup {
         return joined;
     }
 
-    /** Whether Muster means to answer as Kafka does after the source topic has grown. */
-    boolean growsAsOnKafka() {
-        return true;
-    }
-
     private AnswerSummary grow() throws IOException {
-        if (partitionsOfFoo >= LARGEST_TOPIC || !reads("foo") || !growsAsOnKafka()) {
+        if (partitionsOfFoo >= LARGEST_TOPIC || !reads("foo")) {
             return AnswerSummary.NOTHING;
         }
         int epoch = settledEpoch();

@@ -1,13 +1,16 @@
 package io.muster.cluster.conformance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.SortedSet;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.ApiMessageType;
+import org.apache.kafka.common.requests.StreamsGroupHeartbeatResponse.Status;
 import org.jspecify.annotations.Nullable;
 
 /** The members of one Streams group on one target. */
@@ -45,17 +48,16 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
             Map.entry(RandomAction.CREATE_OR_DELETE_TOPIC, 2));
 
     private static final int SETTLED_ROUNDS = 60;
+    private static final int FIRST_PORT = 1_000;
+    private static final int SHUTDOWN = Status.SHUTDOWN_APPLICATION.code();
 
     private final RandomTarget target;
     private final RandomTopology topology;
     private final RandomStreamsOthers others;
+    private final ShutdownOrder shutdown = new ShutdownOrder();
+    private final ListedHosts hosts;
     private @Nullable KeptTasks keptTasks;
-    private int sentEndpointEpoch;
-
-    /** The members that joined after the first shutdown request. Kafka tells them to shut down, and Muster may not. */
-    private final Set<String> latecomers = new HashSet<>();
-
-    private boolean isShutdownRequested;
+    private boolean askedForHosts;
 
     RandomStreams(RandomTarget target, RandomTopology topology) throws IOException {
         this(target, topology, new RandomStreamsOthers(target, topology));
@@ -68,11 +70,25 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
         return group;
     }
 
+    /** Gives all processes but the last a host from the start. */
+    RandomStreams withHosts() {
+        for (int i = 0; i < MEMBERS - 1 && allowsEndpoints(); i++) {
+            members().get(i).listenOn(FIRST_PORT + i / 2);
+        }
+        return this;
+    }
+
+    /** Kafka fails on an endpoint while topics are missing. */
+    private boolean allowsEndpoints() {
+        return topology != RandomTopology.WAITING;
+    }
+
     private RandomStreams(RandomTarget target, RandomTopology topology, RandomStreamsOthers others) throws IOException {
         super(target, others, ApiMessageType.STREAMS_GROUP_HEARTBEAT, ApiMessageType.STREAMS_GROUP_DESCRIBE);
         this.target = target;
         this.topology = topology;
         this.others = others;
+        this.hosts = new ListedHosts(target, topology);
         ObjectNode configs = RandomTarget.NODES.objectNode().put("streams.assignment.interval.ms", "0");
         target.setGroupConfigs("g", configs.put("streams.initial.rebalance.delay.ms", "0"));
         for (int i = 0; i < MEMBERS; i++) {
@@ -120,11 +136,10 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
             case TAGS -> member.tag("zone-" + step.oneOf(3));
             case RACK -> member.rack("rack-" + step.oneOf(3));
             case ENDPOINT -> {
-                // Kafka fails on an endpoint while topics are missing
-                if (topology == RandomTopology.WAITING) {
+                if (!allowsEndpoints()) {
                     return AnswerSummary.NOTHING;
                 }
-                member.listenOn(1_000 + step.oneOf(3));
+                member.listenOn(FIRST_PORT + step.oneOf(3));
             }
             default -> {}
         }
@@ -146,12 +161,6 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
         String number = Integer.toString(step.oneOf(3));
         target.setGroupConfigs("g", RandomTarget.NODES.objectNode().put("streams.num.standby.replicas", number));
         return new AnswerSummary("", number);
-    }
-
-    /** An existing repartition topic keeps its count, where Kafka stops the group. */
-    @Override
-    boolean growsAsOnKafka() {
-        return topology != RandomTopology.REPARTITIONED;
     }
 
     @Override
@@ -208,20 +217,37 @@ final class RandomStreams extends RandomMembers<RandomInstance> {
 
     @Override
     JsonNode send(ObjectNode body, int version) throws IOException {
-        sentEndpointEpoch = body.path("endpointInformationEpoch").asInt();
-        if (isShutdownRequested && body.path("memberEpoch").asInt() == 0) {
-            latecomers.add(body.path("memberId").asText());
+        askedForHosts = body.path("endpointInformationEpoch").asInt() == RandomInstance.NO_ENDPOINT_EPOCH;
+        JsonNode answer = super.send(body, version);
+        if (answer.path("errorCode").asInt() == 0) {
+            JsonNode group = describe();
+            shutdown.note(body, group);
+            if (target.isMuster() && body.path("memberEpoch").asInt() >= 0) {
+                checkOwnRules(body, answer, group);
+            }
         }
-        isShutdownRequested |= body.path("shutdownApplication").asBoolean();
-        return super.send(body, version);
+        return answer;
     }
 
+    /** Where Muster means to differ from Kafka, it is held to what it promises instead. */
+    private void checkOwnRules(JsonNode heartbeat, JsonNode answer, JsonNode group) {
+        hosts.check(heartbeat, answer, group);
+        assertThat(StreamsPictures.status(answer).contains(SHUTDOWN))
+                .as("a shutdown in %s, the answer to %s", answer, heartbeat)
+                .isEqualTo(shutdown.reaches(heartbeat.path("memberId").asText()));
+    }
+
+    /** Kafka's answer loses what Muster means to leave out: a later member's shutdown, and the repetitions of a host. */
     @Override
     AnswerSummary summarize(JsonNode answer) {
-        return StreamsPictures.summarize(
-                answer,
-                sentEndpointEpoch,
-                latecomers.contains(answer.path("memberId").asText()),
-                target);
+        SortedSet<Integer> status = StreamsPictures.status(answer);
+        Stream<String> listed = askedForHosts ? StreamsPictures.hosts(answer) : Stream.empty();
+        if (!target.isMuster()) {
+            listed = listed.distinct();
+            if (shutdown.spares(answer.path("memberId").asText())) {
+                status.remove(SHUTDOWN);
+            }
+        }
+        return StreamsPictures.summarize(answer, status, listed.toList(), target);
     }
 }

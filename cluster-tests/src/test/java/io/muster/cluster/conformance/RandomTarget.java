@@ -35,12 +35,18 @@ final class RandomTarget implements AutoCloseable {
     private final Variables variables;
     private final CaseConnections connections;
     private final CaseSetup setup;
+    private final boolean isMuster;
 
-    RandomTarget(Target target, String suffix) {
+    RandomTarget(Target target, String suffix, boolean isMuster) {
+        this.isMuster = isMuster;
         this.normaliser = new Normaliser(suffix);
         this.variables = new Variables(suffix, normaliser);
         this.connections = new CaseConnections(target);
         this.setup = new CaseSetup(connections, variables, normaliser);
+    }
+
+    boolean isMuster() {
+        return isMuster;
     }
 
     /** The name that a topic or group has in this run. */

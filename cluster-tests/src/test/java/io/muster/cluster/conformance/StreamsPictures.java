@@ -6,9 +6,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.apache.kafka.common.requests.StreamsGroupHeartbeatResponse.Status;
+import java.util.stream.Stream;
 
 /** Streams groups and the answers to their heartbeats, in what is the same whichever tasks a member has. */
 final class StreamsPictures {
@@ -72,24 +73,23 @@ final class StreamsPictures {
         return String.join(" ", said);
     }
 
-    /**
-     * The answer to a heartbeat. Muster lists a host once and changes the endpoint epoch on other occasions than Kafka, so the hosts are
-     * compared as a set, whenever the member asks for them.
-     *
-     * @param endpointEpoch that the member knew of
-     * @param ignoresShutdown whether SHUTDOWN_APPLICATION is left out
-     */
-    static AnswerSummary summarize(JsonNode answer, int endpointEpoch, boolean ignoresShutdown, RandomTarget target) {
-        TreeSet<Integer> status = new TreeSet<>();
+    /** The status codes of an answer to a heartbeat. */
+    static SortedSet<Integer> status(JsonNode answer) {
+        SortedSet<Integer> status = new TreeSet<>();
         answer.path("status").forEach(each -> status.add(each.path("statusCode").asInt()));
-        if (ignoresShutdown) {
-            status.remove((int) Status.SHUTDOWN_APPLICATION.code());
-        }
-        TreeSet<String> endpoints = new TreeSet<>();
-        if (endpointEpoch == RandomInstance.NO_ENDPOINT_EPOCH) {
-            answer.path("partitionsByUserEndpoint")
-                    .forEach(each -> endpoints.add(each.path("userEndpoint").toString()));
-        }
+        return status;
+    }
+
+    /** The hosts that an answer to a heartbeat lists, sorted. */
+    static Stream<String> hosts(JsonNode answer) {
+        return answer.path("partitionsByUserEndpoint").findValues("userEndpoint").stream()
+                .map(JsonNode::toString)
+                .sorted();
+    }
+
+    /** The answer to a heartbeat, with what is to be compared of its status and its hosts. */
+    static AnswerSummary summarize(
+            JsonNode answer, SortedSet<Integer> status, List<String> hosts, RandomTarget target) {
         String rest =
                 "member %s, epoch %s, interval %s, lag %s, offsets every %s, status %s, endpoints %s, description %s"
                         .formatted(
@@ -99,7 +99,7 @@ final class StreamsPictures {
                                 answer.path("acceptableRecoveryLag").asText(),
                                 answer.path("taskOffsetIntervalMs").asText(),
                                 status,
-                                endpoints,
+                                hosts,
                                 answer.path("topologyDescriptionRequired").asText());
         return new AnswerSummary(answer.path("errorCode").asText(), told(answer), rest);
     }
