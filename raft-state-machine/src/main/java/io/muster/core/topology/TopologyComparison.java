@@ -62,7 +62,12 @@ public final class TopologyComparison {
                 onKept(earlier);
             }
         }
-        to.subtopologies().forEach(later -> onLater(later.id()));
+        List<String> behindRepartitions = List.copyOf(to.subtopologies().stream()
+                .filter(later -> after.matchCount(later.id()) == 0
+                        && !later.repartitionSourceTopics().isEmpty())
+                .flatMap(later -> after.ownChangelogsOf(later.id()).stream())
+                .toList());
+        to.subtopologies().forEach(later -> onLater(later, behindRepartitions));
         return changes;
     }
 
@@ -90,7 +95,13 @@ public final class TopologyComparison {
         }
     }
 
-    private void onLater(String id) {
+    /**
+     * A repartition that is inserted before an unnamed store moves it to a new subtopology, and renames it.
+     *
+     * @param behindRepartitions the changelogs of the added subtopologies that read repartition topics
+     */
+    private void onLater(Subtopology later, List<String> behindRepartitions) {
+        String id = later.id();
         if (after.matchCount(id) > 1) {
             add(Kind.SUBTOPOLOGIES_MERGED, id, after.matchesOf(id), List.of(id));
         }
@@ -99,7 +110,12 @@ public final class TopologyComparison {
         } else {
             addSources(id, lostSources.getOrDefault(id, List.of()), after.ownSourcesOf(id));
         }
-        addStores(id, lostChangelogs.getOrDefault(id, List.of()), after.ownChangelogsOf(id));
+        List<String> lost = lostChangelogs.getOrDefault(id, List.of());
+        List<String> gained = after.ownChangelogsOf(id);
+        boolean mayHaveMoved = !lost.isEmpty()
+                && gained.isEmpty()
+                && !later.repartitionSinkTopics().isEmpty();
+        addStores(id, lost, mayHaveMoved ? behindRepartitions : gained);
     }
 
     private void addSources(String id, List<String> lost, List<String> gained) {

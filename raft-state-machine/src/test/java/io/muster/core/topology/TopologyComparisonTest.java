@@ -23,11 +23,13 @@ class TopologyComparisonTest {
             0(a)                 | 0(a b)               | COMPATIBLE     | subtopology 0 also reads b
             0(a b)               | 0(a)                 | COMPATIBLE     | subtopology 0 no longer reads b
             0(a +s) 1(b)         | 0(a) 1(b +t)         | COMPATIBLE     | subtopology 0 no longer has changelog s; subtopology 1 gets changelog t
+            0(a +s)              | 0(a) 1(b +t)         | COMPATIBLE     | subtopology 0 no longer has changelog s; subtopology 1, which reads b, is added; subtopology 1 gets changelog t
             0(a) 1(b +s)         | 0(a)                 | COMPATIBLE     | subtopology 1, which reads b, is removed; subtopology 1 no longer has changelog s
             0(a b)               | 0(a b ~a,b)          | COMPATIBLE     | subtopology 0 joins its topics differently
             0(a >r) 1(*r)        | 0(a >r) 1(*r=4)      | COMPATIBLE     | subtopology 1 asks for another number of partitions of r
             0(a +s)              | 0(a +t)              | NEEDS_APPROVAL | changelog s of subtopology 0 is replaced by t
             0(a) 1(b +s)         | 0(a +t)              | NEEDS_APPROVAL | changelog s of subtopology 1 is replaced by t; subtopology 1, which reads b, is removed; subtopology 0 gets changelog t
+            0(a +s)              | 0(a >r) 1(*r +t)     | NEEDS_APPROVAL | changelog s of subtopology 0 is replaced by t; subtopology 1, which reads r, is added; subtopology 1 gets changelog t; subtopology 0 writes to r
             0(a)                 | 0(b)                 | NEEDS_APPROVAL | subtopology 0 reads b instead of a
             0(a >r) 1(*r +s)     | 0(a >q) 1(*q +s)     | NEEDS_APPROVAL | subtopology 1 reads q instead of r; subtopology 0 writes to q instead of r
             0(a) 1(b)            | 0(b) 1(a)            | NEEDS_APPROVAL | subtopology 0 becomes subtopology 1; subtopology 1 becomes subtopology 0
