@@ -16,7 +16,8 @@ final class TopologyVersionCodec {
                 .setState(encode(version.state()))
                 .setSequence(version.sequence())
                 .setChangedAtMillis(version.changedAtMillis())
-                .setApprovedFrom(version.approvedFrom());
+                .setApprovedFrom(version.approvedFrom())
+                .setReplaced(version.replaced());
         version.unread()
                 .ifPresent(unread -> message.setUnread(StreamsTopologyVersionSet.UnreadRecords.newBuilder()
                         .setRecords(unread.records())
@@ -32,6 +33,7 @@ final class TopologyVersionCodec {
                 message.getSequence(),
                 message.getChangedAtMillis(),
                 message.getApprovedFrom(),
+                message.getReplaced(),
                 message.hasUnread() ? Optional.of(decode(message.getUnread())) : Optional.empty());
     }
 

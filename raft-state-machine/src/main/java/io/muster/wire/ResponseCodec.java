@@ -28,8 +28,7 @@ public final class ResponseCodec {
         } else if (response instanceof Response.StreamsHeartbeatResponse answer) {
             message.setStreamsHeartbeat(encode(answer));
         } else if (response instanceof Response.Refused refused) {
-            message.setRefused(
-                    Wire.Refused.newBuilder().setError(refused.error().name()).setMessage(refused.message()));
+            message.setRefused(encode(refused));
         } else if (response instanceof Response.Done) {
             message.setDone(Wire.Nothing.getDefaultInstance());
         } else if (response instanceof Response.CommitAdmitted admitted) {
@@ -76,10 +75,7 @@ public final class ResponseCodec {
     /** Decodes a response; throws {@link InvalidFrameException} for an unknown kind. */
     public static Response decode(Wire.Response message) {
         return switch (message.getResponseCase()) {
-            case REFUSED ->
-                new Response.Refused(
-                        NameCodec.decodeError(message.getRefused().getError()),
-                        message.getRefused().getMessage());
+            case REFUSED -> decode(message.getRefused());
             case DONE -> new Response.Done();
             case CONSUMER_HEARTBEAT -> decode(message.getConsumerHeartbeat());
             case STREAMS_HEARTBEAT -> decode(message.getStreamsHeartbeat());
@@ -202,6 +198,27 @@ public final class ResponseCodec {
                         ValueCodec.decodeNames(message.getEndOffsetsToRead()),
                         new TreeSet<>(message.getPatternsToResolveList()),
                         ValueCodec.decodeNames(message.getAbandonedToCount())));
+    }
+
+    private static Wire.Refused.Builder encode(Response.Refused refused) {
+        Wire.Refused.Builder message =
+                Wire.Refused.newBuilder().setError(refused.error().name()).setMessage(refused.message());
+        refused.redaction()
+                .ifPresent(redaction -> message.getRedactionBuilder()
+                        .addAllTopics(redaction.topics())
+                        .setMessage(redaction.message()));
+        return message;
+    }
+
+    private static Response.Refused decode(Wire.Refused message) {
+        Wire.Refused.Redaction redaction = message.getRedaction();
+        return new Response.Refused(
+                NameCodec.decodeError(message.getError()),
+                message.getMessage(),
+                message.hasRedaction()
+                        ? Optional.of(new Response.Redaction(
+                                new TreeSet<>(redaction.getTopicsList()), redaction.getMessage()))
+                        : Optional.empty());
     }
 
     private static StreamsStatus decode(Wire.StreamsHeartbeatAnswer.StreamsStatus message) {

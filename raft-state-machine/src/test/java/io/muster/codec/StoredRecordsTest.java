@@ -194,7 +194,13 @@ final class StoredRecordsTest {
                 store,
                 GROUP,
                 new StreamsGroupRecord.TopologyVersionSet(new TopologyVersion(
-                        first, TopologyVersion.State.CURRENT, 1, 0, TopologyVersion.NOT_APPROVED, Optional.empty())));
+                        first,
+                        TopologyVersion.State.CURRENT,
+                        1,
+                        0,
+                        TopologyVersion.NONE,
+                        TopologyVersion.NONE,
+                        Optional.empty())));
 
         assertThat(StoredRecords.load(store, GROUP).records()).contains(history.get(0));
     }

@@ -184,7 +184,7 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
         Optional<TopologyVersion.UnreadRecords> unread = Optional.of(new TopologyVersion.UnreadRecords(300, TIME, -1));
         for (TopologyVersion.State state : TopologyVersion.State.values()) {
             records.add(new StreamsGroupRecord.TopologyVersionSet(
-                    new TopologyVersion(topology, state, 9, TIME, 2, unread)));
+                    new TopologyVersion(topology, state, 9, TIME, 2, 1, unread)));
         }
         records.add(new StreamsGroupRecord.TopologyVersionForgotten(3));
         records.add(new StreamsGroupRecord.FormerProcessSet(

@@ -20,12 +20,14 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.KeyValue;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.StreamsGroupHeartbeatResponse.Status;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
@@ -39,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * Whose permissions apply to a Streams group's topics: a member's to its source patterns, and Muster's to the configs of its internal
+ * Whose permissions apply to a Streams group's topics: a member's to its source patterns and refusals, and Muster's to the configs of its internal
  * topics. The heartbeats are raw, because Kafka Streams sends no patterns.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -154,6 +156,35 @@ class StreamsTopicsTest {
                             "The configs of app-hidden-changelog are unknown: Muster's principal needs DESCRIBE_CONFIGS")
                     .doesNotContain("cleanup.policy"));
         }
+    }
+
+    @Test
+    void refusalOfAChangedTopology_namesOtherTopicsOnlyToThoseWhoMayDescribeThem() throws Exception {
+        create(admin, topic("secret-source", 1), topic("app-source", 1));
+        StreamsGroupHeartbeatRequestData changed =
+                StreamsQuestions.join("app-changed", "app-source").setMemberId("new");
+        try (RawKafka administrator = new RawKafka(muster.nodes().get(0).gatewayPort()).as(Users.ADMINISTRATOR);
+                RawKafka member = connect()) {
+            // Given
+            answerTo(administrator, StreamsQuestions.join("app-changed", "secret-source"), Errors.NONE);
+
+            // Then
+            assertThat(answerTo(administrator, changed, Errors.STREAMS_INVALID_TOPOLOGY_EPOCH))
+                    .contains("reads app-source instead of secret-source", "topology approve app-changed 1");
+            assertThat(answerTo(member, changed, Errors.STREAMS_INVALID_TOPOLOGY_EPOCH))
+                    .contains("may not describe", "topology approve app-changed 1")
+                    .doesNotContain("secret-source");
+        }
+    }
+
+    /** Repeats a join while its error is retriable, and returns the error message. */
+    private static String answerTo(RawKafka connection, StreamsGroupHeartbeatRequestData join, Errors expected) {
+        StreamsGroupHeartbeatResponseData answer = await().until(
+                        () -> connection.call(
+                                ApiKeys.STREAMS_GROUP_HEARTBEAT, 1, join, StreamsGroupHeartbeatResponseData.class),
+                        some -> !(Errors.forCode(some.errorCode()).exception() instanceof RetriableException));
+        assertThat(Errors.forCode(answer.errorCode())).as(answer.errorMessage()).isEqualTo(expected);
+        return answer.errorMessage();
     }
 
     /** Takes and gives up tasks at once. */

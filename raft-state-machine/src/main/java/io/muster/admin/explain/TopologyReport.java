@@ -13,7 +13,6 @@ import io.muster.core.value.TopologyVersion;
 import io.muster.core.value.TopologyVersion.State;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.GroupTopology;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -53,9 +52,8 @@ public record TopologyReport(GroupSnapshot snapshot, TopologyOverview overview) 
     }
 
     private void addDifferences(GroupTopology.Builder topology, int current) {
-        List<Entry> entries = overview.versions();
-        Optional<TopologyVersion> previous = previous(entries);
-        for (Entry entry : entries) {
+        Optional<TopologyVersion> previous = overview.previous();
+        for (Entry entry : overview.versions()) {
             TopologyVersion version = entry.version();
             if (version.state() == State.OLD) {
                 if (!entry.memberIds().isEmpty() || previous.equals(Optional.of(version))) {
@@ -65,14 +63,6 @@ public record TopologyReport(GroupSnapshot snapshot, TopologyOverview overview) 
                 topology.addDifferences(difference(current, version.number()));
             }
         }
-    }
-
-    /** The old version that was current last. */
-    static Optional<TopologyVersion> previous(List<Entry> entries) {
-        return entries.stream()
-                .map(Entry::version)
-                .filter(version -> version.state() == State.OLD)
-                .max(Comparator.comparingLong(TopologyVersion::sequence).thenComparingInt(TopologyVersion::number));
     }
 
     private AdminWire.TopologyVersion.Builder version(Entry entry) {

@@ -34,13 +34,24 @@ public sealed interface Response
                 Response.CommitRefused,
                 GroupDescription,
                 GroupInspection {
-    /** The command was refused. */
-    record Refused(GroupError error, String message) implements Response {
+    /**
+     * The command was refused.
+     *
+     * @param redaction present if the message can name topics that the client did not send
+     */
+    record Refused(GroupError error, String message, Optional<Redaction> redaction) implements Response {
+        public Refused(GroupError error, String message) {
+            this(error, message, Optional.empty());
+        }
+
         /** The result of a check that has failed. */
         public static Optional<Refused> because(GroupError error, String message) {
             return Optional.of(new Refused(error, message));
         }
     }
+
+    /** The message of a refusal for a client that may not describe all of these topics. */
+    record Redaction(SortedSet<String> topics, String message) {}
 
     /** The command succeeded and has no result. */
     record Done() implements Response {}

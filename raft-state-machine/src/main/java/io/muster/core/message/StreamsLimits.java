@@ -44,7 +44,8 @@ public final class StreamsLimits {
                 .or(() -> ClientLimit.TOPOLOGY_CONFIGS.refusal(configCounts(all).sum()));
     }
 
-    private static long copartitionEntries(List<Subtopology> all) {
+    /** The copartition groups and their topics. */
+    public static long copartitionEntries(List<Subtopology> all) {
         return all.stream()
                 .flatMap(subtopology -> subtopology.copartitionGroups().stream())
                 .mapToLong(group -> 1L

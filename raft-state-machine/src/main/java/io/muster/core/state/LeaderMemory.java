@@ -317,7 +317,7 @@ public record LeaderMemory(
      * @param creation the state of internal topic creation
      * @param endpoints the endpoint information that was last published; without a list if none was
      * @param delayEndsAtMillis when the initial rebalance delay is over; {@link #NEVER} if none runs
-     * @param descriptionAskedAtMillis when a member was last asked to describe the topology; {@link #NEVER} if none was
+     * @param pacing when work on topologies is due again
      * @param reading the state of reading changelog end offsets
      * @param justCreated whether the group has had only its first heartbeat; describe shows no partition counts until the second
      * @param abandonedTopics the partition counts of repartition topics that lost their last reader, until a gateway is asked to count
@@ -326,7 +326,7 @@ public record LeaderMemory(
             TopicCreation creation,
             EndpointInformation endpoints,
             long delayEndsAtMillis,
-            long descriptionAskedAtMillis,
+            TopologyPacing pacing,
             EndOffsetReading reading,
             boolean justCreated,
             CopyProgress progress,
@@ -335,7 +335,7 @@ public record LeaderMemory(
                 TopicCreation.IDLE,
                 EndpointInformation.NONE,
                 NEVER,
-                NEVER,
+                TopologyPacing.NONE,
                 EndOffsetReading.IDLE,
                 false,
                 CopyProgress.NONE,
@@ -343,91 +343,66 @@ public record LeaderMemory(
 
         public StreamsMemory withCreation(TopicCreation next) {
             return new StreamsMemory(
-                    next,
-                    endpoints,
-                    delayEndsAtMillis,
-                    descriptionAskedAtMillis,
-                    reading,
-                    justCreated,
-                    progress,
-                    abandonedTopics);
+                    next, endpoints, delayEndsAtMillis, pacing, reading, justCreated, progress, abandonedTopics);
         }
 
         public StreamsMemory withEndpoints(EndpointInformation next) {
             return new StreamsMemory(
-                    creation,
-                    next,
-                    delayEndsAtMillis,
-                    descriptionAskedAtMillis,
-                    reading,
-                    justCreated,
-                    progress,
-                    abandonedTopics);
+                    creation, next, delayEndsAtMillis, pacing, reading, justCreated, progress, abandonedTopics);
         }
 
         public StreamsMemory withDelayEndsAtMillis(long next) {
             return new StreamsMemory(
-                    creation,
-                    endpoints,
-                    next,
-                    descriptionAskedAtMillis,
-                    reading,
-                    justCreated,
-                    progress,
-                    abandonedTopics);
+                    creation, endpoints, next, pacing, reading, justCreated, progress, abandonedTopics);
         }
 
-        public StreamsMemory withDescriptionAskedAtMillis(long next) {
+        public StreamsMemory withPacing(TopologyPacing next) {
             return new StreamsMemory(
                     creation, endpoints, delayEndsAtMillis, next, reading, justCreated, progress, abandonedTopics);
         }
 
         public StreamsMemory withJustCreated(boolean next) {
             return new StreamsMemory(
-                    creation,
-                    endpoints,
-                    delayEndsAtMillis,
-                    descriptionAskedAtMillis,
-                    reading,
-                    next,
-                    progress,
-                    abandonedTopics);
+                    creation, endpoints, delayEndsAtMillis, pacing, reading, next, progress, abandonedTopics);
         }
 
         public StreamsMemory withReading(EndOffsetReading next) {
             return new StreamsMemory(
-                    creation,
-                    endpoints,
-                    delayEndsAtMillis,
-                    descriptionAskedAtMillis,
-                    next,
-                    justCreated,
-                    progress,
-                    abandonedTopics);
+                    creation, endpoints, delayEndsAtMillis, pacing, next, justCreated, progress, abandonedTopics);
         }
 
         public StreamsMemory withProgress(CopyProgress next) {
             return new StreamsMemory(
-                    creation,
-                    endpoints,
-                    delayEndsAtMillis,
-                    descriptionAskedAtMillis,
-                    reading,
-                    justCreated,
-                    next,
-                    abandonedTopics);
+                    creation, endpoints, delayEndsAtMillis, pacing, reading, justCreated, next, abandonedTopics);
         }
 
         public StreamsMemory withAbandonedTopics(SortedMap<String, Integer> next) {
             return new StreamsMemory(
-                    creation,
-                    endpoints,
-                    delayEndsAtMillis,
-                    descriptionAskedAtMillis,
-                    reading,
-                    justCreated,
-                    progress,
-                    next);
+                    creation, endpoints, delayEndsAtMillis, pacing, reading, justCreated, progress, next);
+        }
+    }
+
+    /**
+     * Spaces out the work on a Streams group's topologies.
+     *
+     * @param descriptionAskedAtMillis when a member was last asked to describe the topology; {@link #NEVER} if none was
+     * @param nextComparisonAtMillis no other join is compared with the group's topologies before this time
+     * @param comparedMemberId the sender of the join that caused this delay
+     * @param comparedArrivalMillis when that join arrived
+     */
+    public record TopologyPacing(
+            long descriptionAskedAtMillis,
+            long nextComparisonAtMillis,
+            String comparedMemberId,
+            long comparedArrivalMillis) {
+        static final TopologyPacing NONE = new TopologyPacing(NEVER, NEVER, "", NEVER);
+
+        public TopologyPacing withDescriptionAskedAtMillis(long next) {
+            return new TopologyPacing(next, nextComparisonAtMillis, comparedMemberId, comparedArrivalMillis);
+        }
+
+        public TopologyPacing withComparison(long nextAtMillis, String memberId, long arrivedAtMillis) {
+            return new TopologyPacing(descriptionAskedAtMillis, nextAtMillis, memberId, arrivedAtMillis);
         }
     }
 

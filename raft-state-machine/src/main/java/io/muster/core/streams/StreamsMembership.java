@@ -51,8 +51,9 @@ record StreamsMembership(ClaimRules claims) {
         if (malformed.isPresent()) {
             draft.reply(index, malformed.get());
         } else if (TopologyNumbering.appliesTo(draft, heartbeat)) {
-            StreamsHeartbeat numbered = TopologyNumbering.numbered(StreamsGroup.of(draft), heartbeat);
-            accept(draft, index, arrival.withCommand(numbered), numbered, TopologyNumbering.RULES);
+            TopologyNumbering.numbered(draft, index, arrival, heartbeat)
+                    .ifPresent(numbered ->
+                            accept(draft, index, arrival.withCommand(numbered), numbered, TopologyNumbering.RULES));
         } else {
             accept(draft, index, arrival, heartbeat, TopologyEpochs.RULES);
         }

@@ -83,12 +83,13 @@ final class TopologyDescriptions {
         StreamsMemory memory = draft.memory().streams();
         boolean due = wanted
                 && draft.clock().hasPassedSince(group.status().assignedAtMillis(), SETTLED_MILLIS)
-                && !draft.clock().isBefore(memory.descriptionAskedAtMillis() + PUSH_TIMEOUT_MILLIS);
+                && !draft.clock().isBefore(memory.pacing().descriptionAskedAtMillis() + PUSH_TIMEOUT_MILLIS);
         if (!due || group.state() != GroupState.STABLE) {
             return false;
         }
         draft.remember(draft.memory()
-                .withStreams(memory.withDescriptionAskedAtMillis(draft.clock().nowMillis())));
+                .withStreams(memory.withPacing(memory.pacing()
+                        .withDescriptionAskedAtMillis(draft.clock().nowMillis()))));
         return true;
     }
 }

@@ -11,7 +11,6 @@ import io.muster.core.topology.TopologyDifference;
 import io.muster.core.topology.TopologyVersions;
 import io.muster.core.value.HistoryEntry.Reason;
 import io.muster.core.value.Topology;
-import io.muster.core.value.TopologyVersion;
 import io.muster.core.value.TopologyVersion.State;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,14 +34,24 @@ final class TopologyNumbering implements TopologyRules {
                 && group.takesVersions();
     }
 
-    /** The join with the number of its version as its topology epoch. An unknown topology gets the next free number. */
-    static StreamsHeartbeat numbered(StreamsGroup group, StreamsHeartbeat join) {
+    /**
+     * The join with the number of its version as its topology epoch. An unknown topology gets the next free number. Empty if the join has
+     * been told to retry.
+     */
+    static Optional<StreamsHeartbeat> numbered(GroupDraft draft, int index, Arrival arrival, StreamsHeartbeat join) {
+        StreamsGroup group = StreamsGroup.of(draft);
         Topology sent = Objects.requireNonNull(join.topology());
-        int number = group.topologies().byEpoch().keySet().stream()
-                .filter(epoch -> group.topologies().contains(sent.withEpoch(epoch)))
-                .findFirst()
-                .orElseGet(() -> VersionRecords.all(group).numberOf(sent));
-        return join.withTopology(sent.withEpoch(number));
+        Optional<Topology> inUse = group.topologies().byEpoch().keySet().stream()
+                .map(sent::withEpoch)
+                .filter(group.topologies()::contains)
+                .findFirst();
+        if (inUse.isPresent()) {
+            return inUse.map(join::withTopology);
+        }
+        return ComparisonThrottle.allows(draft, index, arrival, sent)
+                ? Optional.of(join.withTopology(
+                        sent.withEpoch(VersionRecords.all(group).numberOf(sent))))
+                : Optional.empty();
     }
 
     @Override
@@ -83,10 +92,23 @@ final class TopologyNumbering implements TopologyRules {
         }
         if (!group.topologies().contains(sent)) {
             draft.emit(new TopologySet(sent));
-            group.topologies().find(sent.epoch()).ifPresent(stored -> noteConfigs(draft, stored, sent));
+            group.topologies()
+                    .find(sent.epoch())
+                    .filter(stored -> !lacksConfigs(group, stored))
+                    .ifPresent(stored -> noteConfigs(draft, stored, sent));
         }
         TopologyRollbacks.onJoin(draft, sent.epoch());
         return false;
+    }
+
+    /** A version that became current again while nobody ran it has no topic configs to differ from. */
+    private static boolean lacksConfigs(StreamsGroup group, Topology stored) {
+        return !group.members().topologyEpochs().contains(stored.epoch())
+                && group.topologies()
+                        .versions()
+                        .find(stored.epoch())
+                        .filter(version -> version.topology().equals(stored))
+                        .isPresent();
     }
 
     private static void noteConfigs(GroupDraft draft, Topology stored, Topology sent) {
@@ -100,11 +122,9 @@ final class TopologyNumbering implements TopologyRules {
     public void note(GroupDraft draft, String memberId) {
         StreamsGroup group = StreamsGroup.of(draft);
         TopologyVersions versions = group.topologies().versions();
-        TopologyVersion current = versions.latest(State.CURRENT).findFirst().orElseThrow();
-        String detail = versions.latest(State.OLD)
-                .findFirst()
-                .map(previous -> VersionMessages.replaced(previous.topology(), current.topology()))
-                .orElseThrow();
-        draft.history(Reason.TOPOLOGY_CHANGED, memberId, detail);
+        Topology current =
+                versions.latest(State.CURRENT).findFirst().orElseThrow().topology();
+        Topology previous = versions.previous().orElseThrow().topology();
+        draft.history(Reason.TOPOLOGY_CHANGED, memberId, VersionMessages.replaced(previous, current));
     }
 }

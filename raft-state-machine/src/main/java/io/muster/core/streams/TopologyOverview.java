@@ -43,10 +43,13 @@ public final class TopologyOverview {
 
     private static TopologyVersions ofEpochs(StreamsGroup group) {
         TopologyVersions versions = TopologyVersions.NONE;
+        int previous = TopologyVersion.NONE;
         for (int epoch : group.topologies().byEpoch().keySet()) {
             State state = epoch == VersionRecords.currentNumber(group) ? State.CURRENT : State.OLD;
             versions = versions.with(
-                    VersionRecords.unrecorded(group.topologies().find(epoch).orElseThrow(), state));
+                    VersionRecords.unrecorded(group.topologies().find(epoch).orElseThrow(), state)
+                            .withReplaced(previous));
+            previous = epoch;
         }
         return versions;
     }
@@ -63,6 +66,11 @@ public final class TopologyOverview {
     /** Empty if the group has no topology. */
     public OptionalInt current() {
         return versions.current();
+    }
+
+    /** The version that the current one replaced, to which a roll-back goes. */
+    public Optional<TopologyVersion> previous() {
+        return versions.previous();
     }
 
     /** Ordered by number. */
@@ -88,7 +96,7 @@ public final class TopologyOverview {
         return versions.isApproved(entry.version());
     }
 
-    /** Empty if a version is unknown. From the current version, the losses include the unread records that were last counted. */
+    /** Empty if a version is unknown. From the current version, the losses include all that a join is checked for. */
     public Optional<TopologyDifference> difference(int from, int to) {
         return versions.find(from).flatMap(earlier -> versions.find(to).map(later -> difference(earlier, later)));
     }
@@ -96,7 +104,11 @@ public final class TopologyOverview {
     private TopologyDifference difference(TopologyVersion earlier, TopologyVersion later) {
         Topology from = earlier.topology();
         TopologyDifference difference = TopologyComparison.compare(from, later.topology());
-        if (earlier.state() != State.CURRENT || later.unread().isEmpty()) {
+        if (earlier.state() != State.CURRENT || later.state() == State.OLD) {
+            return difference;
+        }
+        difference = OlderVersions.addLosses(streams, later.topology(), difference);
+        if (later.unread().isEmpty()) {
             return difference;
         }
         KnownTopics stored = new KnownTopics(TopicCatalogue.EMPTY, group.topicBasis(), false);

@@ -20,6 +20,7 @@ import io.muster.core.value.TopologyVersion;
 import io.muster.core.value.TopologyVersion.State;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * Decides whether a changed topology may become the next version, and remembers it for approval if not. A refusal is fatal for the
@@ -28,19 +29,20 @@ import java.util.SortedSet;
 final class TopologyProposals {
     private TopologyProposals() {}
 
-    /** Whether the change may go ahead now. If not, the join has been answered or left to wait. A repeated refusal writes nothing. */
+    /** Whether the change may go ahead now. If not, the join has been answered or left to wait.  A repeated refusal adds no state. */
     static boolean accepts(GroupDraft draft, int index, Arrival arrival, Topology sent) {
+
         Topology current = StreamsGroup.of(draft).topology().orElseThrow();
         TopologyVersions versions = VersionRecords.stored(draft);
         boolean approved =
                 versions.find(sent.epoch()).filter(versions::isApproved).isPresent();
         if (!approved && policy(draft) == TopologyPolicy.REFUSE) {
-            refuse(draft, index, VersionMessages.refusedByPolicy(current, sent));
+            refuse(draft, index, sent, VersionMessages.refusedByPolicy(current, sent));
             return false;
         }
         return knowsTopics(draft, index, arrival, sent)
                 && fitsTopics(draft, index, current, sent)
-                && (approved || needsNoApproval(draft, index, current, sent));
+                && (approved || needsNoApproval(draft, index, arrival, current, sent));
     }
 
     private static boolean knowsTopics(GroupDraft draft, int index, Arrival arrival, Topology sent) {
@@ -64,16 +66,24 @@ final class TopologyProposals {
                 .problem()
                 .filter(problem -> problem.code() == StreamsStatus.Code.INCORRECTLY_PARTITIONED_TOPICS);
         mismatch.ifPresent(
-                problem -> refuse(draft, index, VersionMessages.impossible(current, sent, problem.detail())));
+                problem -> refuse(draft, index, sent, VersionMessages.impossible(current, sent, problem.detail())));
         return mismatch.isEmpty();
     }
 
-    private static boolean needsNoApproval(GroupDraft draft, int index, Topology current, Topology sent) {
-        TopologyDifference ofTopologies = TopologyComparison.compare(current, sent);
+    private static boolean needsNoApproval(
+            GroupDraft draft, int index, Arrival arrival, Topology current, Topology sent) {
+        TopologyDifference ofTopologies =
+                OlderVersions.addLosses(StreamsGroup.of(draft), sent, TopologyComparison.compare(current, sent));
         RemovedTopics removed = RemovedTopics.of(StreamsGroup.of(draft), KnownTopics.of(draft), sent, ofTopologies);
         Optional<TopologyVersion> known = VersionRecords.stored(draft).find(sent.epoch());
         if (removed.needsCount(draft, known)) {
             remember(draft, current, sent, ofTopologies);
+            ComparisonThrottle.charge(
+                    draft,
+                    arrival,
+                    removed.partitionCounts().values().stream()
+                            .mapToLong(count -> count)
+                            .sum());
             draft.reply(index, removed.countRequest(draft, sent.epoch()));
             return false;
         }
@@ -85,6 +95,7 @@ final class TopologyProposals {
             refuse(
                     draft,
                     index,
+                    sent,
                     VersionMessages.needsApproval(groupId, current.epoch(), sent.epoch(), reason.get(), difference));
         }
         return reason.isEmpty();
@@ -147,7 +158,19 @@ final class TopologyProposals {
         return GroupConfigs.topologyPolicy(draft.group(), draft.context().config());
     }
 
-    private static void refuse(GroupDraft draft, int index, String message) {
-        draft.refuse(index, GroupError.STREAMS_INVALID_TOPOLOGY_EPOCH, message);
+    /** The gateway has checked the client's permission only for the topics that it sent. */
+    private static void refuse(GroupDraft draft, int index, Topology sent, VersionMessages.Refusal refusal) {
+        SortedSet<String> others = new TreeSet<>();
+        StreamsGroup.of(draft)
+                .topologies()
+                .byEpoch()
+                .values()
+                .forEach(indexed -> others.addAll(Topology.namedTopics(indexed.sent())));
+        others.removeAll(Topology.namedTopics(sent));
+        Optional<Response.Redaction> redaction = others.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Response.Redaction(others, refusal.withoutDetails()));
+        draft.reply(
+                index, new Response.Refused(GroupError.STREAMS_INVALID_TOPOLOGY_EPOCH, refusal.message(), redaction));
     }
 }

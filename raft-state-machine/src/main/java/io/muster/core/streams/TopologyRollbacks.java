@@ -111,9 +111,7 @@ final class TopologyRollbacks {
         boolean stays = named.isPresent()
                 ? named.getAsInt() == current
                 : versions.latest(State.WITHDRAWN).findAny().isPresent();
-        Optional<TopologyVersion> target = named.isPresent()
-                ? versions.find(named.getAsInt())
-                : versions.latest(State.OLD).findFirst();
+        Optional<TopologyVersion> target = named.isPresent() ? versions.find(named.getAsInt()) : versions.previous();
         if (stays) {
             barWithdrawn(draft);
             draft.reply(index, new Response.Done());

@@ -24,27 +24,44 @@ final class VersionMessages {
 
     private VersionMessages() {}
 
-    static String needsApproval(
+    /** @param details the only part that can name topics of other versions */
+    record Refusal(String reason, String details, String advice) {
+        String message() {
+            return reason + details + advice;
+        }
+
+        String withoutDetails() {
+            return reason + "What differs is not shown, because the client may not describe all topics of the group."
+                    + advice;
+        }
+    }
+
+    static Refusal needsApproval(
             String groupId, int current, int proposed, String reason, TopologyDifference difference) {
         String losses = difference.losses().isEmpty() ? "" : " What would be lost: " + list(difference.losses()) + ".";
         String drain = difference.removedRepartitionTopics().isEmpty()
                 ? ""
                 : " No records are lost if all instances are stopped first, with nothing unread.";
-        return "The topology needs approval as version " + proposed + ", because " + reason + ". "
-                + differences(current, difference) + losses + drain
-                + " To accept it, run `muster groups topology approve " + ClientText.shellWord(groupId) + " " + proposed
-                + "` and start the instance again.";
+        return new Refusal(
+                "The topology needs approval as version " + proposed + ", because " + reason + ". ",
+                differences(current, difference) + losses + drain,
+                " To accept it, run `muster groups topology approve " + ClientText.shellWord(groupId) + " " + proposed
+                        + "` and start the instance again.");
     }
 
-    static String refusedByPolicy(Topology current, Topology sent) {
-        return "The topology cannot change, because " + GroupConfigs.STREAMS_TOPOLOGY_UPDATE_POLICY + " is refuse. "
-                + differences(current.epoch(), TopologyComparison.compare(current, sent));
+    static Refusal refusedByPolicy(Topology current, Topology sent) {
+        return new Refusal(
+                "The topology cannot change, because " + GroupConfigs.STREAMS_TOPOLOGY_UPDATE_POLICY + " is refuse. ",
+                differences(current.epoch(), TopologyComparison.compare(current, sent)),
+                "");
     }
 
-    static String impossible(Topology current, Topology sent, String mismatch) {
-        return "The changed topology does not fit the topics. " + ClientText.truncate(mismatch, MAX_LIST_LENGTH)
-                + (mismatch.endsWith(".") ? " " : ". ")
-                + differences(current.epoch(), TopologyComparison.compare(current, sent));
+    static Refusal impossible(Topology current, Topology sent, String mismatch) {
+        return new Refusal(
+                "The changed topology does not fit the topics. " + ClientText.truncate(mismatch, MAX_LIST_LENGTH)
+                        + (mismatch.endsWith(".") ? " " : ". "),
+                differences(current.epoch(), TopologyComparison.compare(current, sent)),
+                "");
     }
 
     private static String differences(int current, TopologyDifference difference) {

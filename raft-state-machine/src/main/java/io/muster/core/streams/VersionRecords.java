@@ -29,7 +29,13 @@ final class VersionRecords {
     /** A version for a topology that has no record. */
     static TopologyVersion unrecorded(Topology topology, State state) {
         return new TopologyVersion(
-                CanonicalTopology.of(topology), state, 0, 0, TopologyVersion.NOT_APPROVED, Optional.empty());
+                CanonicalTopology.of(topology),
+                state,
+                0,
+                0,
+                TopologyVersion.NONE,
+                TopologyVersion.NONE,
+                Optional.empty());
     }
 
     /** Remembers a topology that was refused for now. */
@@ -49,10 +55,9 @@ final class VersionRecords {
         if (!StreamsGroup.of(draft).topologies().contains(topology)) {
             draft.emit(new TopologySet(topology));
         }
-        replaceCurrent(
-                draft,
-                stored(draft).find(topology.epoch()).orElseGet(() -> unrecorded(topology, State.PROPOSED)),
-                State.OLD);
+        TopologyVersion next =
+                stored(draft).find(topology.epoch()).orElseGet(() -> unrecorded(topology, State.PROPOSED));
+        replaceCurrent(draft, next.withReplaced(currentNumber(StreamsGroup.of(draft))), State.OLD);
         forgetExcess(draft);
     }
 
@@ -78,7 +83,7 @@ final class VersionRecords {
         TopologyVersion next = version.withState(
                 state, stored(draft).nextSequence(), draft.clock().wallMillis());
         draft.emit(new TopologyVersionSet(
-                state == State.ROLLED_BACK ? next.withApprovedFrom(TopologyVersion.NOT_APPROVED) : next));
+                state == State.ROLLED_BACK ? next.withApprovedFrom(TopologyVersion.NONE) : next));
     }
 
     static void forgetAll(GroupDraft draft) {

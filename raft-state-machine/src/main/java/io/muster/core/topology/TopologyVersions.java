@@ -40,6 +40,14 @@ public record TopologyVersions(SortedMap<Integer, TopologyVersion> byNumber, Opt
         return Optional.ofNullable(byNumber.get(number));
     }
 
+    /** The old version that the current one replaced. A canary that failed earlier is old too, but it is nobody's predecessor. */
+    public Optional<TopologyVersion> previous() {
+        return latest(State.CURRENT)
+                .findFirst()
+                .flatMap(version -> find(version.replaced()))
+                .filter(version -> version.state() == State.OLD);
+    }
+
     /** The number of the version that a topology belongs to, or else the next free number. */
     public int numberOf(Topology topology) {
         List<Topology.Subtopology> canonical = CanonicalTopology.of(topology).subtopologies();

@@ -8,7 +8,8 @@ import java.util.Optional;
  * @param topology without the configs and replication factors of its internal topics; its epoch is the version's number
  * @param sequence orders a group's versions by their last change of state
  * @param changedAtMillis when it got its state, in milliseconds since 1970; 0 if that is not known
- * @param approvedFrom the version from which an operator has approved the change to this one, or {@link #NOT_APPROVED}
+ * @param approvedFrom the version from which an operator has approved the change to this one, or {@link #NONE}
+ * @param replaced the version that was current when this one last rolled out, or {@link #NONE}
  * @param unread the last count for the repartition topics that the change to this version removes
  */
 public record TopologyVersion(
@@ -17,8 +18,9 @@ public record TopologyVersion(
         long sequence,
         long changedAtMillis,
         int approvedFrom,
+        int replaced,
         Optional<UnreadRecords> unread) {
-    public static final int NOT_APPROVED = -1;
+    public static final int NONE = -1;
 
     /** What a join with this version does. */
     public enum State {
@@ -52,14 +54,19 @@ public record TopologyVersion(
     }
 
     public TopologyVersion withState(State next, long nextSequence, long atMillis) {
-        return new TopologyVersion(topology, next, nextSequence, atMillis, approvedFrom, Optional.empty());
+        return new TopologyVersion(topology, next, nextSequence, atMillis, approvedFrom, replaced, Optional.empty());
     }
 
     public TopologyVersion withApprovedFrom(int version) {
-        return new TopologyVersion(topology, state, sequence, changedAtMillis, version, unread);
+        return new TopologyVersion(topology, state, sequence, changedAtMillis, version, replaced, unread);
+    }
+
+    public TopologyVersion withReplaced(int version) {
+        return new TopologyVersion(topology, state, sequence, changedAtMillis, approvedFrom, version, unread);
     }
 
     public TopologyVersion withUnread(UnreadRecords count) {
-        return new TopologyVersion(topology, state, sequence, changedAtMillis, approvedFrom, Optional.of(count));
+        return new TopologyVersion(
+                topology, state, sequence, changedAtMillis, approvedFrom, replaced, Optional.of(count));
     }
 }

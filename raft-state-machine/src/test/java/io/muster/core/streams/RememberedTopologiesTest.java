@@ -9,10 +9,13 @@ import io.muster.core.message.StreamsCommand;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.value.Topology;
 import java.util.Collection;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a group forgets at its limits, and how long a refusal may be. */
+/** What a group forgets at its limits, and what a refusal may hold. */
 class RememberedTopologiesTest {
     private final MeteredGroup group = new MeteredGroup();
     private final StreamsApplication application = new StreamsApplication(group);
@@ -63,6 +66,27 @@ class RememberedTopologiesTest {
         assertThat(refused.message())
                 .hasSizeLessThan(Response.StreamsStatus.MAX_DETAIL_LENGTH)
                 .contains("`muster groups topology approve g 1`");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "compatible, 0(a +mine), approve g 1",
+        "refuse, 0(a), is refuse",
+        "compatible, 0(a wide +kept), does not fit"
+    })
+    void refusal_hasAFormWithoutTheTopicsThatTheClientDidNotSend(String policy, String subtopologies, String reason) {
+        join("m", TopologyNotation.parse(0, "0(a secret +kept)"));
+        group.config(GroupConfigs.STREAMS_TOPOLOGY_UPDATE_POLICY, policy);
+        group.topics(Map.of("wide", 2, "mine", 0));
+
+        Response.Refused refused = (Response.Refused)
+                group.decide(StreamsApplication.join("new", TopologyNotation.parse(0, subtopologies)));
+
+        assertThat(refused.message()).contains("secret");
+        assertThat(refused.redaction().orElseThrow().topics())
+                .contains("secret")
+                .doesNotContain("a");
+        assertThat(refused.redaction().orElseThrow().message()).contains(reason).doesNotContain("secret");
     }
 
     private static Topology withStores(int count) {

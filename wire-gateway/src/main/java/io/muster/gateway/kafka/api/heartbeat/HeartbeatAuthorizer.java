@@ -1,6 +1,7 @@
 package io.muster.gateway.kafka.api.heartbeat;
 
 import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.Response;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.api.common.Answers;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
@@ -37,6 +38,19 @@ record HeartbeatAuthorizer(RememberedMembers remembered) {
         return session.thread()
                 .orTimeout(verdict, Answers.PERMISSION_TIMEOUT)
                 .exceptionally(unknown -> Errors.COORDINATOR_NOT_AVAILABLE);
+    }
+
+    /** The refusal without the names of topics that the client may not describe, or without any if the broker does not say. */
+    CompletableFuture<Response> redact(ClientSession session, Response.Refused refused) {
+        if (refused.redaction().isEmpty()) {
+            return CompletableFuture.completedFuture(refused);
+        }
+        Response.Redaction redaction = refused.redaction().get();
+        Response redacted = new Response.Refused(refused.error(), redaction.message());
+        return session.thread()
+                .orTimeout(session.permissions().undescribableCached(redaction.topics()), Answers.PERMISSION_TIMEOUT)
+                .thenApply(hidden -> hidden.isEmpty() ? refused : redacted)
+                .exceptionally(unknown -> redacted);
     }
 
     private static Errors verdict(boolean read, Set<String> hidden) {

@@ -91,9 +91,9 @@ final class HeartbeatPipeline {
 
     private CompletableFuture<Response> onResponse(GroupHeartbeat heartbeat, Response answer, ClientSession session) {
         String groupId = heartbeat.command().groupId();
-        if (answer instanceof Response.Refused) {
+        if (answer instanceof Response.Refused refused) {
             return heartbeat.command().joins() || coordinator.owns(groupId)
-                    ? CompletableFuture.completedFuture(answer)
+                    ? authorizer.redact(session, refused)
                     : BrokerGroupLookup.explainNotFound(
                             answer, groupId, heartbeat.command().groupType(), session.upstream());
         }

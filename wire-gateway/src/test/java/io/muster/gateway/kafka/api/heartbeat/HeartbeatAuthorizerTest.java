@@ -6,6 +6,7 @@ import io.muster.core.message.Command;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.value.ClientInfo;
+import io.muster.core.value.GroupError;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.GroupOwner;
@@ -22,6 +23,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -30,6 +33,7 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -255,6 +259,46 @@ class HeartbeatAuthorizerTest {
         assertThat(coordinator.received).isEmpty();
     }
 
+    @Test
+    void refusal_thatNamesOtherTopics_reachesOnlyAClientThatMayDescribeThem() throws MalformedRequestException {
+        // Given
+        assertThat(send(session, join())).isEqualTo(Errors.NONE);
+        session.hidden = "secret";
+
+        // Then
+        assertThat(refusalNaming("open")).isEqualTo("about open");
+        assertThat(refusalNaming("secret")).isEqualTo("redacted");
+    }
+
+    @Test
+    void refusal_thatNamesOtherTopics_isRedactedIfTheBrokerDoesNotAnswer() {
+        // Given
+        session.answers = false;
+
+        // When
+        CompletableFuture<Response> answer =
+                new HeartbeatAuthorizer(new RememberedMembers(1, 1, () -> 0L)).redact(session, naming("open"));
+        session.advance(Answers.PERMISSION_TIMEOUT);
+
+        // Then
+        assertThat(answer).isCompletedWithValue(new Response.Refused(GroupError.INVALID_REQUEST, "redacted"));
+    }
+
+    private String refusalNaming(String topic) throws MalformedRequestException {
+        coordinator.refusal = naming(topic);
+        Route route = api.route(OpenSession.request(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, join()), session);
+        return ((ConsumerGroupHeartbeatResponseData)
+                        ((Route.Answer) route).message().getNow(null))
+                .errorMessage();
+    }
+
+    private static Response.Refused naming(String topic) {
+        return new Response.Refused(
+                GroupError.INVALID_REQUEST,
+                "about " + topic,
+                Optional.of(new Response.Redaction(new TreeSet<>(List.of(topic)), "redacted")));
+    }
+
     private Errors send(Session on, ConsumerGroupHeartbeatRequestData request) throws MalformedRequestException {
         return send(on, KafkaFrames.request(ApiKeys.CONSUMER_GROUP_HEARTBEAT, (short) 1, "client", 1, request));
     }
@@ -292,14 +336,18 @@ class HeartbeatAuthorizerTest {
         return keepAlive().setMemberEpoch(-1);
     }
 
-    /** Answers every heartbeat as that of a member with epoch 3. */
+    /** Answers every heartbeat as that of a member with epoch 3, unless it is to refuse. */
     private static final class RecordingCoordinator extends GroupOwner {
         private final List<ConsumerHeartbeat> received = new ArrayList<>();
+        private Response refusal;
 
         @Override
         public CompletableFuture<Response> submit(Command command) {
             ConsumerHeartbeat heartbeat = (ConsumerHeartbeat) command;
             received.add(heartbeat);
+            if (refusal != null) {
+                return CompletableFuture.completedFuture(refusal);
+            }
             int epoch = heartbeat.leaves() ? heartbeat.memberEpoch() : 3;
             return CompletableFuture.completedFuture(new Response.ConsumerHeartbeatResponse(
                     heartbeat.memberId(), epoch, 5_000, null, Collections.emptySortedSet()));
@@ -311,6 +359,7 @@ class HeartbeatAuthorizerTest {
         private Errors read = Errors.UNKNOWN_MEMBER_ID;
         private Supplier<IOException> failure;
         private boolean answers = true;
+        private String hidden = "";
         private boolean anonymous = true;
         private ClientInfo client = new ClientInfo("client", "/127.0.0.1");
         private final List<ApiKeys> asked = new ArrayList<>();
@@ -348,9 +397,15 @@ class HeartbeatAuthorizerTest {
                             : new HeartbeatResponseData().setErrorCode(read.code()));
         }
 
-        private static List<ListOffsetsTopicResponse> shown(ListOffsetsRequestData request) {
+        private List<ListOffsetsTopicResponse> shown(ListOffsetsRequestData request) {
             return request.topics().stream()
-                    .map(topic -> new ListOffsetsTopicResponse().setName(topic.name()))
+                    .map(topic -> new ListOffsetsTopicResponse()
+                            .setName(topic.name())
+                            .setPartitions(
+                                    topic.name().equals(hidden)
+                                            ? List.of(new ListOffsetsPartitionResponse()
+                                                    .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()))
+                                            : List.of()))
                     .toList();
         }
     }

@@ -1,0 +1,108 @@
+package io.muster.core.streams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.MeteredGroup;
+import io.muster.core.message.InternalCommand;
+import io.muster.core.message.Response;
+import io.muster.core.message.StreamsCommand;
+import io.muster.core.topology.TopologyDifference.Verdict;
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.core.value.TimerKey;
+import io.muster.core.value.Topology;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+
+/** Deploys that overlap or fail, so that three versions are involved. */
+class SuccessiveVersionsTest {
+    private final MeteredGroup group = new MeteredGroup();
+    private final StreamsApplication application = new StreamsApplication(group);
+
+    @Test
+    void renameInTwoSteps_needsApproval_whileTheFirstVersionRuns() {
+        join("first", "0(a +count)");
+        join("second", "0(a)");
+
+        assertThat(((Response.Refused) join("third", "0(a +total)")).message())
+                .contains("version 0, which still runs", "the state in count is left behind", "approve g 2");
+        assertThat(overview().difference(1, 2).orElseThrow().verdict()).isEqualTo(Verdict.NEEDS_APPROVAL);
+
+        group.decide(StreamsApplication.leave("first"));
+        join("third", "0(a +total)");
+        assertThat(overview().current()).hasValue(2);
+    }
+
+    @Test
+    void compatibleFix_inAnApprovedRoll_needsNoSecondApproval() {
+        join("first", "0(a +count)");
+        join("second", "0(a +total)");
+        group.decide(new StreamsCommand.ApproveTopology(MeteredGroup.GROUP, 1));
+        join("second", "0(a +total)");
+
+        join("third", "0(a +total +sum)");
+
+        assertThat(overview().current()).hasValue(2);
+    }
+
+    @Test
+    void rollBack_afterTwoFailedCanaries_neverGoesToTheFirstCanary() {
+        join("first", "0(a)");
+        failCanary("0(a b)");
+        failCanary("0(a c)");
+
+        assertThat(rollBack()).isEqualTo(new Response.Done());
+        assertThat(rollBack()).isInstanceOf(Response.Refused.class);
+        assertThat(overview().current()).hasValue(0);
+    }
+
+    @Test
+    void rollBack_followsTheOrderOfTheDeploys_notOfTheNumbers() {
+        join("first", "0(a +s)");
+        join("refused", "0(a b +t)");
+        join("second", "0(a b +s)");
+        group.decide(new StreamsCommand.ApproveTopology(MeteredGroup.GROUP, 1));
+        join("third", "0(a b +t)");
+
+        rollBack();
+        assertThat(overview().current()).hasValue(2);
+        rollBack();
+        assertThat(overview().current()).hasValue(0);
+    }
+
+    @Test
+    void firstJoin_afterARollBack_isNotSaidToHaveOtherConfigs() {
+        join("first", "0(a +s@1)");
+        join("second", "0(a b +s@1)");
+        group.decide(StreamsApplication.leave("first"));
+        rollBack();
+        long entries = group.group().history().nextSequence();
+
+        join("again", "0(a +s@1)");
+
+        assertThat(group.group().history().nextSequence()).as("only the join").isEqualTo(entries + 1);
+    }
+
+    private void failCanary(String subtopologies) {
+        join("canary", subtopologies);
+        group.decide(StreamsApplication.leave("canary"));
+        group.decide(new InternalCommand.TimerFired(
+                MeteredGroup.GROUP,
+                new TimerKey(TimerKey.Kind.TOPOLOGY_ROLLBACK, ""),
+                overview().current().orElseThrow()));
+    }
+
+    private Response rollBack() {
+        return group.decide(new StreamsCommand.RollBackTopology(MeteredGroup.GROUP, OptionalInt.empty()));
+    }
+
+    private Response join(String memberId, String subtopologies) {
+        Topology topology = TopologyNotation.parse(0, subtopologies);
+        application.createTopics(topology, 1);
+        return group.decide(StreamsApplication.join(memberId, topology));
+    }
+
+    private TopologyOverview overview() {
+        return TopologyOverview.of(group.group(), CoordinatorConfig.defaults("blue"))
+                .orElseThrow();
+    }
+}
