@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.nodes.AdminRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,7 +23,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.StreamsGroupDescription;
 import org.apache.kafka.common.GroupState;
 import org.awaitility.Awaitility;
@@ -38,19 +39,6 @@ import org.slf4j.LoggerFactory;
  * Their journals and logs stay in {@code target/deploys}.
  */
 final class Deployment implements AutoCloseable {
-    /** The nodes' settings. */
-    static final String SETTINGS = """
-            coordinator:
-              streams:
-                sessionTimeout: 15s
-                minSessionTimeout: 15s
-                heartbeatInterval: 500ms
-                minHeartbeatInterval: 500ms
-                initialRebalanceDelay: 0ms
-                numStandbyReplicas: 1
-                taskOffsetInterval: 5s
-            """;
-
     private static final Logger LOG = LoggerFactory.getLogger(Deployment.class);
     private static final Duration LIMIT = Duration.ofSeconds(Long.getLong("deploys.limitSeconds", 120));
     private static final long ROUND_MILLIS = 50;
@@ -79,17 +67,33 @@ final class Deployment implements AutoCloseable {
         this.operator = operator;
         this.stateDir = stateDir;
         this.slowdown = slowdown;
-        try {
+        try (Admin direct = Admin.create(Map.of("bootstrap.servers", brokers))) {
             this.journals = Files.createTempDirectory(
                     Files.createDirectories(Path.of("target", "deploys").toAbsolutePath()), id + "-");
-            for (String topic : List.of(topics().input(), topics().secondInput(), topics().output())) {
-                NumberedTopic.create(brokers, topic, Release.PARTITIONS, 1);
-            }
+            List<NewTopic> ownTopics = Stream.of(topics().input(), topics().secondInput(), topics().output())
+                    .map(name -> new NewTopic(name, Release.PARTITIONS, (short) 1))
+                    .toList();
+            direct.createTopics(ownTopics).all().get();
         } catch (IOException | ExecutionException | InterruptedException e) {
             throw new IllegalStateException("cannot set up " + id, e);
         }
         this.load = new Load(brokers, topics(), slowdown * ROUND_MILLIS);
         this.admin = Admin.create(Map.of("bootstrap.servers", operator.bootstrap()));
+    }
+
+    /** The nodes' settings. A client also spins while a heartbeat takes longer than the interval. */
+    static String settings(Duration heartbeatInterval) {
+        return """
+                coordinator:
+                  streams:
+                    sessionTimeout: 15s
+                    minSessionTimeout: 15s
+                    heartbeatInterval: %dms
+                    minHeartbeatInterval: 500ms
+                    initialRebalanceDelay: 0ms
+                    numStandbyReplicas: 1
+                    taskOffsetInterval: 5s
+                """.formatted(heartbeatInterval.toMillis());
     }
 
     Release.Topics topics() {
@@ -115,9 +119,13 @@ final class Deployment implements AutoCloseable {
         stores++;
     }
 
-    /** Starts the pods, and waits until they are settled. Pauses count from then on. */
+    /** Starts the pods and the load, and waits until they are settled. Pauses count from then on. */
     void begin(Release release, String... names) {
-        List.of(names).forEach(name -> start(name, release));
+        operator.startInTurn(() -> {
+            List.of(names).forEach(name -> start(name, release));
+            await("the first pod runs", () -> pods.values().stream().anyMatch(Pod::isRunning));
+        });
+        load.resume();
         awaitSettled(release);
         load.takeLongestPause();
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.nodes.MusterCluster;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
@@ -38,7 +39,7 @@ record Deploys(String prefix, KafkaBrokers brokers, MusterCluster muster, Path s
                 .map(deploy -> dynamicTest(deploy.name(), () -> {
                     operator.restartKilledNode();
                     operator.expectDeploys(1);
-                    run(deploy, operator, 1);
+                    prepare(deploy, operator, 1).run();
                 }));
     }
 
@@ -47,29 +48,34 @@ record Deploys(String prefix, KafkaBrokers brokers, MusterCluster muster, Path s
         List<Deploy> chosen = chosen(deploys);
         Operator operator = new Operator(muster);
         operator.expectDeploys(chosen.size());
-        return chosen.stream()
-                .map(deploy -> {
-                    FutureTask<Void> result = new FutureTask<>(() -> run(deploy, operator, chosen.size()), null);
-                    new Thread(result, deploy.name()).start();
-                    return dynamicTest(deploy.name(), result::get);
-                })
-                .toList()
-                .stream();
+        List<Runnable> prepared = chosen.stream()
+                .map(deploy -> prepare(deploy, operator, chosen.size()))
+                .toList();
+        List<DynamicTest> tests = new ArrayList<>();
+        for (int i = 0; i < chosen.size(); i++) {
+            FutureTask<Void> result = new FutureTask<>(prepared.get(i), null);
+            new Thread(result, chosen.get(i).name()).start();
+            tests.add(dynamicTest(chosen.get(i).name(), result::get));
+        }
+        return tests.stream();
     }
 
     private static List<Deploy> chosen(List<Deploy> deploys) {
         return deploys.stream().filter(deploy -> deploy.name().matches(ONLY)).toList();
     }
 
-    private void run(Deploy deploy, Operator operator, int slowdown) {
+    private Runnable prepare(Deploy deploy, Operator operator, int slowdown) {
         String id = prefix + "-" + deploy.name();
-        try (Deployment deployment = new Deployment(id, brokers.bootstrap(), operator, stateDir, slowdown)) {
-            deploy.steps().accept(deployment);
-        } catch (RuntimeException | AssertionError e) {
-            LOG.error("{} failed", id, e);
-            throw e;
-        } finally {
-            operator.onDeployEnded();
-        }
+        Deployment deployment = new Deployment(id, brokers.bootstrap(), operator, stateDir, slowdown);
+        return () -> {
+            try (deployment) {
+                deploy.steps().accept(deployment);
+            } catch (RuntimeException | AssertionError e) {
+                LOG.error("{} failed", id, e);
+                throw e;
+            } finally {
+                operator.onDeployEnded();
+            }
+        };
     }
 }

@@ -38,8 +38,9 @@ final class Load implements AutoCloseable {
     private final AtomicInteger rounds = new AtomicInteger();
     private final Counts counts = new Counts(KEYS);
     private final ReadGaps gaps = new ReadGaps();
-    private boolean isPaused;
+    private boolean isPaused = true;
 
+    /** Begins paused. */
     Load(String brokers, Release.Topics topics, long roundMillis) {
         this.brokers = brokers;
         this.topics = topics;

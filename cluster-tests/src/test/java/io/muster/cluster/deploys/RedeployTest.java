@@ -13,6 +13,7 @@ import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.nodes.MusterCluster;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
@@ -30,7 +31,8 @@ class RedeployTest {
     static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.of(KafkaVersion.V3_9));
 
     @AutoClose
-    private final MusterCluster muster = MusterCluster.startOne(KAFKA.brokers(), Deployment.SETTINGS);
+    private final MusterCluster muster =
+            MusterCluster.startOne(KAFKA.brokers(), Deployment.settings(Duration.ofSeconds(1)));
 
     @TestFactory
     Stream<DynamicTest> deploys(@TempDir Path stateDir) {

@@ -20,12 +20,13 @@ import org.apache.kafka.clients.producer.Producer;
  * while Muster's leader is killed. {@link Deployment#finish} checks that the counts are exact and that no partition had two readers.
  */
 final class RollingDeploys {
+    /** The first takes longest until the leader is killed, because its canary has a JVM of its own. */
     static final List<Deploy> ALL = List.of(
+            new Deploy("canary-killed", RollingDeploys::canary_thatIsKilled_leavesItsTasksToTheOldPods),
             new Deploy("topic-configs", RollingDeploys::otherTopicConfigs_areTheSameVersion),
             new Deploy("added", RollingDeploys::addedStoreAndSource_withAnOldPodThatRestarts_areTheNextVersion),
             new Deploy("removed", RollingDeploys::removedStoreAndSource_roll_untilARollbackBarsThem),
             new Deploy("canary-throws", RollingDeploys::canary_thatThrows_isWithdrawn),
-            new Deploy("canary-killed", RollingDeploys::canary_thatIsKilled_leavesItsTasksToTheOldPods),
             new Deploy("shifted", RollingDeploys::shiftedIds_areRefusedUntilApproved),
             new Deploy("split", RollingDeploys::splitSubtopology_onceApproved_movesItsStore),
             new Deploy("merged", RollingDeploys::mergedSubtopologies_areRefusedWithTheUnreadRecordsBetweenThem),
