@@ -82,7 +82,7 @@ class ClassicTopicsTest {
         try (KafkaStreams instance = new KafkaStreams(topology(sources), config(muster.bootstrap(), protocol))) {
             instance.start();
             Awaitility.await("the counts with the " + protocol + " protocol")
-                    .atMost(Duration.ofMinutes(2))
+                    .atMost(Duration.ofSeconds(90))
                     .failFast(() -> assertThat(instance.state()).isNotEqualTo(KafkaStreams.State.ERROR))
                     .untilAsserted(
                             () -> assertThat(counts.values()).hasSize(KEYS).containsOnly(expected));
@@ -118,6 +118,8 @@ class ClassicTopicsTest {
         config.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
         config.put(StreamsConfig.GROUP_PROTOCOL_CONFIG, protocol);
         config.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, 0);
+        // Otherwise the streams protocol's client stalls each task that lacks a partition in one of its sources.
+        config.put(StreamsConfig.MAX_TASK_IDLE_MS_CONFIG, StreamsConfig.MAX_TASK_IDLE_MS_DISABLED);
         config.put(StreamsConfig.STATE_DIR_CONFIG, stateDir.toString());
         config.put(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);
         config.put(StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);

@@ -29,6 +29,7 @@ record MemberFindings(GroupFacts facts) {
                         missingTopics().stream(),
                         idle().stream(),
                         VersionFindings.of(facts).stream(),
+                        UnevenSourceFindings.of(facts).stream(),
                         tooFewInstances().stream(),
                         coldMoves().stream())
                 .flatMap(some -> some)
