@@ -60,6 +60,8 @@ class CodecTest {
                     DescriptionCodec.encode(group).toBuilder().clearHistory();
             if (expected.hasConsumer()) {
                 expected.getConsumerBuilder().getMembersBuilderList().forEach(member -> member.clearClassic());
+            } else {
+                expected.getStreamsBuilder().clearStaleSubtopologies();
             }
             group.history().stream()
                     .filter(entry -> entry.reason().compareTo(HistoryEntry.Reason.DELETED) <= 0)
