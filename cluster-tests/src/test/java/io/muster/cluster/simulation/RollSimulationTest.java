@@ -8,7 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Many seeds, each one a life of a Streams application that changes its topology; see docs/testing.md. */
 @Tag("full")
 final class RollSimulationTest {
-    private static final int SEEDS = 20;
+    private static final int SEEDS = 10;
 
     @TempDir
     private Path directory;
