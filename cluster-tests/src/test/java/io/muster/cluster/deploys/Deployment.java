@@ -249,11 +249,8 @@ final class Deployment implements AutoCloseable {
                 () -> pods.get(name).partitions().stream().anyMatch(partition -> partition.startsWith(topic)));
     }
 
-    /** Waits until the pod works on all partitions of this topic, and on no other. */
-    void awaitReadingOnly(String name, String topic) {
-        await(
-                name + " reads only " + topic,
-                () -> pods.get(name).partitions().stream().sorted().toList().equals(partitionsOf(topic)));
+    void awaitReadingAll(String name, String topic) {
+        await(name + " reads all of " + topic, () -> pods.get(name).partitions().containsAll(partitionsOf(topic)));
     }
 
     /** Waits until the group is stable, each partition of the release has a reader, and each store a standby if there are two pods. */

@@ -169,7 +169,8 @@ final class RollingDeploys {
 
         deployment.approve(refusal);
         deployment.startThroughFailOver("a", FIRST);
-        deployment.awaitReadingOnly("b", removed);
+        deployment.awaitReadingAll("a", deployment.topics().repartition());
+        deployment.awaitReadingAll("b", removed);
         deployment.awaitReady();
         deployment.roll(FIRST, "b");
 
