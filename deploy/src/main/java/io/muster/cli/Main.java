@@ -11,6 +11,7 @@ import io.muster.cli.groups.GroupsCommand;
 import io.muster.cli.groups.MembersCommand;
 import io.muster.support.MusterVersion;
 import java.io.PrintWriter;
+import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
@@ -70,7 +71,7 @@ public final class Main {
         PrintWriter err = command.getErr();
         err.println(wrong.getMessage());
         boolean suggested = UnmatchedArgumentException.printSuggestions(wrong, err);
-        if (command.getSubcommands().isEmpty() || suggested) {
+        if (command.getSubcommands().isEmpty() || command.getCommand() instanceof Callable<?> || suggested) {
             err.println("See '" + command.getCommandSpec().qualifiedName() + " --help'.");
         } else {
             command.usage(err);

@@ -88,6 +88,13 @@ class MainTest {
     }
 
     @Test
+    void wrongUsage_ofACommandThatAlsoHasSubcommands_pointsToTheHelp() {
+        assertThat(Main.execute("groups", "topology")).isEqualTo(2);
+        assertThat(said().lines())
+                .containsExactly("Missing required parameter: 'GROUP'", "See 'muster groups topology --help'.");
+    }
+
+    @Test
     void checkBroker_withBadInput_saysWhatIsWrong_beforeItConnects() {
         assertThat(Main.execute("check-broker")).isEqualTo(2);
         assertThat(Main.execute("check-broker", "--bootstrap-server", "127.0.0.1:1", "--prefix", "a b"))
