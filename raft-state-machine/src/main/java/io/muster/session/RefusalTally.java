@@ -72,7 +72,7 @@ public record RefusalTally(
             client = new ClientInfo(
                     truncate(client.clientId(), MAX_ID_LENGTH), truncate(client.clientHost(), MAX_ID_LENGTH));
             memberId = truncate(memberId, MAX_ID_LENGTH);
-            message = truncate(message, MAX_TEXT_LENGTH);
+            message = message.length() > MAX_TEXT_LENGTH ? truncate(message, MAX_TEXT_LENGTH - 3) + "..." : message;
         }
     }
 

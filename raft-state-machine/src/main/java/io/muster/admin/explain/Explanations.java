@@ -69,8 +69,7 @@ public final class Explanations {
     /** Adds the group's refusals, the latest first, and what they suggest. */
     public static GroupExplanation withRefusals(GroupExplanation explanation, List<Refusal> refusals) {
         return with(
-                explanation.toBuilder().addAllRefusals(refusals).build(),
-                RefusalFindings.of(refusals, explanation.getObservedAtMillis()));
+                explanation.toBuilder().addAllRefusals(refusals).build(), RefusalFindings.of(explanation, refusals));
     }
 
     /** Adds what the group's lag suggests. */

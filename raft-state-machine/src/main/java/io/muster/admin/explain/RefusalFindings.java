@@ -4,7 +4,9 @@ import static java.util.Map.entry;
 
 import io.muster.core.assignor.partition.PartitionAssignors;
 import io.muster.core.value.Durations;
+import io.muster.core.value.HistoryEntry.Reason;
 import io.muster.rpc.proto.AdminWire.Finding;
+import io.muster.rpc.proto.AdminWire.GroupExplanation;
 import io.muster.rpc.proto.AdminWire.Refusal;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,7 @@ import java.util.Map;
 final class RefusalFindings {
     private static final long WINDOW_MILLIS = 900_000;
     private static final int FREQUENT = 100;
+    private static final String CHANGED_TOPOLOGY = "STREAMS_INVALID_TOPOLOGY_EPOCH";
 
     private static final String NO_COORDINATOR =
             "Clients retry these. They come while a shard has no leader or the brokers do not answer; see muster cluster status.";
@@ -57,8 +60,8 @@ final class RefusalFindings {
             entry("UNSUPPORTED_ASSIGNOR", "Set group.remote.assignor to one of " + PartitionAssignors.names() + "."),
             entry("INVALID_REGULAR_EXPRESSION", "Subscription patterns must be in RE2 syntax."),
             entry(
-                    "STREAMS_INVALID_TOPOLOGY_EPOCH",
-                    "The instance has another topology than the group. muster groups topology shows the versions and how they differ."),
+                    CHANGED_TOPOLOGY,
+                    "The instance's log says what differs, and muster groups topology shows the versions."),
             entry(
                     "STREAMS_TOPOLOGY_FENCED",
                     "The instance runs an older version of the application than the group. Deploy the current one."),
@@ -67,21 +70,40 @@ final class RefusalFindings {
 
     private RefusalFindings() {}
 
-    static List<Finding.Builder> of(List<Refusal> refusals, long nowMillis) {
+    static List<Finding.Builder> of(GroupExplanation explanation, List<Refusal> refusals) {
+        long nowMillis = explanation.getObservedAtMillis();
         return refusals.stream()
                 .filter(refusal ->
                         refusal.getLastAtMillis() >= nowMillis - WINDOW_MILLIS && refusal.getClientsCount() > 0)
                 .filter(refusal -> !ROUTINE.containsKey(refusal.getError()) || refusal.getCount() >= FREQUENT)
+                .filter(refusal -> !isOvertaken(refusal, explanation))
                 .limit(GroupFacts.MAX_NAMED)
                 .map(refusal -> finding(refusal, nowMillis))
                 .toList();
+    }
+
+    /** Whether a topology was refused before a member brought a new one. An instance that is still refused tries again. */
+    private static boolean isOvertaken(Refusal refusal, GroupExplanation explanation) {
+        return refusal.getError().equals(CHANGED_TOPOLOGY)
+                && explanation.getRebalancesList().stream()
+                        .flatMap(rebalance -> rebalance.getEntriesList().stream())
+                        .anyMatch(entry -> entry.getReason().equals(Reason.TOPOLOGY_CHANGED.name())
+                                && !entry.getMemberId().isEmpty()
+                                && entry.getAtMillis() > refusal.getLastAtMillis());
+    }
+
+    /** A tally keeps only the start of a message, so a list of a topology's differences would break off. */
+    private static String reason(Refusal.Client client) {
+        int differences = client.getMessage().indexOf(" What differs");
+        return Phrases.sentence(
+                differences < 0 ? client.getMessage() : client.getMessage().substring(0, differences));
     }
 
     private static Finding.Builder finding(Refusal refusal, long nowMillis) {
         Refusal.Client last = refusal.getClients(0);
         String text = Phrases.client(last.getClientId(), last.getClientHost()) + " got " + refusal.getError() + " for "
                 + refusal.getRequest() + " " + Phrases.ago(nowMillis - refusal.getLastAtMillis()) + "."
-                + (last.getMessage().isEmpty() ? "" : " " + Phrases.sentence(last.getMessage()))
+                + (last.getMessage().isEmpty() ? "" : " " + reason(last))
                 + (refusal.getCount() == 1
                         ? ""
                         : " Clients of this group got it " + Phrases.times(refusal.getCount()) + " in "

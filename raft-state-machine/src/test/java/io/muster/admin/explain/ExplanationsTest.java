@@ -55,6 +55,28 @@ final class ExplanationsTest {
     }
 
     @Test
+    void refusedTopology_isReportedByItsReason_untilAMemberBringsANewOne() {
+        AdminWire.Refusal.Builder refusal = refusal("STREAMS_INVALID_TOPOLOGY_EPOCH", 2_000).toBuilder();
+        refusal.getClientsBuilder(0).setMessage("It needs approval. What differs from version 0: changel...");
+        GroupExplanation.Builder group = PLAIN.toBuilder();
+        AdminWire.GroupHistoryEntry.Builder change = group.addRebalancesBuilder()
+                .addEntriesBuilder()
+                .setReason("TOPOLOGY_CHANGED")
+                .setMemberId("m");
+
+        change.setAtMillis(NOW_MILLIS - 3_000);
+        assertThat(Explanations.withRefusals(group.build(), List.of(refusal.build()))
+                        .getFindingsList())
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.getText()).endsWith("2 s ago. It needs approval."));
+
+        change.setAtMillis(NOW_MILLIS - 1_000);
+        assertThat(Explanations.withRefusals(group.build(), List.of(refusal.build()))
+                        .getFindingsList())
+                .isEmpty();
+    }
+
+    @Test
     void history_fromBeforeLevel5_givesRebalancesWithoutADuration() {
         List<HistoryEntry> history = List.of(
                 new HistoryEntry(1, 100, 2, Reason.JOINED, "a", ""),
