@@ -11,6 +11,7 @@ import io.muster.core.message.StreamsCommand;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.streams.TopologyOverview;
 import io.muster.core.value.GroupError;
+import io.muster.core.value.TopologyVersion.State;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire.ApproveTopologyRequest;
 import io.muster.rpc.proto.AdminWire.DescribeTopologyRequest;
@@ -91,20 +92,23 @@ record TopologyCalls(LocalShards shards, LocalNode node, LeaderCalls leaders, To
     private CompletableFuture<RollBackTopologyResponse> rollBack(RollBackTopologyRequest request) {
         OptionalInt named = request.hasVersion() ? OptionalInt.of(request.getVersion()) : OptionalInt.empty();
         return submit(new StreamsCommand.RollBackTopology(request.getGroupId(), named))
-                .thenCompose(done ->
-                        named.isPresent() ? CompletableFuture.completedFuture(named) : current(request.getGroupId()))
-                .thenApply(current -> {
-                    RollBackTopologyResponse.Builder response = RollBackTopologyResponse.newBuilder();
-                    current.ifPresent(response::setCurrentVersion);
-                    return response.build();
-                });
+                .thenCompose(done -> outcome(request.getGroupId()));
     }
 
     /** Never fails. The caller would repeat a failed call, and so go back by two versions. */
-    private CompletableFuture<OptionalInt> current(String groupId) {
+    private CompletableFuture<RollBackTopologyResponse> outcome(String groupId) {
         return snapshot(groupId)
-                .thenApplyAsync(snapshot -> overview(snapshot).orElseThrow().current(), thread)
-                .exceptionally(failure -> OptionalInt.empty());
+                .thenApplyAsync(snapshot -> outcome(overview(snapshot).orElseThrow()), thread)
+                .exceptionally(failure -> RollBackTopologyResponse.getDefaultInstance());
+    }
+
+    private static RollBackTopologyResponse outcome(TopologyOverview overview) {
+        RollBackTopologyResponse.Builder response = RollBackTopologyResponse.newBuilder();
+        overview.current().ifPresent(response::setCurrentVersion);
+        overview.versions().stream()
+                .filter(entry -> entry.version().state() == State.ROLLED_BACK && !overview.isApproved(entry))
+                .forEach(entry -> response.addRolledBackVersions(entry.version().number()));
+        return response.build();
     }
 
     private CompletableFuture<GroupSnapshot> snapshot(String groupId) {

@@ -83,6 +83,16 @@ class TopologyCallsTest {
     }
 
     @Test
+    void describe_afterALaterVersionBecameCurrent_noLongerComparesTheProposal() {
+        play("> join m1 First p1\n> join m3 Renamed p3\n> join m2 Added p2");
+
+        assertThat(describe().getVersions(1).getState()).isEqualTo(State.STATE_PROPOSED);
+        assertThat(describe().getDifferencesList())
+                .extracting(TopologyDifference::getToVersion)
+                .containsExactly(2);
+    }
+
+    @Test
     void describe_ofTwoVersions_hasOnlyTheirDifference() {
         rollAndPropose();
         DescribeTopologyRequest.Builder request =
@@ -122,6 +132,7 @@ class TopologyCallsTest {
 
         assertThat(response.hasCurrentVersion()).isTrue();
         assertThat(response.getCurrentVersion()).isZero();
+        assertThat(response.getRolledBackVersionsList()).containsExactly(1);
         assertThat(describe().getVersions(1).getState()).isEqualTo(State.STATE_ROLLED_BACK);
     }
 

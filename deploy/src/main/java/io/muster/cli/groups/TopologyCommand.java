@@ -99,7 +99,7 @@ final class TopologyCommand implements Callable<Integer> {
                     .setVersion(version)
                     .build());
             return new Output(
-                    "Version " + version + " of group " + groupId + " is approved. Start the instances that run it.",
+                    "Version " + version + " of group " + groupId + " is approved. Its instances can join now.",
                     new Json().put("groupId", groupId).put("approved", version));
         });
     }
@@ -128,13 +128,11 @@ final class TopologyCommand implements Callable<Integer> {
         return options.change(stub -> {
             RollBackTopologyResponse done = stub.rollBackTopology(request.build());
             return new Output(
-                    done.hasCurrentVersion()
-                            ? "Version " + done.getCurrentVersion() + " of group " + groupId
-                                    + " is current. Deploy the release that has it."
-                            : "Group " + groupId + " is rolled back.",
+                    TopologyText.rolledBack(groupId, done),
                     new Json()
                             .put("groupId", groupId)
-                            .put("currentVersion", done.hasCurrentVersion() ? done.getCurrentVersion() : null));
+                            .put("currentVersion", done.hasCurrentVersion() ? done.getCurrentVersion() : null)
+                            .put("rolledBack", done.getRolledBackVersionsList()));
         });
     }
 

@@ -3,7 +3,9 @@ package io.muster.cli.groups;
 import io.muster.cli.client.Table;
 import io.muster.core.limit.ClientText;
 import io.muster.core.state.HistoryMessages;
+import io.muster.core.value.TopologyPolicy;
 import io.muster.rpc.proto.AdminWire.GroupTopology;
+import io.muster.rpc.proto.AdminWire.RollBackTopologyResponse;
 import io.muster.rpc.proto.AdminWire.TopologyDifference;
 import io.muster.rpc.proto.AdminWire.TopologyVersion;
 import io.muster.support.Printable;
@@ -32,12 +34,7 @@ final class TopologyText {
         if (topology.getVersionsCount() > 0) {
             parts.add(versions(topology.getVersionsList()));
         }
-        topology.getDifferencesList().forEach(difference -> parts.add(text(difference)));
-        topology.getVersionsList().stream()
-                .filter(TopologyText::isRefused)
-                .forEach(version -> parts.add("To let version " + version.getVersion() + " join:" + NL
-                        + Printable.line("  muster groups topology approve "
-                                + ClientText.shellWord(topology.getGroupId()) + " " + version.getVersion())));
+        topology.getDifferencesList().forEach(difference -> parts.add(byState(topology, difference)));
         if (topology.getDriftCount() > 0) {
             parts.add(drift(topology.getDriftList()));
         }
@@ -46,7 +43,24 @@ final class TopologyText {
     }
 
     static String differences(GroupTopology topology) {
-        return topology.getDifferencesList().stream().map(TopologyText::text).collect(Collectors.joining(NL + NL));
+        return topology.getDifferencesList().stream()
+                .map(difference ->
+                        text(difference, words(difference.getVerdict().name().replace("VERDICT_", ""))))
+                .collect(Collectors.joining(NL + NL));
+    }
+
+    static String rolledBack(String groupId, RollBackTopologyResponse done) {
+        if (!done.hasCurrentVersion()) {
+            return "Group " + groupId + " is rolled back.";
+        }
+        String current = "Version " + done.getCurrentVersion() + " of group " + groupId + " is current.";
+        if (done.getRolledBackVersionsCount() == 0) {
+            return current + " There was nothing to roll back.";
+        }
+        return current + (done.getRolledBackVersionsCount() == 1 ? " Version " : " Versions ")
+                + HistoryMessages.abbreviated(done.getRolledBackVersionsList())
+                + (done.getRolledBackVersionsCount() == 1 ? " is" : " are") + " rolled back." + NL
+                + "No instance was stopped. Replace those that run another version.";
     }
 
     private static String current(GroupTopology topology) {
@@ -59,7 +73,8 @@ final class TopologyText {
             all += version.getMembersCount();
             current += version.getVersion() == topology.getCurrentVersion() ? version.getMembersCount() : 0;
         }
-        return topology.getCurrentVersion() + (current == all ? "" : ", on " + current + " of " + all + " threads");
+        return topology.getCurrentVersion()
+                + (current == all ? "" : ", on " + current + " of " + all + (all == 1 ? " thread" : " threads"));
     }
 
     private static String versions(List<TopologyVersion> versions) {
@@ -87,16 +102,35 @@ final class TopologyText {
         return HistoryMessages.abbreviated(byProcess.values().stream().sorted().toList());
     }
 
-    private static boolean isRefused(TopologyVersion version) {
-        return !version.getApproved()
-                && (version.getState() == TopologyVersion.State.STATE_PROPOSED
-                        || version.getState() == TopologyVersion.State.STATE_ROLLED_BACK);
+    /** Says what the later version waits for. The verdict alone would not: it knows nothing of approvals, roll-backs or the policy. */
+    private static String byState(GroupTopology topology, TopologyDifference difference) {
+        TopologyVersion later = topology.getVersionsList().stream()
+                .filter(version -> version.getVersion() == difference.getToVersion())
+                .findFirst()
+                .orElseThrow();
+        if (later.getState() == TopologyVersion.State.STATE_CURRENT) {
+            return text(difference, "accepted");
+        }
+        if (later.getApproved()) {
+            return text(difference, "approved");
+        }
+        if (later.getState() == TopologyVersion.State.STATE_WITHDRAWN) {
+            return text(difference, "withdrawn");
+        }
+        if (later.getState() == TopologyVersion.State.STATE_PROPOSED
+                && difference.getVerdict() == TopologyDifference.Verdict.VERDICT_COMPATIBLE
+                && topology.getPolicy().equals(TopologyPolicy.COMPATIBLE.configValue())) {
+            return text(difference, "compatible");
+        }
+        return text(difference, "needs approval")
+                + NL
+                + Printable.line("  accept  muster groups topology approve "
+                        + ClientText.shellWord(topology.getGroupId()) + " " + later.getVersion());
     }
 
-    private static String text(TopologyDifference difference) {
+    private static String text(TopologyDifference difference, String status) {
         List<String> lines = new ArrayList<>();
-        lines.add("From version " + difference.getFromVersion() + " to " + difference.getToVersion() + ": "
-                + words(difference.getVerdict().name().replace("VERDICT_", "")));
+        lines.add("From version " + difference.getFromVersion() + " to " + difference.getToVersion() + ": " + status);
         difference.getChangesList().forEach(change -> lines.add(ExplainOutput.wrap("  change  ", change)));
         difference.getLossesList().forEach(loss -> lines.add(ExplainOutput.wrap("  loss    ", loss)));
         return String.join(NL, lines);

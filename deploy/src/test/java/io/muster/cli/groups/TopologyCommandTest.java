@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.cli.CommandRun;
 import io.muster.cli.client.Json;
 import io.muster.rpc.proto.AdminWire.GroupTopology;
+import io.muster.rpc.proto.AdminWire.RollBackTopologyResponse;
 import io.muster.rpc.proto.AdminWire.TopologyDifference.Verdict;
 import io.muster.rpc.proto.AdminWire.TopologyVersion;
 import io.muster.rpc.proto.AdminWire.TopologyVersion.State;
@@ -28,12 +29,36 @@ final class TopologyCommandTest {
             From version 1 to 2: needs approval
               change  A store is renamed.
               loss    Its state is left behind.
-
-            To let version 2 join:
-              muster groups topology approve 'word count' 2
+              accept  muster groups topology approve 'word count' 2
 
             INTERNAL TOPIC  CONFIG      IN THE TOPOLOGY  AT THE BROKERS
             log             segment.ms  1                2""");
+    }
+
+    @Test
+    void overview_ofAVersionThatIsApprovedOrCurrent_asksForNoApproval() {
+        GroupTopology.Builder topology = midRoll().toBuilder();
+
+        topology.getVersionsBuilder(2).setApproved(true);
+        assertThat(TopologyText.overview(topology.build()))
+                .contains("1 to 2: approved")
+                .doesNotContain("approval", "accept ");
+
+        topology.getVersionsBuilder(2).setApproved(false).setState(State.STATE_CURRENT);
+        assertThat(TopologyText.overview(topology.build()))
+                .contains("1 to 2: accepted")
+                .doesNotContain("approval", "accept ");
+        assertThat(TopologyText.differences(topology.build())).contains("1 to 2: needs approval");
+    }
+
+    @Test
+    void rollback_namesWhatIsKeptOut() {
+        RollBackTopologyResponse.Builder done =
+                RollBackTopologyResponse.newBuilder().setCurrentVersion(0);
+
+        assertThat(TopologyText.rolledBack("g", done.build())).endsWith("nothing to roll back.");
+        assertThat(TopologyText.rolledBack("g", done.addRolledBackVersions(1).build()))
+                .startsWith("Version 0 of group g is current. Version 1 is rolled back.");
     }
 
     @Test

@@ -59,10 +59,17 @@ public record TopologyReport(GroupSnapshot snapshot, TopologyOverview overview) 
                 if (!entry.memberIds().isEmpty() || previous.equals(Optional.of(version))) {
                     topology.addDifferences(difference(version.number(), current));
                 }
-            } else if (version.state() != State.CURRENT) {
+            } else if (version.state() != State.CURRENT && !isGivenUp(overview, entry)) {
                 topology.addDifferences(difference(current, version.number()));
             }
         }
+    }
+
+    /** Whether a later version has become current instead of this one, which nobody runs or has approved. */
+    static boolean isGivenUp(TopologyOverview overview, Entry entry) {
+        return entry.version().number() < overview.current().orElseThrow()
+                && entry.memberIds().isEmpty()
+                && !overview.isApproved(entry);
     }
 
     private AdminWire.TopologyVersion.Builder version(Entry entry) {
@@ -115,7 +122,7 @@ public record TopologyReport(GroupSnapshot snapshot, TopologyOverview overview) 
                 .setVerdict(encode(difference.verdict()));
         difference.sentences().forEach(clause -> message.addChanges(Phrases.sentence(clause)));
         if (!difference.removedRepartitionTopics().isEmpty()) {
-            message.addChanges("Nothing reads what is left in "
+            message.addChanges("Version " + to + " does not read "
                     + HistoryMessages.abbreviated(difference.removedRepartitionTopics()) + ".");
         }
         difference.losses().forEach(clause -> message.addLosses(Phrases.sentence(clause)));

@@ -50,8 +50,12 @@ record VersionFindings(GroupFacts facts, TopologyOverview overview, Entry curren
         stale.forEach(entry -> findings.add(stale(entry)));
         for (Entry entry : entries) {
             TopologyVersion version = entry.version();
-            if (version.state() == State.PROPOSED) {
-                findings.add(overview.isApproved(entry) ? approved(version) : proposed(version));
+            if (version.state() == State.PROPOSED && overview.isApproved(entry)) {
+                findings.add(approved(version));
+            } else if (version.state() == State.PROPOSED
+                    && isRecent(version)
+                    && !TopologyReport.isGivenUp(overview, entry)) {
+                findings.add(proposed(version));
             } else if (version.state() == State.WITHDRAWN && isRecent(version)) {
                 findings.add(withdrawn(version));
             }
@@ -92,7 +96,7 @@ record VersionFindings(GroupFacts facts, TopologyOverview overview, Entry curren
                 .orElse("");
         return FindingKind.TOPOLOGY_ROLL
                 .warning("Version " + number() + " is current, but no member runs it." + then)
-                .setAdvice("Start an instance with version " + number() + ". If one has stopped, see its log.");
+                .setAdvice("Unless you are going back, see why the instances of version " + number() + " stopped.");
     }
 
     private Finding.Builder stale(Entry entry) {
@@ -113,10 +117,7 @@ record VersionFindings(GroupFacts facts, TopologyOverview overview, Entry curren
         String text = "Version " + version.number() + " was proposed " + ago(version)
                 + ", and is not approved. What differs from version " + number() + ": " + list(difference.sentences())
                 + (difference.losses().isEmpty() ? "" : " What would be lost: " + list(difference.losses()));
-        Finding.Builder finding = isRecent(version)
-                ? FindingKind.TOPOLOGY_PROPOSAL.warning(text)
-                : FindingKind.TOPOLOGY_PROPOSAL.info(text);
-        return since(finding, version)
+        return since(FindingKind.TOPOLOGY_PROPOSAL.warning(text), version)
                 .setAdvice("Change the application, or accept the change: " + command("approve", version));
     }
 

@@ -99,7 +99,7 @@ final class StreamsGroupEpoch {
                     draft,
                     Reason.TOPOLOGY_CHANGED,
                     "",
-                    TopologyUpdates.inForceSince(epoch, topicChanges(draft, inForce)));
+                    TopologyUpdates.inForceSince(StreamsGroup.of(draft), epoch, topicChanges(draft, inForce)));
             return;
         }
 

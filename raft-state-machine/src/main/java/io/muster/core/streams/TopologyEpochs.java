@@ -114,7 +114,7 @@ final class TopologyEpochs implements TopologyRules {
         String waits =
                 readiness.current().whyNotReady().map(reason -> ": " + reason).orElse("");
         String detail = readiness.current().isReady()
-                ? TopologyUpdates.inForceSince(current, "")
+                ? TopologyUpdates.inForceSince(StreamsGroup.of(draft), current, "")
                 : "topology epoch " + current + " waits for its topics" + waits;
         if (readiness.isUpdating()) {
             detail += "; topology epoch " + readiness.inForce().topology().epoch() + " stays in force";

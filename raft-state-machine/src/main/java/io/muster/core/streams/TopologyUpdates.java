@@ -14,8 +14,9 @@ final class TopologyUpdates {
     private TopologyUpdates() {}
 
     /** The history text for a topology that came into force, with any topic changes that caused it. */
-    static String inForceSince(int epoch, String topicChanges) {
-        return "topology epoch " + epoch + " is in force" + (topicChanges.isEmpty() ? "" : ": " + topicChanges);
+    static String inForceSince(StreamsGroup group, int epoch, String topicChanges) {
+        return (group.isVersioned() ? "version " : "topology epoch ") + epoch + " is in force"
+                + (topicChanges.isEmpty() ? "" : ": " + topicChanges);
     }
 
     /** Deletes the topologies of an empty group at an operator's request. */

@@ -1,4 +1,4 @@
-/** Validates a Streams topology and fits it to the topics that exist (KIP-1071, "topology configuration"). */
+/** Validates a Streams topology, fits it to the topics that exist (KIP-1071, "topology configuration"), and compares its versions. */
 @NullMarked
 package io.muster.core.topology;
 
