@@ -11,7 +11,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Random releases of one Streams application. A release moves a few topics of the one before to another step, adds or drops them. So
+ * Random releases of one Streams application. A release moves a few or most topics of the one before to another step, adds or drops them. So
  * sources, stores and repartition topics come and go, and subtopologies shift, merge and split.
  */
 public final class RandomReleases {
@@ -70,7 +70,8 @@ public final class RandomReleases {
         RandomReleases random = new RandomReleases(pick);
         List<Release> releases = new ArrayList<>();
         while (releases.size() < count) {
-            for (int changes = 1 + pick.applyAsInt(3); changes > 0; changes--) {
+            int maxChanges = pick.applyAsInt(2) == 0 ? 3 : 2 * TOPICS.size();
+            for (int changes = 1 + pick.applyAsInt(maxChanges); changes > 0; changes--) {
                 random.place(TOPICS.get(pick.applyAsInt(TOPICS.size())));
             }
             Release next = random.release();

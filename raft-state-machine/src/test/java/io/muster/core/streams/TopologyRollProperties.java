@@ -14,14 +14,19 @@ import java.util.Random;
 import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /** Random releases run side by side in one group; a failing life is replayed from its seed. */
 @AddLifecycleHook(PropertySeeds.class)
 class TopologyRollProperties {
-    private static final int LIVES = 40;
+    @Property(tries = 30)
+    @Tag("full")
+    void manyMoreRolls_doTheSame(@ForAll long seed) {
+        anyRoll_sharesNoPartition_andLeavesNoneUnread(~seed);
+    }
 
-    @Property(tries = LIVES)
+    @Property(tries = 10)
     void anyRoll_sharesNoPartition_andLeavesNoneUnread(@ForAll long seed) {
         RandomRollLife life = new RandomRollLife(new Random(seed));
         PartitionTenures tenures = new PartitionTenures();
