@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +26,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.StreamsGroupDescription;
 import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.config.ConfigResource;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ConditionTimeoutException;
@@ -86,7 +90,7 @@ final class Deployment implements AutoCloseable {
         return """
                 coordinator:
                   streams:
-                    sessionTimeout: 15s
+                    sessionTimeout: 45s
                     minSessionTimeout: 15s
                     heartbeatInterval: %dms
                     minHeartbeatInterval: 500ms
@@ -112,6 +116,18 @@ final class Deployment implements AutoCloseable {
     /** Later pods have their name as {@code group.instance.id}. */
     void useStaticMembers() {
         isStatic = true;
+    }
+
+    /** For a deploy that waits for a session timeout. The others keep Kafka's default, which outlasts a fail-over on a busy machine. */
+    void shortenSessionTimeout() {
+        var change = Map.<ConfigResource, Collection<AlterConfigOp>>of(
+                new ConfigResource(ConfigResource.Type.GROUP, id),
+                List.of(new AlterConfigOp(
+                        new ConfigEntry("streams.session.timeout.ms", "15000"), AlterConfigOp.OpType.SET)));
+        await("the session timeout is short", () -> {
+            admin.incrementalAlterConfigs(change).all().get();
+            return true;
+        });
     }
 
     /** A second store will count from 1 on. */
@@ -247,6 +263,14 @@ final class Deployment implements AutoCloseable {
         await(
                 name + " reads " + topic,
                 () -> pods.get(name).partitions().stream().anyMatch(partition -> partition.startsWith(topic)));
+    }
+
+    /** Waits until the pod has a share of the load. The assignor decides whether that includes state. */
+    void awaitWorking(String name) {
+        await(
+                name + " works",
+                () -> pods.get(name).partitions().stream()
+                        .anyMatch(partition -> !partition.startsWith(topics().secondInput())));
     }
 
     void awaitReadingAll(String name, String topic) {

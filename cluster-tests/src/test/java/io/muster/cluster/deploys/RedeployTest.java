@@ -51,6 +51,7 @@ class RedeployTest {
 
     private static void stopAndStart_withASettingThenAStoreAndBack_goesOnFromTheOldCounts(Deployment deployment) {
         deployment.begin(FIRST, "a");
+        deployment.shortenSessionTimeout();
 
         deployment.roll(OTHER_TOPIC_CONFIGS, "a");
         assertThat(deployment.currentVersion()).isZero();

@@ -2,6 +2,7 @@ package io.muster.cluster.deploys;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.Topology;
@@ -25,7 +26,7 @@ enum Release {
     OTHER_TOPIC_CONFIGS,
     /** Adds a store to subtopology 1, and subtopology 2 for a second input. */
     EXTENDED,
-    /** Has the topology of {@link #EXTENDED}, and throws once it has counted some records. */
+    /** Has the topology of {@link #EXTENDED}, and throws once it has processed some records. */
     FAULTY,
     /** Reads the second input in subtopology 0, so the other ids shift. */
     SHIFTED,
@@ -92,6 +93,7 @@ enum Release {
         }
         KStream<String, String> records =
                 builder.<String, String>stream(topics.input()).processValues(() -> new Watch(topics.input(), journal));
+        records = failingIfFaulty(records);
         if (this != WITHOUT_REPARTITION) {
             Repartitioned<String, String> byKey = Repartitioned.as("by-key");
             records = records.repartition(
@@ -102,17 +104,29 @@ enum Release {
         builder.addStateStore(
                 Stores.keyValueStoreBuilder(Stores.persistentKeyValueStore(store), Serdes.String(), Serdes.Long()));
         KStream<String, String> counts = records.processValues(() -> new Watch(topics.changelog(store), journal))
-                .processValues(() -> new Count(store, this == FAULTY), store);
+                .processValues(() -> new Count(store), store);
         if (this == SECOND_REPARTITION) {
             counts = counts.repartition(Repartitioned.as("outgoing"))
                     .processValues(() -> new Watch(topics.secondRepartition(), journal));
         }
-        counts.to(topics.output());
+        failingIfFaulty(counts).to(topics.output());
         if (this == EXTENDED || this == FAULTY) {
             records.groupByKey().reduce((earlier, later) -> later, Materialized.as("latest"));
             readSecondInput(builder, topics, journal);
         }
         return builder.build();
+    }
+
+    private KStream<String, String> failingIfFaulty(KStream<String, String> records) {
+        if (this != FAULTY) {
+            return records;
+        }
+        AtomicInteger processed = new AtomicInteger();
+        return records.peek((key, value) -> {
+            if (processed.incrementAndGet() > RECORDS_BEFORE_FAULT) {
+                throw new IllegalStateException(FAULT);
+            }
+        });
     }
 
     private static void readSecondInput(StreamsBuilder builder, Topics topics, Journal journal) {
@@ -156,13 +170,10 @@ enum Release {
 
     private static final class Count implements FixedKeyProcessor<String, String, String> {
         private final String store;
-        private final boolean isFaulty;
         private FixedKeyProcessorContext<String, String> context;
-        private int processed;
 
-        Count(String store, boolean isFaulty) {
+        Count(String store) {
             this.store = store;
-            this.isFaulty = isFaulty;
         }
 
         @Override
@@ -177,9 +188,6 @@ enum Release {
             long count = before == null ? 1 : before + 1;
             counts.put(record.key(), count);
             context.forward(record.withValue(record.value() + ":" + count));
-            if (isFaulty && ++processed > RECORDS_BEFORE_FAULT) {
-                throw new IllegalStateException(FAULT);
-            }
         }
     }
 }

@@ -75,6 +75,7 @@ final class RollingDeploys {
 
     private static void canary_thatThrows_isWithdrawn(Deployment deployment) {
         deployment.begin(FIRST, "a", "b");
+        deployment.shortenSessionTimeout();
 
         deployment.startThroughFailOver("c", FAULTY);
         assertThat(deployment.awaitFailure("c")).contains(Release.FAULT);
@@ -86,9 +87,10 @@ final class RollingDeploys {
 
     private static void canary_thatIsKilled_leavesItsTasksToTheOldPods(Deployment deployment) {
         deployment.begin(FIRST, "a", "b");
+        deployment.shortenSessionTimeout();
         deployment.launchWith(name -> Pod.Launcher.IN_OWN_JVM);
         deployment.start("canary", EXTENDED);
-        deployment.awaitReading("canary", deployment.topics().repartition());
+        deployment.awaitWorking("canary");
         deployment.awaitReady();
 
         deployment.killWithLeader("canary");
@@ -110,7 +112,7 @@ final class RollingDeploys {
         deployment.approve(refusal);
         deployment.start("a", SHIFTED);
         deployment.awaitReading("a", deployment.topics().secondInput());
-        deployment.awaitReading("a", deployment.topics().repartition());
+        deployment.awaitWorking("a");
         deployment.rollThroughFailOver(SHIFTED, "b");
         deployment.roll(SHIFTED, "c");
 
@@ -188,7 +190,7 @@ final class RollingDeploys {
         deployment.approve(refusal);
         deployment.expectStoreToStartEmpty();
         deployment.startThroughFailOver("a", RENAMED_STORE);
-        deployment.awaitReading("a", topics.repartition());
+        deployment.awaitWorking("a");
         deployment.awaitReady();
         deployment.roll(RENAMED_STORE, "b");
 
