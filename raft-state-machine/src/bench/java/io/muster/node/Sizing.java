@@ -3,12 +3,12 @@ package io.muster.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.muster.core.value.TopologyPolicy;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
+import io.muster.core.value.TopologyPolicy;
 import io.muster.runtime.port.Clock;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.storage.RocksShardStore;
