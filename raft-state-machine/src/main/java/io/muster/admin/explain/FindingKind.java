@@ -2,6 +2,7 @@ package io.muster.admin.explain;
 
 import io.muster.core.value.MemberOrigin;
 import io.muster.rpc.proto.AdminWire.Finding;
+import io.muster.rpc.proto.AdminWire.FindingOrBuilder;
 import java.util.List;
 
 /** What a finding is about. The names are part of the admin API, and docs/groups.md lists them. */
@@ -19,9 +20,11 @@ enum FindingKind {
     NEWCOMER,
     SILENT,
     FLAPPING,
+    TRANSACTION_FENCED,
     SESSION_TIMEOUTS,
     RESTARTING,
     NOT_ACKNOWLEDGING,
+    HELD_UP,
     FREQUENT_REBALANCES,
     SHUTDOWN,
     MISSING_TOPICS,
@@ -36,6 +39,9 @@ enum FindingKind {
     COLD_MOVES,
     UNEVEN_SOURCES,
     TOPIC_CONFIG_DRIFT,
+    STUCK,
+    NO_COMMITS,
+    UNREAD,
     LAGGING,
     GROUP_LAG,
     REFUSED;
@@ -52,6 +58,10 @@ enum FindingKind {
 
     Finding.Builder problem(String text) {
         return of(Finding.Severity.SEVERITY_PROBLEM, text);
+    }
+
+    boolean is(FindingOrBuilder finding) {
+        return finding.getKind().equals(name());
     }
 
     /** The member ids that a finding lists. */
