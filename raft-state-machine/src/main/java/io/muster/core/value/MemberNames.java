@@ -58,7 +58,11 @@ public final class MemberNames {
         return found.size() == 1
                 || (!found.isEmpty()
                         && !found.get(0).processId().isEmpty()
-                        && found.stream().map(MemberOrigin::processId).distinct().count() == 1);
+                        && found.stream()
+                                        .map(MemberOrigin::processId)
+                                        .distinct()
+                                        .count()
+                                == 1);
     }
 
     /** The most readable name that finds only this member. */
