@@ -55,8 +55,11 @@ public final class FeatureLevel {
     /** The level from which Streams instances wait for a classic application to leave their group. */
     public static final int WAITING_INSTANCES = 7;
 
+    /** The level from which an operator can pause partitions and drain members. */
+    public static final int CONSTRAINTS = 8;
+
     /** The highest level that this version reads. */
-    public static final int SUPPORTED = 7;
+    public static final int SUPPORTED = 8;
 
     private FeatureLevel() {}
 
