@@ -109,6 +109,7 @@ class MutualTlsTest {
                             "ExplainGroup",
                             "ListRefusals",
                             "WhatIf",
+                            "ListConstraints",
                             "DescribeTopology",
                             "WatchGroup",
                             "WatchCluster",

@@ -70,6 +70,7 @@ public final class AdminService implements BindableService, AutoCloseable {
         pools.add(watchThread);
         groups.addTo(methods);
         topologies.addTo(methods);
+        new ConstraintCalls(shards, node, leaders, explainThread).addTo(methods);
         new NodeCalls(self, node, states, leaders, peers).addTo(methods);
         new DoctorCalls(peers, gateways, environment).addTo(methods, states);
         new WatchCalls(states, leaders, groups, watchThread).addTo(methods);

@@ -1,5 +1,6 @@
 package io.muster.admin;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerInterceptors;
@@ -8,6 +9,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
+import io.muster.rpc.Callers;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -35,10 +37,25 @@ final class MethodTable {
     /** Adds a method that the leader of a group answers. Its request must have the field {@code group_id}. */
     <Q extends Message, A> MethodTable addForGroup(
             MethodDescriptor<Q, A> method, Function<Q, CompletableFuture<A>> here) {
+        return add(method, request -> askLeader(method, request, here));
+    }
+
+    /** As {@link #addForGroup}, for a request with the field {@code set_by}. The node that the caller has reached completes that name. */
+    @SuppressWarnings("unchecked") // a builder builds what it was made from
+    <Q extends Message, A> MethodTable addSigned(
+            MethodDescriptor<Q, A> method, Function<Q, CompletableFuture<A>> here) {
         return add(method, request -> {
-            Object groupId = request.getField(request.getDescriptorForType().findFieldByName("group_id"));
-            return leaders.ask(method, leaders.shardOf((String) groupId), request, here);
+            FieldDescriptor setBy = request.getDescriptorForType().findFieldByName("set_by");
+            String name = Callers.nameOf((String) request.getField(setBy));
+            return askLeader(
+                    method, (Q) request.toBuilder().setField(setBy, name).build(), here);
         });
+    }
+
+    private <Q extends Message, A> CompletableFuture<A> askLeader(
+            MethodDescriptor<Q, A> method, Q request, Function<Q, CompletableFuture<A>> here) {
+        Object groupId = request.getField(request.getDescriptorForType().findFieldByName("group_id"));
+        return leaders.ask(method, leaders.shardOf((String) groupId), request, here);
     }
 
     /** Adds a method that answers its one request with a stream. {@code start} may throw a status instead. */

@@ -123,6 +123,29 @@ public record CommonRecordCodec(StoreBatch writes) implements RecordWriter, Comm
                 : writes.delete(key);
     }
 
+    @Override
+    public StoreBatch on(CommonRecord.ConstraintSet set) {
+        return put(
+                Section.CONSTRAINT.key(set.constraint().id()),
+                record().setConstraintSet(ValueCodec.encode(set.constraint())));
+    }
+
+    @Override
+    public StoreBatch on(CommonRecord.ConstraintEnded ended) {
+        return writes.delete(Section.CONSTRAINT.key(ended.id()));
+    }
+
+    @Override
+    public StoreBatch on(CommonRecord.ParkedSet set) {
+        byte[] key = Section.PARKED.key(set.memberId());
+        return set.parked().isEmpty()
+                ? writes.delete(key)
+                : put(
+                        key,
+                        record().setParkedSet(Records.ParkedSet.newBuilder()
+                                .setParked(ValueCodec.encodeNames(set.parked()))));
+    }
+
     static CommonRecord decode(Records.FreezeSet message) {
         return new CommonRecord.FreezeSet(new FreezeState.Terms(
                 message.getFrozenAtMillis(), message.getDurationMillis(), message.getKeepsLost(), message.getNote()));

@@ -81,6 +81,11 @@ public final class GroupRecordCodec {
             case FREEZE_SET -> CommonRecordCodec.decode(message.getFreezeSet());
             case VACANCY_SET -> CommonRecordCodec.decode(Section.textOf(key), message.getVacancySet());
             case NEWCOMER_SET -> new CommonRecord.NewcomerSet(Section.textOf(key), true);
+            case CONSTRAINT_SET -> new CommonRecord.ConstraintSet(ValueCodec.decode(message.getConstraintSet()));
+            case PARKED_SET ->
+                new CommonRecord.ParkedSet(
+                        Section.textOf(key),
+                        ValueCodec.decodeNames(message.getParkedSet().getParked()));
             case CONSUMER_GROUP_SET -> ConsumerGroupRecordCodec.decode(message.getConsumerGroupSet());
             case CONSUMER_MIGRATION_SET -> ConsumerGroupRecordCodec.decode(message.getConsumerMigrationSet());
             case CONSUMER_MEMBER_SET ->

@@ -6,6 +6,7 @@ import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.StreamsGroupRecord;
 import io.muster.core.value.ClaimLineage;
+import io.muster.core.value.Constraint;
 import io.muster.core.value.HistoryEntry;
 import io.muster.runtime.log.Token;
 import io.muster.storage.ShardStore;
@@ -17,7 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Turns the entries of one shard of a backup into those of a new cluster's store. Groups keep their configs, history, topology versions and claim.
+ * Turns the entries of one shard of a backup into those of a new cluster's store. Groups keep their configs, history, topology versions, pauses and claim.
  * They lose their members, whose epochs and assignments may have moved on since the backup (ADR 13).
  */
 public final class RestoredRecords {
@@ -96,13 +97,20 @@ public final class RestoredRecords {
                 Section.ofKey(withinGroup).orElseThrow(() -> new UnknownRecordException("a key of no section"));
         if (section == Section.GROUP) {
             addEmptied(GroupRecordCodec.decode(withinGroup, value), batch);
-        } else if (outlastsMembers(section)) {
+        } else if (outlastsMembers(section) || isPause(section, withinGroup, value)) {
             batch.put(key, value);
         }
         if (section == Section.HISTORY
                 && GroupRecordCodec.decode(withinGroup, value) instanceof CommonRecord.HistoryAppended appended) {
             nextSequence = appended.entry().sequence() + 1;
         }
+    }
+
+    /** A pause that is no longer wanted is easily ended, but records cannot be unread. Drains and seeks belong to the members. */
+    private static boolean isPause(Section section, byte[] key, byte[] value) {
+        return section == Section.CONSTRAINT
+                && GroupRecordCodec.decode(key, value) instanceof CommonRecord.ConstraintSet set
+                && set.constraint().kind() == Constraint.Kind.PAUSE;
     }
 
     /** Has no default, so that a new section does not compile until it is placed. */
@@ -120,6 +128,8 @@ public final class RestoredRecords {
                     COMMIT_CONNECTION,
                     SESSION_REMAINDER,
                     SHUTDOWN_EXEMPTION,
+                    CONSTRAINT,
+                    PARKED,
                     FREEZE,
                     VACANCY,
                     NEWCOMER -> false;

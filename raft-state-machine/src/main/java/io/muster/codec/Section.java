@@ -31,7 +31,9 @@ enum Section {
     SHUTDOWN_EXEMPTION(20, 26),
     FREEZE(20, 40),
     VACANCY(20, 41),
-    NEWCOMER(20, 42);
+    NEWCOMER(20, 42),
+    CONSTRAINT(20, 43),
+    PARKED(20, 44);
 
     private static final byte[] DELETED_WITH_GROUP = {20};
     private static final Section[] ALL = values();

@@ -11,9 +11,11 @@ import io.muster.core.value.ClaimIdentity;
 import io.muster.core.value.ClassicMembers;
 import io.muster.core.value.ClassicProfile;
 import io.muster.core.value.ClientInfo;
+import io.muster.core.value.Constraint;
 import io.muster.core.value.Endpoint;
 import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.PartitionRacks;
+import io.muster.core.value.PartitionScope;
 import io.muster.core.value.ShardTime;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.TaskOffset;
@@ -78,6 +80,44 @@ public final class ValueCodec {
                 .forEach(entry -> byName.computeIfAbsent(entry.getKey(), key -> new TreeSet<>())
                         .addAll(entry.getNumbersList()));
         return new Partitions<>(byName);
+    }
+
+    public static Values.Constraint encode(Constraint constraint) {
+        return Values.Constraint.newBuilder()
+                .setId(constraint.id())
+                .setKind(constraint.kind().name())
+                .setScope(encode(constraint.scope()))
+                .setExcept(encode(constraint.except()))
+                .addAllMemberIds(constraint.memberIds())
+                .setSetBy(constraint.terms().setBy())
+                .setSinceMillis(constraint.terms().sinceMillis())
+                .setDurationMillis(constraint.terms().durationMillis())
+                .setNote(constraint.terms().note())
+                .build();
+    }
+
+    public static Constraint decode(Values.Constraint message) {
+        return new Constraint(
+                message.getId(),
+                Constraint.Kind.valueOf(message.getKind()),
+                decode(message.getScope()),
+                decode(message.getExcept()),
+                new TreeSet<>(message.getMemberIdsList()),
+                new Constraint.Terms(
+                        message.getSetBy(), message.getSinceMillis(), message.getDurationMillis(), message.getNote()));
+    }
+
+    public static Values.PartitionScope encode(PartitionScope scope) {
+        return Values.PartitionScope.newBuilder()
+                .setAll(scope.all())
+                .addAllTopics(scope.topics())
+                .setPartitions(encodeNames(scope.partitions()))
+                .build();
+    }
+
+    public static PartitionScope decode(Values.PartitionScope message) {
+        return new PartitionScope(
+                message.getAll(), new TreeSet<>(message.getTopicsList()), decodeNames(message.getPartitions()));
     }
 
     public static Values.TaskAssignment encode(TaskAssignment tasks) {

@@ -94,7 +94,8 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
                     logic.describe(draft.group(), draft.context()),
                     claims.describe(draft.group(), draft.memory()),
                     logic.describeWaits(draft.group(), draft.context()),
-                    draft.wholeHistory())));
+                    draft.wholeHistory(),
+                    draft.group().constraints().all())));
         }
 
         @Override
@@ -168,6 +169,26 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
         public Optional<GroupLogic<?, ?>> on(GroupCommand.Thaw thaw) {
             return answer(logic -> logic.thaw(draft, index));
         }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(GroupCommand.Pause pause) {
+            return answer(logic -> draft.reply(index, logic.steering().pause(draft, pause)));
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(GroupCommand.Resume resume) {
+            return answer(logic -> draft.reply(index, logic.steering().resume(draft, resume)));
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(GroupCommand.Drain drain) {
+            return answer(logic -> draft.reply(index, logic.steering().drain(draft, drain)));
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(GroupCommand.Undrain undrain) {
+            return answer(logic -> draft.reply(index, logic.steering().undrain(draft, undrain)));
+        }
     }
 
     /** Offset requests are validated against the members, and then the claim admits them. */
@@ -228,6 +249,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
                         INTERNAL_TOPICS,
                         PENDING_MOVES,
                         TOPOLOGY_ROLLBACK,
+                        CONSTRAINT_END,
                         THAW -> ifExists(logic -> logic.onTimer(draft, fired));
                 case WAIT_DEADLINE -> Optional.empty();
             };

@@ -20,6 +20,7 @@ import io.muster.core.state.Decision;
 import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.state.GroupMember;
 import io.muster.core.state.MemberConnections;
 import io.muster.core.streams.StreamsGroupLogic;
 import io.muster.core.value.GroupError;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /**
  * Decides on commands and evolves groups: the one entry to the core. Stateless and pure, so it may be shared by all shards.
@@ -99,6 +101,10 @@ public final class GroupEngine {
 
     SortedMap<String, TaskAssignment> targetIf(Group group, DecisionContext context, HypotheticalChange hypothesis) {
         return types.of(group).orElseThrow().targetIf(new GroupDraft(group, context, this::evolve), hypothesis);
+    }
+
+    List<GroupMember> holders(Group group, BiPredicate<String, Integer> partitions) {
+        return types.of(group).orElseThrow().steering().holders(group, partitions);
     }
 
     /** Whether a decision on the command needs the group's stored history. */

@@ -7,12 +7,14 @@ import io.muster.core.message.Response;
 import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.GroupMember;
 import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.HypotheticalChange;
 import io.muster.core.value.TaskAssignment;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.BiPredicate;
 
 /**
  * A group with all that a decision on it would know. It is immutable, so any thread can work on it without holding up the shard.
@@ -33,6 +35,11 @@ public record GroupSnapshot(GroupEngine engine, Group group, DecisionContext con
     /** The group's effective value of a config of {@link GroupConfigs} that is an int. */
     public int config(String name) {
         return GroupConfigs.effective(group, name, context.config());
+    }
+
+    /** The members that have one of these partitions, or a task that reads one, or are giving it up. The group must exist. */
+    public List<GroupMember> holders(BiPredicate<String, Integer> partitions) {
+        return engine.holders(group, partitions);
     }
 
     /** The target assignment that would follow, by member id and in the form of {@code MemberAssignments}. The group must have members. */

@@ -1,5 +1,6 @@
 package io.muster.rpc;
 
+import io.grpc.Contexts;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -65,7 +66,7 @@ final class RoleInterceptor implements ServerInterceptor {
                     .addKeyValue("method", method.getBareMethodName())
                     .log("an admin call is admitted");
         }
-        return next.startCall(call, headers);
+        return Contexts.interceptCall(Callers.contextOf(caller), call, headers, next);
     }
 
     private <Q, A> ServerCall.Listener<Q> refuse(ServerCall<Q, A> call, String peer, String reason) {

@@ -11,6 +11,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -47,7 +49,21 @@ public final class ClusterTls implements ClusterCredentials {
     }
 
     /** The authenticated client of a connection. */
-    public record Caller(String subject, ClusterRole role) {}
+    public record Caller(String subject, ClusterRole role) {
+        /** The subject's common name, or the whole subject if it has none. */
+        public String name() {
+            try {
+                return new LdapName(subject)
+                        .getRdns().stream()
+                                .filter(part -> part.getType().equals("CN"))
+                                .map(part -> String.valueOf(part.getValue()))
+                                .findFirst()
+                                .orElse(subject);
+            } catch (InvalidNameException e) {
+                return subject;
+            }
+        }
+    }
 
     /**
      * Authenticates a call; empty unless the client has a valid certificate of this cluster with a role.

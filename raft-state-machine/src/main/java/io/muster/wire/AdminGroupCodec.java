@@ -39,6 +39,7 @@ public final class AdminGroupCodec {
                 .setObservedAtMillis(observation.atMillis())
                 .setClaim(claim(observation.claim()).setDetail(inspection.claim()))
                 .addAllWaiting(inspection.waiting())
+                .addAllConstraints(ConstraintCodec.encode(inspection))
                 .addAllHistory(encode(inspection.history()));
     }
 

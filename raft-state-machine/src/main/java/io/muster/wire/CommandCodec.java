@@ -8,6 +8,8 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.message.MemberRequest.Connection;
 import io.muster.core.message.StreamsCommand;
+import io.muster.core.value.ConstraintRequest;
+import io.muster.core.value.MemberSelector;
 import io.muster.rpc.proto.Wire;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -53,6 +55,14 @@ public final class CommandCodec {
                 message.getHeardBeforeList().stream().map(ValueCodec::decode).toList());
     }
 
+    private static ConstraintRequest requestOf(Wire.Constrain message) {
+        return new ConstraintRequest(message.getSetBy(), message.getDurationMillis(), message.getNote());
+    }
+
+    private static MemberSelector selectorOf(Wire.Constrain message) {
+        return new MemberSelector(message.getMemberName(), message.getHost());
+    }
+
     private static Command withoutConnection(Wire.Command message) {
         String groupId = message.getGroupId();
         return switch (message.getCommandCase()) {
@@ -79,6 +89,21 @@ public final class CommandCodec {
                         message.getFreeze().getKeepsLost(),
                         message.getFreeze().getNote());
             case THAW -> new GroupCommand.Thaw(groupId);
+            case PAUSE ->
+                new GroupCommand.Pause(
+                        groupId, ValueCodec.decode(message.getPause().getScope()), requestOf(message.getPause()));
+            case RESUME ->
+                new GroupCommand.Resume(
+                        groupId,
+                        ValueCodec.decode(message.getResume().getScope()),
+                        message.getResume().getSetBy());
+            case DRAIN ->
+                new GroupCommand.Drain(groupId, selectorOf(message.getDrain()), requestOf(message.getDrain()));
+            case UNDRAIN ->
+                new GroupCommand.Undrain(
+                        groupId,
+                        selectorOf(message.getUndrain()),
+                        message.getUndrain().getSetBy());
             case ALTER_CONFIGS -> alterConfigs(groupId, message.getAlterConfigs());
             case DESCRIBE_CONFIGS -> new GroupCommand.DescribeConfigs(groupId);
             case UPDATE_TOPOLOGY_DESCRIPTION -> updateTopology(groupId, message.getUpdateTopologyDescription());

@@ -11,6 +11,7 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.message.StreamsCommand;
 import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.value.ConstraintRequest;
 import io.muster.rpc.proto.Wire;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -188,6 +189,39 @@ record CommandEncoder(Wire.Command.Builder message)
     @Override
     public Wire.Command.Builder on(GroupCommand.Thaw command) {
         return message.setThaw(NOTHING);
+    }
+
+    @Override
+    public Wire.Command.Builder on(GroupCommand.Pause command) {
+        return message.setPause(constrain(command.request()).setScope(ValueCodec.encode(command.scope())));
+    }
+
+    @Override
+    public Wire.Command.Builder on(GroupCommand.Resume command) {
+        return message.setResume(
+                Wire.Constrain.newBuilder().setSetBy(command.setBy()).setScope(ValueCodec.encode(command.scope())));
+    }
+
+    @Override
+    public Wire.Command.Builder on(GroupCommand.Drain command) {
+        return message.setDrain(constrain(command.request())
+                .setMemberName(command.members().name())
+                .setHost(command.members().host()));
+    }
+
+    @Override
+    public Wire.Command.Builder on(GroupCommand.Undrain command) {
+        return message.setUndrain(Wire.Constrain.newBuilder()
+                .setSetBy(command.setBy())
+                .setMemberName(command.members().name())
+                .setHost(command.members().host()));
+    }
+
+    private static Wire.Constrain.Builder constrain(ConstraintRequest request) {
+        return Wire.Constrain.newBuilder()
+                .setSetBy(request.setBy())
+                .setDurationMillis(request.durationMillis())
+                .setNote(request.note());
     }
 
     @Override

@@ -170,6 +170,7 @@ final class DescriptionCodec {
                         consumer -> message.setConsumer(encode(consumer)),
                         streams -> message.setStreams(encode(streams)));
         inspection.history().forEach(entry -> message.addHistory(ValueCodec.encode(entry)));
+        inspection.constraints().forEach(constraint -> message.addConstraints(ValueCodec.encode(constraint)));
         return message.build();
     }
 
@@ -181,7 +182,11 @@ final class DescriptionCodec {
             case DESCRIPTION_NOT_SET -> throw new InvalidFrameException("an inspection without a group");
         };
         return new GroupInspection(
-                description, message.getClaim(), message.getWaitingList(), history(message.getHistoryList()));
+                description,
+                message.getClaim(),
+                message.getWaitingList(),
+                history(message.getHistoryList()),
+                message.getConstraintsList().stream().map(ValueCodec::decode).toList());
     }
 
     /** Encodes a history. */

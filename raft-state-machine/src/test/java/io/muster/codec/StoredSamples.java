@@ -15,6 +15,7 @@ import io.muster.core.value.ClassicMembers;
 import io.muster.core.value.ClassicProfile;
 import io.muster.core.value.ClientInfo;
 import io.muster.core.value.ConnectionUse;
+import io.muster.core.value.Constraint;
 import io.muster.core.value.Endpoint;
 import io.muster.core.value.FormerTasks;
 import io.muster.core.value.FreezeState;
@@ -22,6 +23,7 @@ import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.MemberOrigin;
 import io.muster.core.value.Migration;
 import io.muster.core.value.PartitionRacks;
+import io.muster.core.value.PartitionScope;
 import io.muster.core.value.RecordedConnection;
 import io.muster.core.value.RecordedConnections;
 import io.muster.core.value.ShardTime;
@@ -63,7 +65,7 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
     private static final long TIME = 1_700_000_000_000L;
 
     static final List<StoredSamples> ALL =
-            List.of(level1(), level2(), level3(), level4(), level5(), level6(), level7());
+            List.of(level1(), level2(), level3(), level4(), level5(), level6(), level7(), level8());
 
     @Override
     public String toString() {
@@ -194,6 +196,27 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
         records.add(new StreamsGroupRecord.ShutdownExemptionSet("m", true));
         records.add(new StreamsGroupRecord.ShutdownExemptionSet("m", false));
         return new StoredSamples(7, records, List.of());
+    }
+
+    private static StoredSamples level8() {
+        List<GroupRecord> records = new ArrayList<>(constraints());
+        return new StoredSamples(8, records, List.of());
+    }
+
+    private static List<GroupRecord> constraints() {
+        Constraint.Terms terms = new Constraint.Terms("operator", TIME, 600_000, "note");
+        PartitionScope some =
+                new PartitionScope(false, new TreeSet<>(Set.of("audit")), Partitions.of("orders", 0, 300));
+        List<GroupRecord> records = new ArrayList<>(List.of(
+                new CommonRecord.ConstraintSet(
+                        new Constraint(7, Constraint.Kind.PAUSE, PartitionScope.ALL, some, new TreeSet<>(), terms)),
+                new CommonRecord.ConstraintSet(Constraint.onPartitions(8, Constraint.Kind.SEEK, some, terms)),
+                new CommonRecord.ConstraintSet(Constraint.onMembers(9, new TreeSet<>(Set.of("m")), terms)),
+                new CommonRecord.ConstraintEnded(7),
+                new CommonRecord.ParkedSet("m", Partitions.of("orders", 0, 300)),
+                new CommonRecord.ParkedSet("m", Partitions.none())));
+        records.addAll(history(HistoryEntry.Ending.OPEN, "PAUSED RESUMED DRAINING DRAIN_ENDED"));
+        return records;
     }
 
     private static List<GroupRecord> consumerGroup() {

@@ -1,5 +1,6 @@
 package io.muster.core;
 
+import io.muster.admin.explain.ConstraintReport;
 import io.muster.admin.explain.Explanations;
 import io.muster.admin.explain.WhatIf;
 import io.muster.rpc.proto.AdminWire;
@@ -10,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Writes down what {@code explain} and {@code what-if} answer in a story. */
+/** Writes down what {@code explain}, {@code constraints} and {@code what-if} answer in a story. */
 final class ExplanationText {
     private ExplanationText() {}
 
@@ -20,6 +21,18 @@ final class ExplanationText {
         explanation.getWaitsList().forEach(wait -> add(lines, "waits", wait));
         explanation.getFindingsList().forEach(finding -> add(lines, "finds", finding));
         return lines;
+    }
+
+    static List<String> constraints(LeaderSnapshot snapshot) {
+        return ConstraintReport.list(snapshot).orElseThrow().getConstraintsList().stream()
+                .map(each -> "%s %s: %s %s"
+                        .formatted(
+                                each.getConstraint().getId(),
+                                each.getState().name().replace("STATE_", ""),
+                                each.getConstraint().getSummary(),
+                                each.getText())
+                        .strip())
+                .toList();
     }
 
     private static void add(List<String> lines, String verb, AdminWire.Finding finding) {

@@ -1,6 +1,7 @@
 package io.muster.core;
 
 import io.muster.core.GroupStory.Scene;
+import io.muster.core.collection.Partitions;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
@@ -10,6 +11,9 @@ import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.message.Response;
 import io.muster.core.state.Decision;
+import io.muster.core.value.ConstraintRequest;
+import io.muster.core.value.MemberSelector;
+import io.muster.core.value.PartitionScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +21,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +99,35 @@ public abstract class RandomLife<C extends RandomLife.Client> {
                 receive(story.decide(clients.values().stream().map(this::beat).toList()));
             default -> some().ifPresent(client -> receive(story.decide(List.of(beat(client)))));
         }
+    }
+
+    /** An operator pauses, resumes, drains or ends a drain. */
+    public void steer() {
+        String member = some().map(client -> client.id).orElse("");
+        ConstraintRequest request = new ConstraintRequest("ops", random.nextInt(3) == 0 ? 30_000 : 0, "");
+        Command command = switch (random.nextInt(6)) {
+            case 0, 1 -> new GroupCommand.Pause(GroupStory.GROUP, someScope(), request);
+            case 2 -> new GroupCommand.Resume(GroupStory.GROUP, someScope(), "ops");
+            case 3, 4 -> new GroupCommand.Drain(GroupStory.GROUP, new MemberSelector(member, ""), request);
+            default -> new GroupCommand.Undrain(GroupStory.GROUP, new MemberSelector(member, ""), "ops");
+        };
+        receive(story.decide(List.of(command)));
+    }
+
+    /** The operator ends all pauses and drains. */
+    public void endConstraints() {
+        receive(story.decide(List.of(
+                new GroupCommand.Resume(GroupStory.GROUP, PartitionScope.ALL, "ops"),
+                new GroupCommand.Undrain(GroupStory.GROUP, new MemberSelector("", ""), "ops"))));
+    }
+
+    private PartitionScope someScope() {
+        String topic = List.copyOf(topics).get(random.nextInt(topics.size()));
+        return switch (random.nextInt(5)) {
+            case 0 -> PartitionScope.ALL;
+            case 1 -> new PartitionScope(false, new TreeSet<>(Set.of(topic)), Partitions.none());
+            default -> PartitionScope.of(Partitions.of(topic, random.nextInt(partitions), random.nextInt(partitions)));
+        };
     }
 
     /** Lets everything come to rest. */

@@ -1,6 +1,7 @@
 package io.muster.core;
 
 import io.muster.core.GroupStory.Scene;
+import io.muster.core.collection.Partitions;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
@@ -8,14 +9,18 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberRequest;
+import io.muster.core.value.ConstraintRequest;
 import io.muster.core.value.GroupType;
+import io.muster.core.value.MemberSelector;
 import io.muster.core.value.PartitionRacks;
+import io.muster.core.value.PartitionScope;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +28,8 @@ import java.util.stream.Stream;
  * are decided together.
  */
 public abstract class StoryScript {
+    private static final String OPERATOR = "ops";
+
     private final GroupStory story = new GroupStory();
     private final StoryText text;
     private final GroupType type;
@@ -67,6 +74,7 @@ public abstract class StoryScript {
         List<String> words = List.of(step.split(" "));
         return switch (words.get(0)) {
             case "explain" -> ExplanationText.explain(story.snapshot());
+            case "constraints" -> ExplanationText.constraints(story.snapshot());
             case "what-if" -> ExplanationText.whatIf(story.snapshot(), options(words));
             case "quietly" -> linesOf(step.substring("quietly ".length())).subList(0, 0);
             default -> text.briefLines(step(step));
@@ -155,6 +163,10 @@ public abstract class StoryScript {
                         words.contains("keep-lost"),
                         options.getOrDefault("note", ""));
             case "thaw" -> new GroupCommand.Thaw(group);
+            case "pause" -> new GroupCommand.Pause(group, scope(words.get(1)), request(options));
+            case "resume" -> new GroupCommand.Resume(group, scope(words.get(1)), OPERATOR);
+            case "drain" -> new GroupCommand.Drain(group, selector(words, options), request(options));
+            case "undrain" -> new GroupCommand.Undrain(group, selector(words, options), OPERATOR);
             case "shorten" -> new GroupCommand.ShortenSession(group, words.get(1));
             case "closed" -> new GroupCommand.ConnectionClosed(group, words.get(1));
             case "delete" -> new GroupCommand.Delete(group);
@@ -185,6 +197,36 @@ public abstract class StoryScript {
                 .forEach(word ->
                         options.put(word.substring(0, word.indexOf('=')), word.substring(word.indexOf('=') + 1)));
         return options;
+    }
+
+    /** {@code all}, or {@code foo;bar:0,1} for a topic and two partitions of another. */
+    private static PartitionScope scope(String text) {
+        TreeSet<String> topics = new TreeSet<>();
+        Map<String, List<Integer>> partitions = new TreeMap<>();
+        for (String part : text.split(";")) {
+            String[] topicAndNumbers = part.split(":");
+            if (topicAndNumbers.length == 1) {
+                topics.add(part);
+            } else {
+                partitions.put(
+                        topicAndNumbers[0],
+                        Stream.of(topicAndNumbers[1].split(","))
+                                .map(Integer::valueOf)
+                                .toList());
+            }
+        }
+        return new PartitionScope(text.equals("all"), topics, Partitions.copyOf(partitions));
+    }
+
+    /** {@code NAME [host=ADDRESS]}; the name may be {@code -}. */
+    private static MemberSelector selector(List<String> words, Map<String, String> options) {
+        return new MemberSelector(words.get(1).equals("-") ? "" : words.get(1), options.getOrDefault("host", ""));
+    }
+
+    /** {@code [for=MILLIS] [note=TEXT]}. */
+    private static ConstraintRequest request(Map<String, String> options) {
+        return new ConstraintRequest(
+                OPERATOR, Long.parseLong(options.getOrDefault("for", "0")), options.getOrDefault("note", ""));
     }
 
     private static Command config(String setting) {

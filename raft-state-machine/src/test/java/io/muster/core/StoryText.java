@@ -13,6 +13,7 @@ import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.state.Decision;
 import io.muster.core.value.ConnectionUse;
+import io.muster.core.value.Constraint;
 import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.TimerChange;
@@ -139,6 +140,14 @@ public final class StoryText {
             return "history: epoch " + text.strip();
         } else if (record instanceof CommonRecord.FreezeSet set) {
             return "frozen: for " + set.terms().durationMillis() + " ms";
+        } else if (record instanceof CommonRecord.ConstraintSet set) {
+            Constraint constraint = set.constraint();
+            return "constraint " + constraint.id() + ": " + constraint.kind() + " of "
+                    + (constraint.isDrain() ? constraint.memberIds() : constraint.partitionsText());
+        } else if (record instanceof CommonRecord.ConstraintEnded ended) {
+            return "constraint " + ended.id() + ": ended";
+        } else if (record instanceof CommonRecord.ParkedSet set) {
+            return "parked: " + set.memberId() + " " + set.parked().byKey();
         } else if (record instanceof CommonRecord.VacancySet set) {
             TaskAssignment share = set.vacancy().share();
             return "vacancy: of " + set.vacancy().origin().memberId() + " "

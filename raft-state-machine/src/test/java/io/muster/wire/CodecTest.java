@@ -57,7 +57,7 @@ class CodecTest {
         for (int seed = 0; seed < 200; seed++) {
             GroupInspection group = new RandomValues(seed).next(GroupInspection.class);
             Wire.InspectedGroup.Builder expected =
-                    DescriptionCodec.encode(group).toBuilder().clearHistory();
+                    DescriptionCodec.encode(group).toBuilder().clearHistory().clearConstraints();
             if (expected.hasConsumer()) {
                 expected.getConsumerBuilder().getMembersBuilderList().forEach(member -> member.clearClassic());
             } else {

@@ -174,6 +174,16 @@ final class FixtureGroups {
         join(streams(versioned, "b", reading(0, "orders", "payments")));
     }
 
+    void addGroupsOfLevel8() {
+        String steered = id("steered");
+        OfConsumerGroup stays = join(consumer(steered, "a"));
+        OfConsumerGroup drained = join(consumer(steered, "b"));
+        settle(steered, stays, drained);
+        commands.require("groups", "pause", steered, "--topic=orders:0,1", "--no-wait");
+        commands.require("members", "drain", steered, "b", "--no-wait");
+        settle(steered, stays, drained);
+    }
+
     /** Changes the groups that were made with another prefix, so that the log removes what a snapshot holds. */
     void changeGroupsOf(String earlier) {
         commands.require("groups", "delete", earlier + "removed");

@@ -135,6 +135,9 @@ class RecordFixturesTest {
         if (supportsLevel(7)) {
             groups.addGroupsOfLevel7();
         }
+        if (supportsLevel(8)) {
+            groups.addGroupsOfLevel8();
+        }
     }
 
     /** The nodes are stored only once they have changed. */

@@ -127,6 +127,7 @@ final class ExplainOutput {
                 .putEach("rebalances", explanation.getRebalancesList(), ExplainOutput::json)
                 .put("refusals", RefusalOutput.json(explanation.getRefusalsList()))
                 .put("freeze", explanation.hasFreeze() ? json(explanation.getFreeze()) : null)
+                .putEach("constraints", explanation.getConstraintsList(), ConstraintOutput::json)
                 .put("gaps", explanation.getGapsList());
     }
 

@@ -37,6 +37,7 @@ public final class GroupJson {
                 .put("claimState", group.getClaim().getState().name().replace("STATE_", ""))
                 .put("claimDetail", group.getClaim().getDetail())
                 .put("waiting", group.getWaitingList())
+                .putEach("constraints", group.getConstraintsList(), ConstraintOutput::json)
                 .putEach("members", group.getMembersList(), member -> json(member, group.getType()));
     }
 

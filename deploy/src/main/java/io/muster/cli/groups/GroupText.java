@@ -37,6 +37,7 @@ final class GroupText {
         if (group.getClaim().getState() == GroupDetails.Claim.State.STATE_IN_TROUBLE) {
             lines.add("                  " + group.getClaim().getDetail());
         }
+        group.getConstraintsList().forEach(each -> lines.add("Constraint:       " + each.getSummary()));
         group.getWaitingList().forEach(each -> lines.add("Waits for:        " + each));
         if (group.getHistoryCount() > 0) {
             lines.add("Last rebalance:   " + sentence(lastCause(group.getHistoryList())));

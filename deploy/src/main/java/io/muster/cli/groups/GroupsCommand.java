@@ -22,7 +22,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code muster groups}. */
-@Command(name = "groups", description = "Shows, explains and steers groups.", subcommands = TopologyCommand.class)
+@Command(
+        name = "groups",
+        description = "Shows, explains and steers groups.",
+        subcommands = {PauseCommand.class, ResumeCommand.class, ConstraintsCommand.class, TopologyCommand.class})
 public final class GroupsCommand {
     @Command(
             name = "list",

@@ -10,7 +10,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code muster members}. */
-@Command(name = "members", description = "Takes members out of groups.")
+@Command(
+        name = "members",
+        description = "Drains members, and takes them out of groups.",
+        subcommands = {DrainCommand.class, UndrainCommand.class})
 public final class MembersCommand {
     @Command(
             name = "remove",

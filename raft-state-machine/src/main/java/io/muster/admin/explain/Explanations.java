@@ -63,6 +63,7 @@ public final class Explanations {
         }
         new WaitFindings(facts).all().forEach(explanation::addWaits);
         classicMembers(facts).ifPresent(explanation::addFindings);
+        new ConstraintReport(facts).addTo(explanation);
         return with(with(explanation.build(), new MemberFindings(facts).all()), HistoryFindings.of(facts, rebalances));
     }
 

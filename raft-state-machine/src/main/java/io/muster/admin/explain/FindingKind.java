@@ -18,6 +18,8 @@ enum FindingKind {
     WARM_UP,
     VACANCY,
     NEWCOMER,
+    PAUSED,
+    DRAINING,
     SILENT,
     FLAPPING,
     TRANSACTION_FENCED,

@@ -90,6 +90,7 @@ record MemberFindings(GroupFacts facts) {
         List<MemberOrigin> idle = facts.origins(member -> member.target().isEmpty());
         if (facts.state() != GroupState.STABLE
                 || facts.freeze().isFrozen()
+                || !facts.group().constraints().isEmpty()
                 || idle.isEmpty()
                 || idle.size() == facts.members().size()) {
             return Optional.empty();

@@ -115,6 +115,10 @@ final class Rebalances {
                 entry.memberId().isEmpty() ? detail : with("the copies of " + member + " caught up", detail);
             case FROZEN -> with("the group was frozen", detail);
             case THAWED -> with("the freeze ended", detail);
+            case PAUSED -> with("partitions were paused", detail);
+            case RESUMED -> with("partitions were resumed", detail);
+            case DRAINING -> with("a drain began", detail);
+            case DRAIN_ENDED -> with("a drain ended", detail);
             case UPGRADING -> with("the group left the classic protocol", detail);
             case UPGRADED -> with("the upgrade ended", detail);
             case DOWNGRADING -> with("the group returned to the classic protocol", detail);

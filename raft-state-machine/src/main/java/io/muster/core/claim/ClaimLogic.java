@@ -374,6 +374,7 @@ public final class ClaimLogic implements ClaimRules {
                     JOIN,
                     SYNC,
                     THAW,
+                    CONSTRAINT_END,
                     INITIAL_DELAY,
                     INTERNAL_TOPICS,
                     PENDING_MOVES,

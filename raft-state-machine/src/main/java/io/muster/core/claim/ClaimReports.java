@@ -125,11 +125,12 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
         }
     }
 
-    /** Deletes the group, unless a member wants to join by now. */
+    /** Deletes the group, unless a member wants to join by now, or a pause waits for one. */
     @Override
     public void on(ClaimOutcome.Absent absent) {
         if (draft.group().exists()
                 && before == ClaimPhase.UNCLAIMED
+                && !draft.group().constraints().hasPauses()
                 && ClaimDraft.of(draft).wanted() == Wanted.NOTHING) {
             draft.delete("empty, and the brokers keep no offsets of it any more");
         }

@@ -2,6 +2,7 @@ package io.muster.core.consumer;
 
 import io.muster.core.group.EpochRecords;
 import io.muster.core.group.MemberRemoval;
+import io.muster.core.group.Steering;
 import io.muster.core.message.ConsumerGroupRecord.GroupSet;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.HistoryMessages;
@@ -12,7 +13,15 @@ final class ConsumerGroupEpoch {
     /** Removal that raises the epoch. */
     static final MemberRemoval REMOVAL = new MemberRemoval(ConsumerGroupEpoch::raise);
 
+    static final Steering STEERING =
+            new Steering(ConsumerGroupEpoch::raise, ConsumerGroupEpoch::advanceBoth, ConsumerParking::new);
+
     private ConsumerGroupEpoch() {}
+
+    private static void advanceBoth(GroupDraft draft) {
+        GroupSet status = ConsumerGroup.of(draft).status();
+        draft.emit(new GroupSet(status.groupEpoch() + 1, status.assignmentEpoch() + 1, status.assignedAtMillis()));
+    }
 
     /** Raises the epoch by one and says why in the history. An empty group needs no target: its assignment epoch follows. */
     static void raise(GroupDraft draft, Reason reason, String memberId, String detail) {
@@ -45,7 +54,8 @@ final class ConsumerGroupEpoch {
             return;
         }
         int targeted = group.members().all().stream()
-                .mapToInt(member -> member.target().size())
+                .mapToInt(member -> member.target().size()
+                        + draft.group().constraints().parkedOf(member.id()).size())
                 .sum();
         if (targeted < draft.group().partitionCount()) {
             raise(draft, Reason.MEMBER_CHANGED, memberId, "the classic group had not assigned all partitions");

@@ -32,7 +32,7 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
     private final ConsumerReconciler steps;
 
     public ConsumerGroupLogic(ClaimRules claims) {
-        super(GroupType.CONSUMER, ConsumerGroupEpoch.REMOVAL);
+        super(GroupType.CONSUMER, ConsumerGroupEpoch.REMOVAL, ConsumerGroupEpoch.STEERING);
         this.membership = new ConsumerMembership(claims);
         this.classicMembership = new ClassicMembership(claims, membership);
         this.steps = new ConsumerReconciler(claims);

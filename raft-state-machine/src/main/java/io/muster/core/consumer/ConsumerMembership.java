@@ -8,6 +8,7 @@ import io.muster.core.group.Freezes;
 import io.muster.core.group.GroupValidation;
 import io.muster.core.group.MemberRemoval;
 import io.muster.core.message.Arrival;
+import io.muster.core.message.CommonRecord;
 import io.muster.core.message.ConsumerGroupRecord.CurrentSet;
 import io.muster.core.message.ConsumerGroupRecord.GroupSet;
 import io.muster.core.message.ConsumerGroupRecord.MemberSet;
@@ -19,6 +20,7 @@ import io.muster.core.state.ClaimRules;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.state.KnownTopics;
+import io.muster.core.value.Constraints;
 import io.muster.core.value.HistoryEntry.Reason;
 import java.util.Collections;
 import java.util.List;
@@ -126,11 +128,17 @@ record ConsumerMembership(ClaimRules claims) {
         }
         MemberSet before = predecessor.profile();
         MemberSet renamed = before.withDetails(before.details().withMemberId(report.memberId()));
+        Constraints constraints = draft.group().constraints();
         MemberRemoval.forget(draft, predecessor);
         draft.emit(renamed);
         draft.emit(new TargetSet(report.memberId(), predecessor.target()));
+        constraints
+                .parked()
+                .find(predecessor.id())
+                .ifPresent(parked -> draft.emit(new CommonRecord.ParkedSet(report.memberId(), parked)));
         draft.emit(atJoin(report.memberId(), predecessor.current(), safe));
         change(draft, renamed, ConsumerMemberProfiles.updated(renamed, report));
+        ConsumerGroupEpoch.STEERING.onReplaced(draft, constraints, predecessor.id(), report.memberId());
         if (predecessor.isClassic()) {
             ConsumerGroupEpoch.raiseIfPartitionsLackATarget(draft, report.memberId());
         }

@@ -75,11 +75,15 @@ final class ConsumerTargetAssignments {
         hypothesis.removed().forEach(id -> draft.emit(new ConsumerGroupRecord.MemberRemoved(id)));
         ConsumerGroupEpoch.raise(draft, HistoryEntry.Reason.MEMBER_CHANGED, "", "");
         NamedPartitions names = NamedPartitions.of(draft.group());
+        ConsumerParking parking = new ConsumerParking(draft.group());
         SortedMap<String, TaskAssignment> target = new TreeMap<>();
         new ConsumerTargetComputation(draft.group())
                 .by(PartitionAssignors.find(hypothesis.assignor()).orElseThrow())
                 .byMember()
-                .forEach((id, partitions) -> target.put(id, names.named(partitions)));
+                .forEach((id, partitions) -> target.put(
+                        id,
+                        names.named(parking.split(draft.findMember(id).orElseThrow(), partitions)
+                                .target())));
         return target;
     }
 

@@ -5,7 +5,6 @@ import io.muster.core.collection.Partitions;
 import io.muster.core.group.FrozenTarget;
 import io.muster.core.group.TargetAssignment;
 import io.muster.core.message.ConsumerGroupRecord.MemberSet;
-import io.muster.core.message.ConsumerGroupRecord.TargetSet;
 import io.muster.core.message.TargetComputation;
 import io.muster.core.state.Group;
 import java.util.HashMap;
@@ -41,10 +40,11 @@ record ConsumerTargetComputation(Group group) implements TargetComputation {
         }
         ConsumerMembers members = ConsumerGroup.of(group).members();
         NamedPartitions names = NamedPartitions.of(group);
+        ConsumerParking parking = new ConsumerParking(group);
         List<FrozenTarget.Holder> holders = members.all().stream()
                 .map(member -> new FrozenTarget.Holder(
                         member.origin(),
-                        names.named(member.target()),
+                        names.named(parking.whole(member)),
                         topic -> members.subscribesTo(member.profile(), topic)))
                 .toList();
         Map<String, Integer> counts = new HashMap<>();
@@ -52,7 +52,7 @@ record ConsumerTargetComputation(Group group) implements TargetComputation {
         return FrozenTarget.of(group.freeze(), holders, counts).map(kept -> {
             TreeMap<String, Partitions<UUID>> target = new TreeMap<>();
             kept.byMember().forEach((id, share) -> target.put(id, names.byId(share)));
-            return new TargetAssignment<>(group.typed(), target, kept.filled(), TargetSet::new);
+            return new TargetAssignment<>(group.typed(), target, kept.filled(), ConsumerParking::new);
         });
     }
 
@@ -65,17 +65,22 @@ record ConsumerTargetComputation(Group group) implements TargetComputation {
                 .forEach(topic ->
                         topics.put(topic.id(), new PartitionAssignor.Topic(topic.partitions(), topic.racks())));
         SortedMap<String, PartitionAssignor.Member> members = assignable(group, consumers);
-        TreeMap<String, Partitions<UUID>> target = new TreeMap<>(assignor.assign(members, topics));
+        SortedMap<String, PartitionAssignor.Member> eligible =
+                DrainingSubscriptions.apply(members, group.constraints().draining());
+        TreeMap<String, Partitions<UUID>> target =
+                eligible.isEmpty() ? new TreeMap<>() : new TreeMap<>(assignor.assign(eligible, topics));
         if (target.size() < members.size()) {
             members.keySet().forEach(id -> target.putIfAbsent(id, Partitions.none()));
         }
-        return new TargetAssignment<>(group.typed(), target, FrozenTarget.Filled.all(group.freeze()), TargetSet::new);
+        return new TargetAssignment<>(
+                group.typed(), target, FrozenTarget.Filled.all(group.freeze()), ConsumerParking::new);
     }
 
     private static SortedMap<String, PartitionAssignor.Member> assignable(Group group, ConsumerGroup consumers) {
         Map<PartitionAssignor.Subscription, PartitionAssignor.Subscription> shared = new HashMap<>();
         Map<Request, PartitionAssignor.Subscription> byRequest = new HashMap<>();
         TreeMap<String, PartitionAssignor.Member> members = new TreeMap<>();
+        ConsumerParking parking = new ConsumerParking(group);
         for (ConsumerMember member : consumers.members().all()) {
             MemberSet profile = member.profile();
             PartitionAssignor.Subscription subscription = byRequest.computeIfAbsent(
@@ -87,7 +92,7 @@ record ConsumerTargetComputation(Group group) implements TargetComputation {
             members.put(
                     member.id(),
                     new PartitionAssignor.Member(
-                            subscription, member.target(), profile.instanceId(), profile.rackId()));
+                            subscription, parking.whole(member), profile.instanceId(), profile.rackId()));
         }
         return members;
     }

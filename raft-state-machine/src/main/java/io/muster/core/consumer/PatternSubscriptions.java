@@ -96,9 +96,10 @@ final class PatternSubscriptions {
     private static boolean anyTargetHasUnsubscribedTopics(GroupDraft draft, String pattern) {
         ConsumerMembers members = ConsumerGroup.of(draft).members();
         Map<UUID, String> names = NamedPartitions.topicNames(draft);
+        ConsumerParking parking = new ConsumerParking(draft.group());
         return members.all().stream()
                 .filter(member -> member.profile().subscribedTopicRegex().equals(pattern))
-                .anyMatch(member -> member.target().byKey().keySet().stream()
+                .anyMatch(member -> parking.whole(member).byKey().keySet().stream()
                         .map(names::get)
                         .anyMatch(name -> name == null || !members.subscribesTo(member.profile(), name)));
     }

@@ -67,6 +67,13 @@ public final class Freezes {
             return Refused.because(
                     GroupError.INVALID_REQUEST, "The note may have at most " + MAX_NOTE_LENGTH + " characters.");
         }
+        if (draft.group().constraints().hasDrains()) {
+            return Refused.because(
+                    GroupError.INVALID_REQUEST,
+                    "Group " + draft.group().id()
+                            + " has drained members, and a freeze would keep work from leaving them."
+                            + " Stop them first, or run `muster members undrain`.");
+        }
         return draft.group().typed().isEmpty() && !draft.group().freeze().isFrozen()
                 ? Refused.because(
                         GroupError.INVALID_REQUEST,
@@ -128,7 +135,9 @@ public final class Freezes {
         if (freeze.newcomers().containsKey(origin.stableId())) {
             draft.emit(new CommonRecord.NewcomerSet(origin.stableId(), false));
         } else if (covers(freeze.terms().get(), member, reason)) {
-            TaskAssignment share = member.assignments(draft.group()).target();
+            TaskAssignment share = draft.group()
+                    .constraints()
+                    .wholeTarget(member.id(), member.assignments(draft.group()).target());
             // An idle stream thread needs its own place back, or it would take the tasks of another process.
             if (!share.isEmpty() || !origin.processId().isEmpty()) {
                 draft.emit(new CommonRecord.VacancySet(

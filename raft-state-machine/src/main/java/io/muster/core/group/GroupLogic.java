@@ -40,6 +40,9 @@ public interface GroupLogic<C extends Command, R extends GroupRecord> {
         return false;
     }
 
+    /** Sets and ends an operator's constraints on groups of this type. */
+    Steering steering();
+
     /** Ends the group's freeze if it has one, and answers. */
     void thaw(GroupDraft draft, int index);
 

@@ -17,11 +17,13 @@ import java.util.TreeMap;
 public abstract class MemberGroupLogic<C extends Command, R extends GroupRecord> implements GroupLogic<C, R> {
     private final GroupType type;
     private final MemberRemoval removal;
+    private final Steering steering;
 
     /** @param removal raises the epoch of groups of this type */
-    protected MemberGroupLogic(GroupType type, MemberRemoval removal) {
+    protected MemberGroupLogic(GroupType type, MemberRemoval removal, Steering steering) {
         this.type = type;
         this.removal = removal;
+        this.steering = steering;
     }
 
     /**
@@ -47,6 +49,12 @@ public abstract class MemberGroupLogic<C extends Command, R extends GroupRecord>
     public void onLoaded(GroupDraft draft) {
         MemberTimers.armAll(draft);
         Freezes.onLoaded(draft);
+        ConstraintRecords.onLoaded(draft);
+    }
+
+    @Override
+    public final Steering steering() {
+        return steering;
     }
 
     @Override
@@ -66,6 +74,7 @@ public abstract class MemberGroupLogic<C extends Command, R extends GroupRecord>
         });
         if (draft.group().is(type)) {
             Freezes.thawIfDue(draft, removal.epoch(), accepted.values());
+            steering.endIfDue(draft, accepted.values());
             removal.expire(draft, accepted);
             answerOpen(draft, open, accepted.values());
         } else {

@@ -55,8 +55,9 @@ public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember
         }
     }
 
-    /** Removes the member and its timers, and leaves the group epoch as it is. */
+    /** Removes the member with its timers and its drain, and leaves the group epoch as it is. */
     public static void forget(GroupDraft draft, GroupMember member) {
+        ConstraintRecords.onRemoval(draft, member.id());
         draft.emit(member.removal());
         MemberTimers.cancelAll(draft, member);
     }

@@ -1,26 +1,26 @@
 package io.muster.core.group;
 
-import io.muster.core.message.GroupRecord;
 import io.muster.core.message.TargetComputation.ComputedTarget;
+import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
 import io.muster.core.state.TypedGroup;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * The partitions or tasks that each member should have.
  *
  * @param computedFor the group as it was when the computation began
- * @param toRecord makes the record of one member's target
+ * @param byMember with the paused partitions or tasks: the pauses apply as they are when the target is adopted
  */
 public record TargetAssignment<T>(
         TypedGroup computedFor,
         SortedMap<String, T> byMember,
         FrozenTarget.Filled filled,
-        BiFunction<String, T, GroupRecord> toRecord)
+        Function<Group, TargetParking<T>> parking)
         implements ComputedTarget {
     @Override
     public int groupEpoch() {
@@ -40,10 +40,11 @@ public record TargetAssignment<T>(
         if (fitted.isEmpty() || !computedFor.type().equals(now.type())) {
             return false;
         }
+        TargetParking<T> targets = parking.apply(draft.group());
         for (GroupMember member : now.members().all()) {
             T target = fitted.get().get(member.id());
-            if (target != null && !target.equals(member.target())) {
-                draft.emit(toRecord.apply(member.id(), target));
+            if (target != null) {
+                targets.setTarget(draft, member, target);
             }
         }
         Freezes.onTargetAdopted(draft, filled);

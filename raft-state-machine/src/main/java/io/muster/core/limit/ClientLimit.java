@@ -57,6 +57,10 @@ public enum ClientLimit {
     RACK_AWARE_TAGS("rack-aware tags of a group", 20),
     PROCESS_TEXT_LENGTH("characters in a process id, an endpoint's host or a client tag", 1_000),
 
+    // Operators' constraints
+    GROUP_CONSTRAINTS("pauses and drains in a group", 250),
+    PAUSED_NAMES("topics and partitions that the pauses of a group name", 50_000),
+
     // Requests
 
     REQUEST_BYTES_BEFORE_LOGIN("bytes in a request before the login", 512 * 1024),

@@ -1,6 +1,8 @@
 package io.muster.core.message;
 
+import io.muster.core.collection.Partitions;
 import io.muster.core.value.Claim;
+import io.muster.core.value.Constraint;
 import io.muster.core.value.FreezeState;
 import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.RecordedConnections;
@@ -38,10 +40,19 @@ public sealed interface CommonRecord extends GroupRecord {
         T on(VacancyClosed record);
 
         T on(NewcomerSet record);
+
+        T on(ConstraintSet record);
+
+        T on(ConstraintEnded record);
+
+        T on(ParkedSet record);
     }
 
     /** Marks the records that need {@link FeatureLevel#FREEZES}. */
     interface OfFreeze {}
+
+    /** Marks the records that need {@link FeatureLevel#CONSTRAINTS}. */
+    interface OfConstraint {}
 
     /** Calls the handler's method for this record. */
     <T> T accept(Handler<T> handler);
@@ -122,6 +133,30 @@ public sealed interface CommonRecord extends GroupRecord {
      * @param leftMillis 0 once the member has sent a heartbeat again, which restores its full session
      */
     record SessionRemainderSet(String memberId, int leftMillis) implements CommonRecord, GroupRecord.OfMember {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Adds a constraint on the target assignment, or replaces the one with its id. */
+    record ConstraintSet(Constraint constraint) implements CommonRecord, OfConstraint {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** The constraint with this id no longer applies. */
+    record ConstraintEnded(long id) implements CommonRecord, OfConstraint {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Replaces the partitions or tasks that pauses keep out of a member's target. */
+    record ParkedSet(String memberId, Partitions<String> parked) implements CommonRecord, OfConstraint {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

@@ -1,6 +1,9 @@
 package io.muster.core.message;
 
 import io.muster.core.value.HistoryEntry;
+import io.muster.core.value.HistoryEntry.Reason;
+import java.util.EnumSet;
+import java.util.Set;
 
 /**
  * The record format that a cluster has agreed to write. Each shard's log stores it, and it never falls. An operator raises it once
@@ -61,6 +64,9 @@ public final class FeatureLevel {
     /** The highest level that this version reads. */
     public static final int SUPPORTED = 8;
 
+    private static final Set<Reason> REASONS_OF_CONSTRAINTS =
+            EnumSet.of(Reason.PAUSED, Reason.RESUMED, Reason.DRAINING, Reason.DRAIN_ENDED);
+
     private FeatureLevel() {}
 
     /** The level from which a record may be written. */
@@ -74,7 +80,13 @@ public final class FeatureLevel {
         if (record instanceof CommonRecord.OfFreeze) {
             return FREEZES;
         }
+        if (record instanceof CommonRecord.OfConstraint) {
+            return CONSTRAINTS;
+        }
         if (record instanceof CommonRecord.HistoryAppended appended) {
+            if (REASONS_OF_CONSTRAINTS.contains(appended.entry().reason())) {
+                return CONSTRAINTS;
+            }
             return appended.entry().ending().equals(HistoryEntry.Ending.NOT_RECORDED) ? FIRST : REBALANCE_ENDINGS;
         }
         if (record instanceof ConsumerGroupRecord.MigrationSet

@@ -1,6 +1,9 @@
 package io.muster.core.message;
 
+import io.muster.core.value.ConstraintRequest;
 import io.muster.core.value.GroupType;
+import io.muster.core.value.MemberSelector;
+import io.muster.core.value.PartitionScope;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -32,6 +35,14 @@ public sealed interface GroupCommand extends Command {
         T on(Freeze command);
 
         T on(Thaw command);
+
+        T on(Pause command);
+
+        T on(Resume command);
+
+        T on(Drain command);
+
+        T on(Undrain command);
     }
 
     /** Calls the handler's method for this command. */
@@ -188,6 +199,38 @@ public sealed interface GroupCommand extends Command {
      * @param note for the history; may be empty
      */
     record Freeze(String groupId, int durationMillis, boolean keepsLost, String note) implements GroupCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Keeps partitions, or the tasks that read them, out of the target. It replaces a pause of the same scope. */
+    record Pause(String groupId, PartitionScope scope, ConstraintRequest request) implements GroupCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Takes partitions out of all pauses but that of a seek. Does nothing if none of them is paused. */
+    record Resume(String groupId, PartitionScope scope, String setBy) implements GroupCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Moves the work of some members to the others; UNKNOWN_MEMBER_ID if the selector finds none. */
+    record Drain(String groupId, MemberSelector members, ConstraintRequest request) implements GroupCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Lets drained members have work again; all of them if the selector is empty. */
+    record Undrain(String groupId, MemberSelector members, String setBy) implements GroupCommand {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

@@ -1,5 +1,6 @@
 package io.muster.core.message;
 
+import io.muster.core.value.Constraint;
 import io.muster.core.value.HistoryEntry;
 import java.util.List;
 
@@ -10,5 +11,15 @@ import java.util.List;
  * @param waiting what the group waits for, for example a hand-over that needs a fence; empty if nothing
  */
 public record GroupInspection(
-        GroupDescription description, String claim, List<String> waiting, List<HistoryEntry> history)
-        implements Response {}
+        GroupDescription description,
+        String claim,
+        List<String> waiting,
+        List<HistoryEntry> history,
+        List<Constraint> constraints)
+        implements Response {
+    /** Of a group without constraints. */
+    public GroupInspection(
+            GroupDescription description, String claim, List<String> waiting, List<HistoryEntry> history) {
+        this(description, claim, waiting, history, List.of());
+    }
+}

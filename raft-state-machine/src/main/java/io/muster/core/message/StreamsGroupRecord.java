@@ -97,6 +97,19 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
                     memberId);
         }
 
+        /** Both epochs rise by one. */
+        public GroupSet withNextEpochs() {
+            return new GroupSet(
+                    groupEpoch + 1,
+                    assignmentEpoch + 1,
+                    assignedAtMillis,
+                    validatedTopologyEpoch,
+                    topologyInForce,
+                    numStandbyReplicas,
+                    assignmentConfigs,
+                    shutdownMemberId);
+        }
+
         /** The group has no topology any more. */
         public GroupSet withoutTopology() {
             return new GroupSet(

@@ -22,12 +22,13 @@ public final class Downgrade {
 
     private Downgrade() {}
 
-    /** Begins the downgrade if only classic members are left, the group is not frozen, and the policy allows it. */
+    /** Begins the downgrade if only classic members are left, the group is neither frozen nor constrained, and the policy allows it. */
     public static void beginIfDue(GroupDraft draft) {
         TypedGroup group = draft.group().typed();
         if (!group.hasOnlyClassicMembers()
                 || group.migration().isUnderWay()
                 || draft.group().freeze().isFrozen()
+                || !draft.group().constraints().isEmpty()
                 || !GroupConfigs.migrationPolicy(draft.group(), draft.context().config())
                         .allowsDowngrade()) {
             return;

@@ -50,6 +50,21 @@ public record CommonEvolver(Group group) implements CommonRecord.Handler<Group> 
     }
 
     @Override
+    public Group on(CommonRecord.ConstraintSet set) {
+        return group.withConstraints(group.constraints().with(set.constraint()));
+    }
+
+    @Override
+    public Group on(CommonRecord.ConstraintEnded ended) {
+        return group.withConstraints(group.constraints().without(ended.id()));
+    }
+
+    @Override
+    public Group on(CommonRecord.ParkedSet set) {
+        return group.withConstraints(group.constraints().withParked(set.memberId(), set.parked()));
+    }
+
+    @Override
     public Group on(CommonRecord.FreezeSet set) {
         return group.withFreeze(group.freeze().withTerms(set.terms()));
     }

@@ -4,6 +4,7 @@ import io.muster.core.collection.PersistentMap;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberProfile;
 import io.muster.core.value.Claim;
+import io.muster.core.value.Constraints;
 import io.muster.core.value.FreezeState;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.RecordedConnections;
@@ -27,7 +28,7 @@ public record Group(
         SortedMap<String, String> configs,
         SortedMap<String, TopicInfo> topicBasis,
         MemberNotes notes,
-        FreezeState freeze) {
+        Controls controls) {
     /**
      * What is stored about members of any group type, by member id.
      *
@@ -40,6 +41,11 @@ public record Group(
         private static final MemberNotes NONE = new MemberNotes(PersistentMap.empty(), PersistentMap.empty());
     }
 
+    /** What operators have told the group to do. */
+    public record Controls(FreezeState freeze, Constraints constraints) {
+        private static final Controls NONE = new Controls(FreezeState.THAWED, Constraints.NONE);
+    }
+
     /** A group of which nothing is known. */
     public static Group absent(String id) {
         return new Group(
@@ -50,7 +56,15 @@ public record Group(
                 Collections.emptySortedMap(),
                 Collections.emptySortedMap(),
                 MemberNotes.NONE,
-                FreezeState.THAWED);
+                Controls.NONE);
+    }
+
+    public FreezeState freeze() {
+        return controls.freeze();
+    }
+
+    public Constraints constraints() {
+        return controls.constraints();
     }
 
     public PersistentMap<String, RecordedConnections> commitConnections() {
@@ -97,36 +111,44 @@ public record Group(
     }
 
     public Group withTyped(TypedGroup next) {
-        return new Group(id, next, claim, history, configs, topicBasis, notes, freeze);
+        return new Group(id, next, claim, history, configs, topicBasis, notes, controls);
     }
 
     public Group withClaim(Claim next) {
-        return new Group(id, typed, next, history, configs, topicBasis, notes, freeze);
+        return new Group(id, typed, next, history, configs, topicBasis, notes, controls);
     }
 
     public Group withHistory(HistoryTail next) {
-        return new Group(id, typed, claim, next, configs, topicBasis, notes, freeze);
+        return new Group(id, typed, claim, next, configs, topicBasis, notes, controls);
     }
 
     public Group withConfigs(SortedMap<String, String> next) {
-        return new Group(id, typed, claim, history, next, topicBasis, notes, freeze);
+        return new Group(id, typed, claim, history, next, topicBasis, notes, controls);
     }
 
     public Group withTopicBasis(SortedMap<String, TopicInfo> next) {
-        return new Group(id, typed, claim, history, configs, next, notes, freeze);
+        return new Group(id, typed, claim, history, configs, next, notes, controls);
     }
 
     public Group withCommitConnections(PersistentMap<String, RecordedConnections> next) {
         return new Group(
-                id, typed, claim, history, configs, topicBasis, new MemberNotes(next, sessionRemainders()), freeze);
+                id, typed, claim, history, configs, topicBasis, new MemberNotes(next, sessionRemainders()), controls);
     }
 
     public Group withSessionRemainders(PersistentMap<String, Integer> next) {
         return new Group(
-                id, typed, claim, history, configs, topicBasis, new MemberNotes(commitConnections(), next), freeze);
+                id, typed, claim, history, configs, topicBasis, new MemberNotes(commitConnections(), next), controls);
     }
 
     Group withFreeze(FreezeState next) {
+        return withControls(new Controls(next, constraints()));
+    }
+
+    Group withConstraints(Constraints next) {
+        return withControls(new Controls(freeze(), next));
+    }
+
+    private Group withControls(Controls next) {
         return new Group(id, typed, claim, history, configs, topicBasis, notes, next);
     }
 }

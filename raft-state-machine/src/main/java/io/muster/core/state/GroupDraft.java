@@ -10,6 +10,7 @@ import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.state.Decision.Reply;
 import io.muster.core.value.Claim;
+import io.muster.core.value.Constraint;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.HistoryEntry.Ending;
@@ -233,6 +234,9 @@ public final class GroupDraft {
      * @param detail free text for the history; may be empty
      */
     public void delete(String detail) {
+        for (Constraint pause : group.constraints().ofKind(Constraint.Kind.PAUSE)) {
+            history(HistoryEntry.Reason.RESUMED, "", pause.partitionsText() + ": a pause ends with its group");
+        }
         if (group.exists()) {
             history(HistoryEntry.Reason.DELETED, "", detail);
         }

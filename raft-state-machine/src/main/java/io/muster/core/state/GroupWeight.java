@@ -8,6 +8,8 @@ import io.muster.core.message.MemberProfile;
 import io.muster.core.message.StreamsGroupRecord;
 import io.muster.core.value.ClassicProfile;
 import io.muster.core.value.ConnectionUse;
+import io.muster.core.value.Constraint;
+import io.muster.core.value.Constraints;
 import io.muster.core.value.FreezeState;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
@@ -51,6 +53,9 @@ public record GroupWeight(long members, long shared) {
     private static final int TASK_COPY = 80;
     private static final int INDEXED_TOPIC = 80;
     private static final int REPORTED_OFFSET = 200;
+
+    /** Besides its partitions or tasks, which weigh the same whether or not they are paused. */
+    private static final int PARKED_SHARE = 300;
 
     /** The least that a group with a member weighs, besides what the member has brought. */
     public static final int MIN_BYTES = GROUP + LIVE_GROUP + MEMBER;
@@ -186,6 +191,7 @@ public record GroupWeight(long members, long shared) {
                 + 2 * HeapBytes.of(group.id())
                 + HeapBytes.ofPairs(group.configs())
                 + weigh(group.freeze())
+                + weigh(group.constraints())
                 + typed.formerMemberBytes()
                 + group.history().last().map(GroupWeight::weigh).orElse(0L)
                 + typed.sharedRecords().stream()
@@ -288,6 +294,19 @@ public record GroupWeight(long members, long shared) {
         return HeapBytes.of(entry.memberId())
                 + HeapBytes.of(entry.detail())
                 + entry.start().map(start -> HeapBytes.of(start.memberId())).orElse(0L);
+    }
+
+    private static long weigh(Constraints constraints) {
+        long bytes = 0;
+        for (Constraint constraint : constraints.all()) {
+            bytes += 4 * HeapBytes.OBJECT
+                    + HeapBytes.of(constraint.scope())
+                    + HeapBytes.of(constraint.except())
+                    + HeapBytes.ofNames(constraint.memberIds())
+                    + HeapBytes.of(constraint.terms().setBy())
+                    + HeapBytes.of(constraint.terms().note());
+        }
+        return bytes + constraints.parked().size() * (long) PARKED_SHARE;
     }
 
     private static long weigh(FreezeState freeze) {

@@ -14,6 +14,7 @@ import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.value.ClassicSubscription;
 import io.muster.core.value.ClientInfo;
 import io.muster.core.value.Endpoint;
+import io.muster.core.value.PartitionScope;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.TaskOffset;
 import io.muster.core.value.Topology;
@@ -160,6 +161,10 @@ public final class HeapBytes {
             bytes += entry.getKey() instanceof String key ? of(key) : 0;
         }
         return bytes;
+    }
+
+    static long of(PartitionScope scope) {
+        return OBJECT + ofNames(scope.topics()) + of(scope.partitions());
     }
 
     static long of(TaskAssignment tasks) {

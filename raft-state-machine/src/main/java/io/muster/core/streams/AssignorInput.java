@@ -1,5 +1,6 @@
 package io.muster.core.streams;
 
+import io.muster.core.assignor.task.DrainingTaskAssignor;
 import io.muster.core.assignor.task.TaskAssignor;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
@@ -7,6 +8,7 @@ import io.muster.core.topology.ConfiguredTopology;
 import io.muster.core.value.TaskAssignment;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -14,13 +16,18 @@ import java.util.stream.Stream;
 /**
  * All that the assignor's input is built from. Cheap to take and immutable, so the building can be left to another thread.
  *
+ * @param group with whole targets: the assignor knows nothing of pauses
  * @param topologies the ready topologies that tasks are assigned from; not empty
  */
 record AssignorInput(
-        StreamsGroup group, List<ConfiguredTopology> topologies, LocalStates states, TaskAssignor.Replicas copies) {
+        StreamsGroup group,
+        List<ConfiguredTopology> topologies,
+        LocalStates states,
+        TaskAssignor.Replicas copies,
+        Set<String> draining) {
     /** Empty if no tasks can be assigned. */
     static Optional<AssignorInput> of(GroupDraft draft, ConfiguredTopology inForce) {
-        StreamsGroup group = StreamsGroup.of(draft);
+        StreamsGroup group = StreamsParking.withWholeTargets(draft.group());
         List<ConfiguredTopology> topologies = readyTopologies(draft, inForce);
         if (topologies.isEmpty()) {
             return Optional.empty();
@@ -29,7 +36,12 @@ record AssignorInput(
                 group.status().numStandbyReplicas(),
                 draft.config(GroupConfigs.STREAMS_NUM_WARMUP_REPLICAS),
                 GroupConfigs.rackAwareTags(draft.group()));
-        return Optional.of(new AssignorInput(group, topologies, LocalStates.of(draft), copies));
+        return Optional.of(new AssignorInput(
+                group,
+                topologies,
+                LocalStates.of(draft),
+                copies,
+                draft.group().constraints().draining()));
     }
 
     /** Every version that has members gets work. Of the clients' own topology epochs, only the one in force does (KIP-1071). */
@@ -43,7 +55,10 @@ record AssignorInput(
 
     /** A member that is left out gets no tasks. */
     SortedMap<String, TaskAssignment> assign(TaskAssignor assignor) {
-        return group.runsSeveralVersions() ? new MixedVersionTarget(this).assign(assignor) : assignor.assign(tasks());
+        TaskAssignor constrained = draining.isEmpty() ? assignor : new DrainingTaskAssignor(assignor, draining);
+        return group.runsSeveralVersions()
+                ? new MixedVersionTarget(this).assign(constrained)
+                : constrained.assign(tasks());
     }
 
     /** The input of a group that does not run several versions. */

@@ -5,6 +5,7 @@ import io.muster.core.collection.Partitions;
 import io.muster.core.collection.PersistentMap;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.value.Constraints;
 import io.muster.core.value.TaskOffset;
 import io.muster.core.value.Topology.TaskId;
 import java.util.ArrayList;
@@ -31,12 +32,14 @@ import org.jspecify.annotations.Nullable;
  * @param acceptableLag how many records a copy may be behind and still count as caught up
  * @param readEnds sums of the ends that a gateway read, by topology epoch and ordered by task
  * @param unobservable by member id, the copies that moves no longer wait for
+ * @param constraints a paused task counts as running where it is parked, so that it stays there
  */
 record LocalStates(
         StreamsGroup group,
         long acceptableLag,
         Map<Integer, List<TaskOffset>> readEnds,
-        PersistentMap<String, Partitions<String>> unobservable) {
+        PersistentMap<String, Partitions<String>> unobservable,
+        Constraints constraints) {
     private static final Comparator<TaskOffset> BY_TASK =
             Comparator.comparing(TaskOffset::subtopologyId).thenComparingInt(TaskOffset::partition);
 
@@ -46,13 +49,14 @@ record LocalStates(
                 GroupConfigs.acceptableRecoveryLag(
                         draft.group(), draft.context().config()),
                 EndOffsets.known(draft),
-                draft.memory().streams().progress().unobservable());
+                draft.memory().streams().progress().unobservable(),
+                draft.group().constraints());
     }
 
     LocalState of(StreamsMember member) {
         ForeignState foreign = ForeignState.of(group, member);
         return new LocalState(
-                member.held().active(),
+                member.held().active().plus(constraints.parkedOf(member.id())),
                 caughtUp(member),
                 foreign.usable(member.offsets().offsets()),
                 group.members().offsets().containsKey(member.id()),

@@ -63,7 +63,7 @@ final class OrphanedTasks {
     static void note(GroupDraft draft, ConfiguredTopology configured) {
         String last =
                 draft.group().history().lastOrphaned().map(HistoryEntry::detail).orElse(NONE);
-        String now = describe(StreamsGroup.of(draft), configured, KnownTopics.of(draft))
+        String now = describe(StreamsParking.withWholeTargets(draft.group()), configured, KnownTopics.of(draft))
                 .orElse(NONE);
         if (!now.equals(last)) {
             draft.history(Reason.TASKS_ORPHANED, "", now);

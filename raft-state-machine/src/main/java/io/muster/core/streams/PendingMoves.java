@@ -48,15 +48,21 @@ final class PendingMoves {
 
     /** Members of several topology epochs can have uneven shares for good. */
     private static boolean isFinal(GroupDraft draft) {
-        StreamsGroup group = StreamsGroup.of(draft);
-        List<StreamsMember> members = group.members().all();
-        if (members.stream().anyMatch(member -> !member.target().warmup().isEmpty())) {
+        StreamsGroup group = StreamsParking.withWholeTargets(draft.group());
+        Set<String> draining = draft.group().constraints().draining();
+        List<StreamsMember> members = group.members().all().stream()
+                .filter(member -> !draining.contains(member.id()))
+                .toList();
+        if (group.members().all().stream()
+                .anyMatch(member -> !member.target().warmup().isEmpty())) {
             return false;
         }
         boolean isMixed = group.isVersioned()
                 ? group.runsSeveralVersions()
                 : group.topologies().areMany();
-        if (members.isEmpty() || isMixed || !StreamsTargetAssignments.followsLag(draft)) {
+        if (members.isEmpty()
+                || isMixed
+                || !StreamsTargetAssignments.assignor(draft.group()).followsLag()) {
             return true;
         }
         Set<String> stateful = group.indexedTopologyOf(members.get(0).profile()).stateful();

@@ -2,6 +2,7 @@ package io.muster.core.streams;
 
 import io.muster.core.group.EpochRecords;
 import io.muster.core.group.MemberRemoval;
+import io.muster.core.group.Steering;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.StreamsGroupRecord.GroupSet;
 import io.muster.core.state.CachedDerivation;
@@ -29,6 +30,9 @@ final class StreamsGroupEpoch {
     static final MemberRemoval REMOVAL =
             new MemberRemoval(StreamsGroupEpoch::raiseWithout, StreamsGroupEpoch::beforeRemoval);
 
+    static final Steering STEERING =
+            new Steering(StreamsGroupEpoch::raise, StreamsGroupEpoch::advanceBoth, StreamsParking::new);
+
     private static final CachedDerivation<Topology, Boolean> TOPICS_CHANGED =
             new CachedDerivation<>(StreamsGroupEpoch::topicsChanged);
     private static final CachedDerivation<Topologies, List<Topology>> WITH_CHANGED_TOPICS =
@@ -45,6 +49,12 @@ final class StreamsGroupEpoch {
     static void raise(GroupDraft draft, Reason reason, String memberId, String detail) {
         int standbys = draft.config(GroupConfigs.STREAMS_NUM_STANDBY_REPLICAS);
         raise(draft, reason, memberId, detail, standbys, assignmentConfigs(draft));
+    }
+
+    /** The check of pending moves belongs to one assignment epoch. */
+    private static void advanceBoth(GroupDraft draft) {
+        draft.emit(StreamsGroup.of(draft).status().withNextEpochs());
+        PendingMoves.watch(draft);
     }
 
     private static void beforeRemoval(GroupDraft draft, GroupMember member) {

@@ -33,7 +33,7 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
     private final ClaimRules claims;
 
     public StreamsGroupLogic(ClaimRules claims) {
-        super(GroupType.STREAMS, StreamsGroupEpoch.REMOVAL);
+        super(GroupType.STREAMS, StreamsGroupEpoch.REMOVAL, StreamsGroupEpoch.STEERING);
         this.membership = new StreamsMembership(claims);
         this.claims = claims;
     }
@@ -200,7 +200,7 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
 
     @Override
     public List<String> describeWaits(Group group, DecisionContext context) {
-        StreamsGroup streams = StreamsGroup.of(group);
+        StreamsGroup streams = StreamsParking.withWholeTargets(group);
         if (streams.isEmpty()) {
             return List.of();
         }

@@ -23,6 +23,7 @@ import io.muster.core.state.KnownTopics;
 import io.muster.core.state.LeaderMemory;
 import io.muster.core.topology.TopologyConfiguration;
 import io.muster.core.topology.TopologyValidation;
+import io.muster.core.value.Constraints;
 import io.muster.core.value.HistoryEntry.Reason;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.TimerKey;
@@ -173,6 +174,7 @@ record StreamsMembership(ClaimRules claims) {
             ReplacedThreads.onJoin(draft, heartbeat.memberId());
         } else {
             change(draft, heartbeat, known.get().profile(), profile);
+            StreamsParking.inherit(draft, heartbeat, known.get(), draft.group().constraints());
             ApplicationShutdown.onHeartbeat(draft, heartbeat);
         }
         if (updates) {
@@ -238,6 +240,7 @@ record StreamsMembership(ClaimRules claims) {
         }
         MemberSet before = predecessor.profile();
         MemberSet renamed = before.withDetails(before.details().withMemberId(heartbeat.memberId()));
+        Constraints constraints = draft.group().constraints();
         ApplicationShutdown.onRemoval(draft, predecessor);
         MemberRemoval.forget(draft, predecessor);
         draft.emit(renamed);
@@ -251,6 +254,8 @@ record StreamsMembership(ClaimRules claims) {
                 TaskAssignment.EMPTY);
         draft.emit(TaskEpochs.afterJoin(draft, heartbeat, predecessor, current));
         change(draft, heartbeat, renamed, StreamsMemberProfiles.updated(renamed, heartbeat));
+        StreamsParking.inherit(draft, heartbeat, predecessor, constraints);
+        StreamsGroupEpoch.STEERING.onReplaced(draft, constraints, predecessor.id(), heartbeat.memberId());
         if (updates) {
             rules.note(draft, heartbeat.memberId());
         }

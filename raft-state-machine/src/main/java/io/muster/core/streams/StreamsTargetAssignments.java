@@ -2,8 +2,10 @@ package io.muster.core.streams;
 
 import io.muster.core.assignor.task.TaskAssignor;
 import io.muster.core.assignor.task.TaskAssignors;
+import io.muster.core.collection.Partitions;
 import io.muster.core.group.LargeTargets;
 import io.muster.core.group.TargetAssignment;
+import io.muster.core.message.CommonRecord;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.message.MemberProfile;
 import io.muster.core.message.StreamsGroupRecord;
@@ -106,12 +108,17 @@ final class StreamsTargetAssignments {
             }
         }
         hypothesis.removed().forEach(id -> draft.emit(new StreamsGroupRecord.MemberRemoved(id)));
-        return computation(
+        hypothesis.removed().forEach(id -> draft.emit(new CommonRecord.ParkedSet(id, Partitions.none())));
+        SortedMap<String, TaskAssignment> target = computation(
                         draft,
                         configured,
                         TaskAssignors.find(hypothesis.assignor()).orElseThrow())
                 .byAssignor()
                 .byMember();
+        StreamsParking parking = new StreamsParking(draft.group());
+        target.replaceAll((id, whole) ->
+                parking.split(draft.findMember(id).orElseThrow(), whole).target());
+        return target;
     }
 
     /** Adopts a target from the background. If it no longer fits the group, the next heartbeat requests another. */
@@ -147,9 +154,10 @@ final class StreamsTargetAssignments {
                                 .isEmpty());
     }
 
-    /** Whether the group's assignor takes lag into account. */
+    /** Whether the target depends on lag: by the group's assignor, or because a drain waits for warm-ups. */
     static boolean followsLag(GroupDraft draft) {
-        return assignor(draft.group()).followsLag();
+        return assignor(draft.group()).followsLag()
+                || draft.group().constraints().hasDrains();
     }
 
     /**
@@ -166,7 +174,7 @@ final class StreamsTargetAssignments {
             return true;
         }
         SortedMap<String, TaskAssignment> target = input.get().assign(assignor(draft.group()));
-        return StreamsGroup.of(draft).members().all().stream()
+        return input.get().group().members().all().stream()
                 .anyMatch(member -> !aspect.apply(target.getOrDefault(member.id(), TaskAssignment.EMPTY))
                         .equals(aspect.apply(member.target())));
     }

@@ -3,12 +3,12 @@ package io.muster.core.streams;
 import io.muster.core.assignor.task.TaskAssignor;
 import io.muster.core.group.FrozenTarget;
 import io.muster.core.group.TargetAssignment;
-import io.muster.core.message.StreamsGroupRecord.TargetSet;
 import io.muster.core.message.TargetComputation;
 import io.muster.core.value.FreezeState;
 import io.muster.core.value.TaskAssignment;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -37,12 +37,15 @@ record StreamsTargetComputation(
             return Optional.empty();
         }
         List<FrozenTarget.Holder> holders = group.members().all().stream()
-                .map(member -> new FrozenTarget.Holder(member.origin(), member.target(), subtopology -> true))
+                .map(member -> new FrozenTarget.Holder(
+                        member.origin(),
+                        Objects.requireNonNull(tasks.members().get(member.id())).previous(),
+                        subtopology -> true))
                 .toList();
         Map<String, Integer> counts = tasks.subtopologies().stream()
                 .collect(Collectors.toMap(TaskAssignor.Subtopology::id, TaskAssignor.Subtopology::taskCount));
         return FrozenTarget.of(freeze, holders, counts)
-                .map(kept -> new TargetAssignment<>(group, kept.byMember(), kept.filled(), TargetSet::new));
+                .map(kept -> new TargetAssignment<>(group, kept.byMember(), kept.filled(), StreamsParking::new));
     }
 
     /** A vacancy may be from a version in which its task ids had state. */
@@ -63,6 +66,6 @@ record StreamsTargetComputation(
         if (target.size() < group.members().size()) {
             group.members().all().forEach(member -> target.putIfAbsent(member.id(), TaskAssignment.EMPTY));
         }
-        return new TargetAssignment<>(group, target, FrozenTarget.Filled.all(freeze), TargetSet::new);
+        return new TargetAssignment<>(group, target, FrozenTarget.Filled.all(freeze), StreamsParking::new);
     }
 }

@@ -87,6 +87,11 @@ public record HistoryEntry(
         /** An operator froze the group. This raises no epoch. */
         FROZEN,
         THAWED,
+        /** This and the next raise the epoch only if a member's target changes. */
+        PAUSED,
+        RESUMED,
+        DRAINING,
+        DRAIN_ENDED,
         /** A static member came back under its old member id, so its process never stopped. This raises no epoch. */
         RETURNED,
         /** A member of the consumer protocol has asked to join a live classic group. This and the next two raise no epoch. */

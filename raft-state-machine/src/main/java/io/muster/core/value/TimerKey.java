@@ -25,6 +25,8 @@ public record TimerKey(Kind kind, String subject) implements Comparable<TimerKey
         TOPOLOGY_ROLLBACK,
         /** The end of a freeze. */
         THAW,
+        /** The end of a pause or drain. The subject is the constraint's id. */
+        CONSTRAINT_END,
         CLAIM_HEARTBEAT,
         CLAIM_RETRY,
         CLAIM_RELEASE,

@@ -2,6 +2,7 @@ package io.muster.core.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.ConstraintChecks;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.value.GroupState;
 import io.muster.testing.PropertySeeds;
@@ -30,6 +31,25 @@ class ConsumerGroupProperties {
             groupEpoch = group.groupEpoch();
             checkOwners(group);
         }
+        life.settle();
+        checkSettled(life);
+    }
+
+    @Property(tries = 60)
+    void anyLife_withPausesAndDrains_followsThem_andEndsSettledWithoutThem(@ForAll long seed) {
+        RandomConsumerLife life = new RandomConsumerLife(new Random(seed));
+        for (int step = 0; step < 60; step++) {
+            life.step();
+            ConstraintChecks.targetsFollowPauses(life.story().group(), (member, topic) -> List.of(topic));
+            if (step % 3 == 0) {
+                life.steer();
+                ConstraintChecks.targetsFollowPauses(life.story().group(), (member, topic) -> List.of(topic));
+            }
+            checkOwners(ConsumerGroup.of(life.story().group()));
+        }
+        life.settle();
+        ConstraintChecks.membersHaveFollowed(life.story());
+        life.endConstraints();
         life.settle();
         checkSettled(life);
     }

@@ -2,10 +2,13 @@ package io.muster.core.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.ConstraintChecks;
 import io.muster.core.GroupStory;
 import io.muster.core.message.StreamsGroupRecord;
+import io.muster.core.state.Group;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.TaskAssignment;
+import io.muster.core.value.Topology;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,6 +39,36 @@ class StreamsGroupProperties {
         }
         life.settle();
         checkSettled(life);
+    }
+
+    @Property(tries = 40)
+    void anyLife_withPausesAndDrains_followsThem_andEndsSettledWithoutThem(@ForAll long seed) {
+        RandomStreamsLife life = new RandomStreamsLife(new Random(seed));
+        for (int step = 0; step < 60; step++) {
+            life.step();
+            checkPauses(life.story().group());
+            if (step % 3 == 0) {
+                life.steer();
+                checkPauses(life.story().group());
+            }
+            checkOwners(StreamsGroup.of(life.story().group()));
+        }
+        life.settle();
+        ConstraintChecks.membersHaveFollowed(life.story());
+        life.endConstraints();
+        life.settle();
+        checkSettled(life);
+    }
+
+    static void checkPauses(Group group) {
+        StreamsGroup streams = StreamsGroup.of(group);
+        ConstraintChecks.targetsFollowPauses(
+                group,
+                (memberId, subtopologyId) -> streams.topologyOf(
+                                streams.members().get(memberId))
+                        .find(subtopologyId)
+                        .map(Topology.Subtopology::allSources)
+                        .orElse(List.of()));
     }
 
     private static void checkOwners(StreamsGroup group) {

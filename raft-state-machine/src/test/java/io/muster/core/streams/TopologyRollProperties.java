@@ -2,6 +2,7 @@ package io.muster.core.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.ConstraintChecks;
 import io.muster.core.message.StreamsGroupRecord;
 import io.muster.core.state.KnownTopics;
 import io.muster.core.value.GroupState;
@@ -38,6 +39,28 @@ class TopologyRollProperties {
             life.clients().forEach(client -> RollChecks.knowsItsTasks(life.runner(client.id, client.wanted)));
             tenures.check(StreamsGroup.of(life.story().group()));
         }
+        life.settle();
+
+        checkSettled(life);
+    }
+
+    @Property(tries = 30)
+    @Tag("full")
+    void anyRoll_withPausesAndDrains_followsThem(@ForAll long seed) {
+        RandomRollLife life = new RandomRollLife(new Random(seed));
+        for (int step = 0; step < 80; step++) {
+            life.step();
+            if (step % 3 == 0) {
+                life.steer();
+            }
+
+            RollChecks.noneIsShared(runners(life));
+            life.clients().forEach(client -> RollChecks.knowsItsTasks(life.runner(client.id, client.wanted)));
+            StreamsGroupProperties.checkPauses(life.story().group());
+        }
+        life.settle();
+        ConstraintChecks.membersHaveFollowed(life.story());
+        life.endConstraints();
         life.settle();
 
         checkSettled(life);

@@ -1,0 +1,125 @@
+package io.muster.cli.groups;
+
+import io.muster.cli.client.AdminOptions;
+import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.CommandFailure;
+import io.muster.cli.client.Json;
+import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
+import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.ConstraintProgress;
+import io.muster.rpc.proto.AdminWire.ConstraintProgress.State;
+import io.muster.support.Printable;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code muster members drain}. */
+@Command(
+        name = "drain",
+        description =
+                "Moves a member's work to the others, after a warm-up if it has state, and returns when that is done.",
+        footer = {
+            "%nExamples:",
+            "  muster members drain orders billing-3",
+            "  muster members drain wordcount --host 10.0.0.7 --timeout 10m"
+        },
+        exitCodeList = {
+            "0:Done.",
+            "1:Refused or failed.",
+            "2:Wrong usage.",
+            "3:The drain is in force, but --timeout ran out, or no other member can take the work."
+        })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+final class DrainCommand implements Callable<Integer> {
+    private static final List<State> SLOWEST_FIRST =
+            List.of(State.STATE_UNDER_WAY, State.STATE_BLOCKED, State.STATE_DONE);
+
+    @Mixin
+    private AdminOptions options;
+
+    @Parameters(index = "0", paramLabel = "GROUP")
+    private String groupId;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "MEMBER",
+            description = "Member id, instance id, Streams process id or client id.")
+    private String member = "";
+
+    @Option(
+            names = "--host",
+            paramLabel = "ADDRESS",
+            description = "The members that connect from this address, or whose application.server has this host.")
+    private String host = "";
+
+    @Mixin
+    private ConstraintOptions terms;
+
+    @Override
+    public Integer call() {
+        if (member.isEmpty() && host.isEmpty()) {
+            throw options.usageError("say which members: MEMBER or --host");
+        }
+        AdminWire.DrainMembersRequest request = AdminWire.DrainMembersRequest.newBuilder()
+                .setGroupId(groupId)
+                .setMember(member)
+                .setHost(host)
+                .setDurationMillis(terms.durationMillis(options))
+                .setNote(terms.note())
+                .setSetBy(Operator.name())
+                .build();
+        ConstraintWait wait = new ConstraintWait(terms.waits(), options::progress);
+        return options.with(nodes -> {
+            // A drain may be repeated, so it is retried like a read.
+            List<String> ids = nodes.read(stub -> stub.drainMembers(request)).getMemberIdsList();
+            ConstraintProgress last = nodes.read(stub -> wait.await(stub, node -> progress(node, Set.copyOf(ids))));
+            Json json = new Json()
+                    .put("groupId", groupId)
+                    .put("memberIds", ids)
+                    .put("state", ConstraintOutput.state(last))
+                    .put("progress", last.getText());
+            return new Output(Printable.line(text(last, ids.size())), json, wait.exitCode(last));
+        });
+    }
+
+    /** A later drain may have taken some of the members over. Those that have left are done. */
+    private ConstraintProgress progress(AdminServiceBlockingStub stub, Set<String> ids) {
+        List<ConstraintProgress> drains =
+                stub.listConstraints(GroupsCommand.request(groupId)).getConstraintsList().stream()
+                        .filter(each ->
+                                !Collections.disjoint(ids, each.getConstraint().getMemberIdsList()))
+                        .toList();
+        Set<String> undrained = new HashSet<>(ids);
+        drains.forEach(each -> each.getConstraint().getMemberIdsList().forEach(undrained::remove));
+        if (!undrained.isEmpty() && hasAnyOf(stub, undrained)) {
+            throw new CommandFailure("the drain has ended before it was done; see muster groups history " + groupId);
+        }
+        return drains.stream()
+                .min(Comparator.comparingInt(each -> SLOWEST_FIRST.indexOf(each.getState())))
+                .orElse(ConstraintProgress.newBuilder()
+                        .setState(State.STATE_DONE)
+                        .build());
+    }
+
+    private boolean hasAnyOf(AdminServiceBlockingStub stub, Set<String> ids) {
+        return stub.describeGroup(GroupsCommand.request(groupId)).getMembersList().stream()
+                .anyMatch(each -> ids.contains(each.getMemberId()));
+    }
+
+    private String text(ConstraintProgress last, int members) {
+        if (last.getState() != State.STATE_DONE) {
+            return "The drain is in force, but not done. " + last.getText();
+        }
+        String who = member.isEmpty() ? host : member;
+        return "The work of " + who + (members > 1 ? " (" + members + " members)" : "")
+                + " has moved. It can be stopped.";
+    }
+}

@@ -1,0 +1,100 @@
+package io.muster.admin;
+
+import io.grpc.Status;
+import io.muster.admin.explain.ConstraintReport;
+import io.muster.core.group.MemberSelection;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.state.Group;
+import io.muster.core.value.ConstraintRequest;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.MemberOrigin;
+import io.muster.core.value.MemberSelector;
+import io.muster.rpc.proto.AdminServiceGrpc;
+import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.DrainMembersResponse;
+import io.muster.rpc.proto.AdminWire.GroupResponse;
+import io.muster.rpc.proto.AdminWire.ListConstraintsResponse;
+import io.muster.rpc.transport.ErrorDetails;
+import io.muster.runtime.query.LeaderSnapshot;
+import io.muster.session.LocalShards;
+import io.muster.wire.ConstraintCodec;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/**
+ * Answers the calls that set, end and list a group's pauses and drains.
+ *
+ * @param thread takes the work on a snapshot off the shard's thread
+ */
+record ConstraintCalls(LocalShards shards, LocalNode node, LeaderCalls leaders, Executor thread) {
+    void addTo(MethodTable methods) {
+        methods.addSigned(AdminServiceGrpc.getPauseGroupMethod(), this::pause)
+                .addSigned(AdminServiceGrpc.getResumeGroupMethod(), this::resume)
+                .addSigned(AdminServiceGrpc.getDrainMembersMethod(), this::drain)
+                .addSigned(AdminServiceGrpc.getUndrainMembersMethod(), this::undrain)
+                .addForGroup(AdminServiceGrpc.getListConstraintsMethod(), this::list);
+    }
+
+    private CompletableFuture<GroupResponse> pause(AdminWire.PauseGroupRequest request) {
+        return change(new GroupCommand.Pause(
+                request.getGroupId(),
+                ConstraintCodec.decode(request.getScope()),
+                new ConstraintRequest(request.getSetBy(), request.getDurationMillis(), request.getNote())));
+    }
+
+    private CompletableFuture<GroupResponse> resume(AdminWire.ResumeGroupRequest request) {
+        return change(new GroupCommand.Resume(
+                request.getGroupId(), ConstraintCodec.decode(request.getScope()), request.getSetBy()));
+    }
+
+    private CompletableFuture<DrainMembersResponse> drain(AdminWire.DrainMembersRequest request) {
+        MemberSelector members = new MemberSelector(request.getMember(), request.getHost());
+        ConstraintRequest terms =
+                new ConstraintRequest(request.getSetBy(), request.getDurationMillis(), request.getNote());
+        return change(new GroupCommand.Drain(request.getGroupId(), members, terms))
+                .thenCompose(done -> withSnapshot(
+                        request.getGroupId(),
+                        leader -> drained(leader.snapshot().group(), members)));
+    }
+
+    private static DrainMembersResponse drained(Group group, MemberSelector members) {
+        return DrainMembersResponse.newBuilder()
+                .addAllMemberIds(MemberSelection.find(group, members).stream()
+                        .map(MemberOrigin::memberId)
+                        .filter(group.constraints().draining()::contains)
+                        .toList())
+                .build();
+    }
+
+    private CompletableFuture<GroupResponse> undrain(AdminWire.UndrainMembersRequest request) {
+        return change(new GroupCommand.Undrain(
+                request.getGroupId(), new MemberSelector(request.getMember(), request.getHost()), request.getSetBy()));
+    }
+
+    private CompletableFuture<ListConstraintsResponse> list(AdminWire.GroupRequest request) {
+        String groupId = request.getGroupId();
+        return withSnapshot(
+                groupId,
+                leader -> ConstraintReport.list(leader)
+                        .orElseThrow(() -> ErrorDetails.error(
+                                Status.NOT_FOUND.withDescription("Group " + groupId + " not found."),
+                                GroupError.GROUP_ID_NOT_FOUND.name(),
+                                ErrorDetails.resource("group", groupId))));
+    }
+
+    private CompletableFuture<GroupResponse> change(GroupCommand command) {
+        return shards.submit(command).thenApply(response -> {
+            AdminErrors.requireDone(response, ErrorDetails.resource("group", command.groupId()));
+            return GroupResponse.getDefaultInstance();
+        });
+    }
+
+    private <A> CompletableFuture<A> withSnapshot(String groupId, Function<LeaderSnapshot, A> work) {
+        int shard = leaders.shardOf(groupId);
+        return node.leader(shard)
+                .snapshot(groupId)
+                .thenApplyAsync(
+                        snapshot -> work.apply(snapshot.orElseThrow(() -> LeaderCalls.noLeader(shard))), thread);
+    }
+}

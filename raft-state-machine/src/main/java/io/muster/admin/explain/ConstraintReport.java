@@ -1,0 +1,204 @@
+package io.muster.admin.explain;
+
+import io.muster.admin.explain.GroupFacts.MemberFacts;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.state.GroupMember;
+import io.muster.core.streams.TaskFootprints;
+import io.muster.core.value.Constraint;
+import io.muster.core.value.Constraints;
+import io.muster.core.value.Durations;
+import io.muster.core.value.MemberOrigin;
+import io.muster.core.value.TaskAssignment;
+import io.muster.core.value.Topology.TaskId;
+import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.ConstraintProgress;
+import io.muster.rpc.proto.AdminWire.ConstraintProgress.State;
+import io.muster.rpc.proto.AdminWire.Finding;
+import io.muster.rpc.proto.AdminWire.GroupExplanation;
+import io.muster.rpc.proto.AdminWire.ListConstraintsResponse;
+import io.muster.runtime.query.LeaderSnapshot;
+import io.muster.wire.AdminGroupCodec;
+import io.muster.wire.ConstraintCodec;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Tells how far the members have followed a group's pauses and drains. Costs O(partitions) for each of them. */
+public final class ConstraintReport {
+    /** After this long, a pause without an end may have been forgotten. */
+    private static final long FORGOTTEN_MILLIS = 3_600_000;
+
+    private final GroupFacts facts;
+    private final Constraints constraints;
+
+    ConstraintReport(GroupFacts facts) {
+        this.facts = facts;
+        this.constraints = facts.group().constraints();
+    }
+
+    /** The answer to ListConstraints; empty if the group does not exist. */
+    public static Optional<ListConstraintsResponse> list(LeaderSnapshot leader) {
+        return GroupFacts.of(leader)
+                .map(ConstraintReport::new)
+                .map(report -> ListConstraintsResponse.newBuilder()
+                        .setType(AdminGroupCodec.encode(report.facts.type()))
+                        .addAllConstraints(report.progress())
+                        .setPaused(AdminGroupCodec.encode(report.facts.type(), report.parked()))
+                        .build());
+    }
+
+    /** Adds the constraints, and a finding for each. A seek speaks for itself. */
+    void addTo(GroupExplanation.Builder explanation) {
+        for (ConstraintProgress progress : progress()) {
+            explanation.addConstraints(progress.getConstraint());
+            if (progress.getConstraint().getKind() != AdminWire.Constraint.Kind.KIND_SEEK) {
+                explanation.addFindings(finding(progress));
+            }
+        }
+    }
+
+    private Finding.Builder finding(ConstraintProgress progress) {
+        AdminWire.Constraint constraint = progress.getConstraint();
+        String text = (constraint.getSummary() + " " + progress.getText()).strip();
+        Finding.Builder finding = constraint.getKind() == AdminWire.Constraint.Kind.KIND_DRAIN
+                ? ofDrain(progress.getState(), text)
+                : ofPause(constraint, text);
+        return finding.addAllMemberIds(progress.getMemberIdsList()).setSinceMillis(constraint.getSinceMillis());
+    }
+
+    private Finding.Builder ofPause(AdminWire.Constraint pause, String text) {
+        long lastedMillis = facts.nowMillis() - pause.getSinceMillis();
+        String advice =
+                "To end all pauses: muster groups resume " + facts.group().id();
+        return pause.hasUntilMillis() || lastedMillis < FORGOTTEN_MILLIS
+                ? FindingKind.PAUSED.info(text).setAdvice(advice)
+                : FindingKind.PAUSED
+                        .warning(text + " It has lasted for " + Durations.text(lastedMillis)
+                                + ", and the topics' retention deletes unread records too.")
+                        .setAdvice(advice);
+    }
+
+    private Finding.Builder ofDrain(State state, String text) {
+        String undrain = "muster members undrain " + facts.group().id();
+        return switch (state) {
+            case STATE_BLOCKED ->
+                FindingKind.DRAINING.warning(text).setAdvice("Start another member, or end the drain: " + undrain);
+            case STATE_DONE ->
+                FindingKind.DRAINING
+                        .info(text + " The work has moved.")
+                        .setAdvice("Stop the process, or give it work again: " + undrain);
+            case STATE_UNDER_WAY, STATE_UNSPECIFIED, UNRECOGNIZED -> FindingKind.DRAINING.info(text);
+        };
+    }
+
+    private List<ConstraintProgress> progress() {
+        List<ConstraintProgress> all = new ArrayList<>();
+        for (AdminWire.Constraint message : ConstraintCodec.encode(facts.inspection())) {
+            Constraint constraint = constraints.byId().find(message.getId()).orElseThrow();
+            ConstraintProgress.Builder progress = constraint.isDrain() ? drain(constraint) : pause(constraint);
+            all.add(progress.setConstraint(message).build());
+        }
+        return all;
+    }
+
+    private ConstraintProgress.Builder pause(Constraint pause) {
+        List<MemberOrigin> holders = facts.snapshot().holders(pause::covers).stream()
+                .filter(member -> member.epoch() != MemberHeartbeat.TEMPORARY_LEAVE_EPOCH)
+                .map(GroupMember::origin)
+                .toList();
+        return holders.isEmpty()
+                ? done()
+                : waiting(
+                        State.STATE_UNDER_WAY,
+                        holders,
+                        "Waiting for " + Phrases.names(holders) + " to give up paused " + facts.units() + ".");
+    }
+
+    private ConstraintProgress.Builder drain(Constraint drain) {
+        List<MemberFacts> busy = facts.members().stream()
+                .filter(member -> drain.memberIds().contains(member.id()))
+                .filter(member -> !member.isAway()
+                        && !(member.held().isEmpty() && wholeTarget(member).isEmpty()))
+                .toList();
+        if (busy.isEmpty()) {
+            return done();
+        }
+        List<MemberOrigin> origins = busy.stream().map(MemberFacts::origin).toList();
+        TaskAssignment kept = sum(busy.stream().map(this::wholeTarget));
+        if (facts.typed().assignmentEpoch() < facts.typed().groupEpoch() && !kept.isEmpty()) {
+            return waiting(State.STATE_UNDER_WAY, origins, "Waiting for the new target assignment.");
+        }
+        TaskAssignment leaving = sum(busy.stream().map(member -> member.held().minus(member.target())));
+        if (!leaving.isEmpty()) {
+            return waiting(
+                    State.STATE_UNDER_WAY,
+                    origins,
+                    "Waiting for " + Phrases.names(origins) + " to give up " + facts.share(leaving) + ".");
+        }
+        Partitions<String> warming = warmingUpElsewhere(busy);
+        return warming.isEmpty()
+                ? waiting(State.STATE_BLOCKED, origins, "No other member can take " + facts.share(kept) + ".")
+                : waiting(
+                        State.STATE_UNDER_WAY,
+                        origins,
+                        "Waiting for the warm-up of " + facts.share(active(warming)) + ".");
+    }
+
+    /** The tasks of these members that others are warming up. Versions may number a task differently. */
+    private Partitions<String> warmingUpElsewhere(List<MemberFacts> members) {
+        TaskFootprints footprints = facts.footprints();
+        Set<TaskId> warming = new HashSet<>();
+        facts.members()
+                .forEach(member -> warming.addAll(
+                        footprints.of(member.id(), member.target().warmup())));
+        return union(members.stream()
+                .map(member -> wholeTarget(member)
+                        .active()
+                        .filter((id, partition) ->
+                                !Collections.disjoint(warming, footprints.of(member.id(), id, partition)))));
+    }
+
+    private TaskAssignment wholeTarget(MemberFacts member) {
+        return constraints.wholeTarget(member.id(), member.target());
+    }
+
+    private TaskAssignment parked() {
+        return active(union(constraints.parked().values().stream()));
+    }
+
+    private static TaskAssignment active(Partitions<String> work) {
+        return new TaskAssignment(work, Partitions.none(), Partitions.none());
+    }
+
+    private static TaskAssignment sum(Stream<TaskAssignment> shares) {
+        List<TaskAssignment> all = shares.toList();
+        return new TaskAssignment(
+                union(all.stream().map(TaskAssignment::active)),
+                union(all.stream().map(TaskAssignment::standby)),
+                union(all.stream().map(TaskAssignment::warmup)));
+    }
+
+    /** Adding them one by one would take quadratic time. */
+    private static Partitions<String> union(Stream<Partitions<String>> parts) {
+        Map<String, List<Integer>> all = new HashMap<>();
+        parts.forEach(part -> part.byKey()
+                .forEach((key, numbers) ->
+                        all.computeIfAbsent(key, unused -> new ArrayList<>()).addAll(numbers)));
+        return Partitions.copyOf(all);
+    }
+
+    private static ConstraintProgress.Builder done() {
+        return ConstraintProgress.newBuilder().setState(State.STATE_DONE);
+    }
+
+    private static ConstraintProgress.Builder waiting(State state, List<MemberOrigin> members, String text) {
+        return ConstraintProgress.newBuilder().setState(state).setText(text).addAllMemberIds(FindingKind.ids(members));
+    }
+}
