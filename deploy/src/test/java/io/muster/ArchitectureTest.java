@@ -59,7 +59,9 @@ final class ArchitectureTest {
             "backup wire",
             // The node's port.
             "rpc.transport",
-            "rpc rpc.client admin.doctor admin.explain",
+            "rpc rpc.client admin.explain",
+            "admin.health",
+            "admin.doctor",
             "admin",
             // Replication.
             "raft.config",

@@ -4,9 +4,13 @@ import io.grpc.ServerInterceptors;
 import io.muster.admin.AdminService;
 import io.muster.admin.NodeEnvironment;
 import io.muster.admin.StoppedCoordinatorInterceptor;
+import io.muster.admin.health.SamplerSetup;
 import io.muster.capacity.DiskState;
 import io.muster.capacity.DiskWatch;
+import io.muster.capacity.MemoryPlan;
 import io.muster.gateway.broker.BrokerClient;
+import io.muster.gateway.broker.claim.ClassicGroupReader;
+import io.muster.gateway.broker.metadata.BatchedOffsetReader;
 import io.muster.gateway.broker.metadata.BrokerRefresh;
 import io.muster.gateway.broker.metadata.GroupOffsetReader;
 import io.muster.gateway.broker.metadata.TopicSettingsReader;
@@ -107,7 +111,12 @@ final class CoordinatorNode implements AutoCloseable {
                 config.cluster().sharedSettings(),
                 this::certificateExpiries,
                 host.brokers().map(GroupOffsetReader::new),
-                host.brokers().map(TopicSettingsReader::new));
+                host.brokers().map(TopicSettingsReader::new),
+                new SamplerSetup(
+                        config.upstream().sampler(),
+                        host.brokers().map(BatchedOffsetReader::new),
+                        host.brokers().map(ClassicGroupReader::new),
+                        MemoryPlan.ofThisJvm(shards.count()).lagHistoryBytes()));
         this.admin = new AdminService(identity, shards, shards, peers, shards.gateways(), environment);
         this.refusals = RefusalFile.open(
                 config.node().dataDirectory(), shards.gateways().refusals());

@@ -3,11 +3,14 @@ package io.muster.admin;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
+import io.muster.admin.health.ClassicGroups;
+import io.muster.admin.health.HealthSampler;
+import io.muster.admin.health.LagHistory;
+import io.muster.admin.health.SampledGroups;
+import io.muster.admin.health.SamplerSetup;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
-import io.muster.rpc.proto.AdminWire.GroupLagResponse;
-import io.muster.rpc.proto.AdminWire.GroupRequest;
 import io.muster.rpc.proto.AdminWire.RaiseFeatureLevelRequest;
 import io.muster.rpc.proto.AdminWire.RaiseFeatureLevelResponse;
 import io.muster.rpc.proto.AdminWire.TakeSnapshotRequest;
@@ -20,6 +23,7 @@ import io.muster.session.NodeIdentity;
 import io.muster.support.DaemonThreads;
 import io.muster.support.Scheduler;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +31,6 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.function.Function;
 
 /** Answers operators for the whole cluster, forwarding requests to other nodes where needed. */
 public final class AdminService implements BindableService, AutoCloseable {
@@ -42,6 +45,7 @@ public final class AdminService implements BindableService, AutoCloseable {
     private final NodeStatusCalls states;
     private final LeaderCalls leaders;
     private final MethodTable methods;
+    private final SampledGroups samples;
 
     /** @param gateways those that are connected to this node */
     public AdminService(
@@ -63,27 +67,58 @@ public final class AdminService implements BindableService, AutoCloseable {
         Executor explainThread = pool("admin-explain", 1);
         TopicDriftCalls drifts = new TopicDriftCalls(environment.topicSettings(), explainThread);
         TopologyCalls topologies = new TopologyCalls(shards, node, leaders, drifts, explainThread);
-        LagCalls lags = new LagCalls(environment.offsets());
-        Function<GroupRequest, CompletableFuture<GroupLagResponse>> lag = request -> groups.describe(request)
-                .thenComposeAsync(group -> lags.of(group, topologies::describe), CallDeadlines.sameCall());
+        LagHistory lagHistory = new LagHistory(environment.sampler(), InstantSource.system());
+        HealthCalls health = new HealthCalls(
+                leaders,
+                groups,
+                topologies,
+                new LagCalls(environment.offsets(), lagHistory, threads),
+                new ClassicGroups(environment.sampler().classicGroups(), gateways.upstreamClaims(), threads));
+        this.samples = new SampledGroups(shards);
+        startSampler(environment.sampler(), gateways, lagHistory);
         Scheduler watchThread = new Scheduler("admin-watch");
         pools.add(watchThread);
         groups.addTo(methods);
+        health.addTo(methods);
         topologies.addTo(methods);
         new ConstraintCalls(shards, node, leaders, explainThread).addTo(methods);
         new NodeCalls(self, node, states, leaders, peers).addTo(methods);
-        new DoctorCalls(peers, gateways, environment).addTo(methods, states);
+        new DoctorCalls(peers, gateways, environment, samples).addTo(methods, states);
         new WatchCalls(states, leaders, groups, watchThread).addTo(methods);
-        new ExplainCalls(node, leaders, gateways.refusals(), lag, drifts, explainThread, pool("admin-what-if", 1))
+        new ExplainCalls(node, leaders, gateways.refusals(), health, drifts, explainThread, pool("admin-what-if", 1))
                 .addTo(methods);
         methods.add(AdminServiceGrpc.getClusterStatusMethod(), request -> states.ofCluster(request.getDigests()))
                 .add(AdminServiceGrpc.getNodeStatusMethod(), request -> states.ofThisNode(request.getDigests()))
                 .add(AdminServiceGrpc.getTransferLeadershipMethod(), this::transferLeadership)
                 .add(AdminServiceGrpc.getTakeSnapshotMethod(), this::takeSnapshot)
                 .add(AdminServiceGrpc.getRaiseFeatureLevelMethod(), this::raiseFeatureLevel)
-                .add(AdminServiceGrpc.getListGroupsMethod(), new ListGroupsCalls(shards.count(), node, leaders)::list)
-                .add(AdminServiceGrpc.getGroupLagMethod(), lag)
+                .add(
+                        AdminServiceGrpc.getListGroupsMethod(),
+                        new ListGroupsCalls(shards.count(), node, leaders, samples)::list)
                 .addStream(AdminServiceGrpc.getBackupMethod(), new BackupCalls(node, pool("admin-backup", 1))::start);
+    }
+
+    private void startSampler(SamplerSetup setup, ConnectedGateways gateways, LagHistory history) {
+        Scheduler thread = new Scheduler("admin-health");
+        pools.add(thread);
+        // What the brokers answer after the node has stopped is dropped.
+        Executor executor = task -> thread.after(0, task);
+        HealthSampler sampler = new HealthSampler(
+                setup,
+                shards,
+                node::leader,
+                gateways.upstreamClaims(),
+                gateways.refusals(),
+                history,
+                samples,
+                InstantSource.system(),
+                executor);
+        thread.every(setup.config().interval().toMillis(), sampler.tickMillis(), sampler::tick);
+    }
+
+    /** The groups whose shards this node leads, by id, as they were last sampled. Does not block. */
+    public List<AdminWire.GroupListing> sampledGroups() {
+        return samples.all();
     }
 
     private Executor pool(String name, int threads) {

@@ -4,6 +4,8 @@ import io.grpc.Status;
 import io.muster.admin.doctor.ClusterReport;
 import io.muster.admin.doctor.ClusterReport.Sample;
 import io.muster.admin.doctor.Diagnosis;
+import io.muster.admin.health.HealthTotals;
+import io.muster.admin.health.SampledGroups;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire.ClusterStatusResponse;
@@ -21,7 +23,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The admin calls behind {@code muster doctor}. They need no quorum and change nothing. */
-record DoctorCalls(AdminPeers peers, ConnectedGateways gateways, NodeEnvironment environment) {
+record DoctorCalls(
+        AdminPeers peers, ConnectedGateways gateways, NodeEnvironment environment, SampledGroups sampledGroups) {
     private static final long FACTS_TIMEOUT_MILLIS = 5_000;
 
     void addTo(MethodTable methods, NodeStatusCalls states) {
@@ -42,6 +45,9 @@ record DoctorCalls(AdminPeers peers, ConnectedGateways gateways, NodeEnvironment
                 .forEach((kind, expiry) -> facts.addCertificates(NodeFactsResponse.Certificate.newBuilder()
                         .setKind(kind)
                         .setExpiresAtMillis(expiry.toEpochMilli())));
+        if (environment.sampler().config().enabled()) {
+            facts.setGroups(HealthTotals.of(sampledGroups.all()));
+        }
         return facts.build();
     }
 

@@ -8,7 +8,6 @@ import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.GroupExplanation;
-import io.muster.rpc.proto.AdminWire.GroupLagResponse;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
 import io.muster.rpc.proto.AdminWire.ListRefusalsResponse;
 import io.muster.rpc.proto.AdminWire.WhatIfRequest;
@@ -33,7 +32,7 @@ record ExplainCalls(
         LocalNode node,
         LeaderCalls leaders,
         RefusalTable refusals,
-        Function<GroupRequest, CompletableFuture<GroupLagResponse>> lags,
+        HealthCalls health,
         TopicDriftCalls drifts,
         Executor explainThread,
         Executor assignorThread) {
@@ -54,7 +53,8 @@ record ExplainCalls(
                         .thenCompose(Begun::withDrift));
         return LeaderCalls.isForwarded(request)
                 ? ofLeader
-                : ofLeader.thenComposeAsync(explanation -> complete(request, explanation), CallDeadlines.sameCall());
+                : ofLeader.thenComposeAsync(found -> health.withClassic(request, found), CallDeadlines.sameCall())
+                        .thenComposeAsync(explanation -> complete(request, explanation), CallDeadlines.sameCall());
     }
 
     /** The leader's explanation, while the brokers are asked about the internal topics. */
@@ -71,7 +71,7 @@ record ExplainCalls(
     private CompletableFuture<GroupExplanation> complete(GroupRequest request, GroupExplanation ofLeader) {
         GroupExplanation explanation = Explanations.withRefusals(ofLeader, refusalsOf(request.getGroupId()));
         if (explanation.getType() != AdminWire.GroupType.GROUP_TYPE_UNSPECIFIED) {
-            return lags.apply(request)
+            return health.lag(request)
                     .orTimeout(CallDeadlines.partMillis(LAG_TIMEOUT_MILLIS), TimeUnit.MILLISECONDS)
                     .handle((lag, failure) ->
                             lag != null ? Explanations.withLag(explanation, lag) : withoutLag(explanation, failure));

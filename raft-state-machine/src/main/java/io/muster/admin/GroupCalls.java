@@ -32,8 +32,7 @@ import java.util.function.Function;
  */
 record GroupCalls(String nodeId, LocalShards shards, LocalNode node, LeaderCalls leaders, Executor encoder) {
     void addTo(MethodTable methods) {
-        methods.add(AdminServiceGrpc.getDescribeGroupMethod(), this::describe)
-                .addForGroup(AdminServiceGrpc.getInspectGroupMethod(), this::inspect)
+        methods.addForGroup(AdminServiceGrpc.getInspectGroupMethod(), this::inspect)
                 .addForGroup(AdminServiceGrpc.getGroupHistoryMethod(), this::history)
                 .addForGroup(AdminServiceGrpc.getDeleteGroupMethod(), change(GroupCommand.Delete::new))
                 .addForGroup(AdminServiceGrpc.getReleaseGroupMethod(), change(GroupCommand.Release::new))

@@ -1,20 +1,25 @@
 package io.muster.admin;
 
-import io.grpc.StatusRuntimeException;
+import io.muster.admin.health.GroupOrder;
+import io.muster.admin.health.HealthTotals;
+import io.muster.admin.health.SampledGroups;
 import io.muster.cluster.ShardRouter;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.rpc.proto.AdminWire.ListGroupsRequest;
+import io.muster.rpc.proto.AdminWire.ListGroupsRequest.Order;
 import io.muster.rpc.proto.AdminWire.ListGroupsResponse;
 import io.muster.runtime.query.GroupSelection;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.wire.AdminGroupCodec;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -22,9 +27,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Lists the groups of all shards in pages. A page token is the last id of its page, so no node keeps anything between pages. */
-record ListGroupsCalls(int shards, LocalNode node, LeaderCalls leaders) {
-    private static final String TOKEN_PREFIX = "v1.";
+/** Lists the groups of all shards in pages. Each shard's leader joins its groups with their last samples. */
+record ListGroupsCalls(int shards, LocalNode node, LeaderCalls leaders, SampledGroups samples) {
+    private static final AdminWire.GroupType CLASSIC = AdminWire.GroupType.GROUP_TYPE_CLASSIC;
 
     CompletableFuture<ListGroupsResponse> list(ListGroupsRequest request) {
         GroupSelection selection = selection(request);
@@ -44,13 +49,48 @@ record ListGroupsCalls(int shards, LocalNode node, LeaderCalls leaders) {
                 AdminServiceGrpc.getListGroupsMethod(),
                 shard,
                 request,
-                led -> node.leader(shard).listGroups(selection).thenApply(ListGroupsCalls::encode));
+                led -> node.leader(shard).listGroups(selection).thenApply(owned -> join(shard, owned, request)));
     }
 
-    private static ListGroupsResponse encode(List<GroupSummary> groups) {
-        ListGroupsResponse.Builder response = ListGroupsResponse.newBuilder();
-        groups.forEach(group -> response.addGroups(AdminGroupCodec.encode(group)));
-        return response.build();
+    private ListGroupsResponse join(int shard, List<GroupSummary> owned, ListGroupsRequest request) {
+        boolean withClassic =
+                request.getIncludeClassic() || request.getTypesList().contains(CLASSIC);
+        List<GroupListing> sampled = withClassic || needsHealth(request)
+                ? samples.all().stream()
+                        .filter(group -> group.getShard() == shard)
+                        .toList()
+                : List.of();
+        Map<String, GroupListing> byId = new HashMap<>();
+        owned.forEach(group -> byId.put(group.groupId(), AdminGroupCodec.encode(group)));
+        for (GroupListing sample : sampled) {
+            if (withClassic && sample.getType() == CLASSIC) {
+                byId.putIfAbsent(
+                        sample.getGroupId(), sample.toBuilder().clearHealth().build());
+            }
+            if (needsHealth(request)) {
+                byId.computeIfPresent(
+                        sample.getGroupId(),
+                        (id, group) ->
+                                group.toBuilder().setHealth(sample.getHealth()).build());
+            }
+        }
+        ListGroupsResponse.Builder part =
+                ListGroupsResponse.newBuilder().addAllGroups(next(byId.values().stream(), request));
+        if (needsHealth(request)) {
+            part.setCounts(HealthTotals.of(sampled).toBuilder().clearWorst());
+        }
+        return part.build();
+    }
+
+    /** The page's groups, and the first of the next page. */
+    private static List<GroupListing> next(Stream<GroupListing> groups, ListGroupsRequest request) {
+        Comparator<GroupListing> order = GroupOrder.of(request.getOrder());
+        Optional<GroupListing> last = PageTokens.lastOf(request);
+        return groups.filter(group -> AdminGroupCodec.passes(group, request)
+                        && last.map(seen -> order.compare(group, seen) > 0).orElse(true))
+                .sorted(order)
+                .limit(pageSize(request) + 1L)
+                .toList();
     }
 
     private static CompletableFuture<ListGroupsResponse> orMissing(
@@ -63,12 +103,7 @@ record ListGroupsCalls(int shards, LocalNode node, LeaderCalls leaders) {
     }
 
     private ListGroupsResponse merge(List<ListGroupsResponse> parts, ListGroupsRequest request) {
-        String afterId = afterId(request.getPageToken());
-        List<AdminWire.GroupListing> groups = parts.stream()
-                .flatMap(part -> part.getGroupsList().stream())
-                .filter(group -> group.getGroupId().compareTo(afterId) > 0 && AdminGroupCodec.passes(group, request))
-                .sorted(Comparator.comparing(AdminWire.GroupListing::getGroupId))
-                .toList();
+        List<GroupListing> groups = next(parts.stream().flatMap(part -> part.getGroupsList().stream()), request);
         int size = Math.min(pageSize(request), groups.size());
         ShardRouter router = new ShardRouter(shards);
         ListGroupsResponse.Builder page = ListGroupsResponse.newBuilder();
@@ -76,21 +111,41 @@ record ListGroupsCalls(int shards, LocalNode node, LeaderCalls leaders) {
                 .forEach(group -> page.addGroups(group.toBuilder().setShard(router.shardOf(group.getGroupId()))));
         parts.forEach(part -> page.addAllMissingShards(part.getMissingShardsList()));
         if (size < groups.size()) {
-            byte[] lastId = groups.get(size - 1).getGroupIdBytes().toByteArray();
-            page.setNextPageToken(
-                    TOKEN_PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(lastId));
+            page.setNextPageToken(PageTokens.after(groups.get(size - 1), request.getOrder()));
+        }
+        if (needsHealth(request)) {
+            page.setCounts(HealthTotals.sum(
+                    parts.stream().map(ListGroupsResponse::getCounts).toList()));
         }
         return page.build();
     }
 
+    private static boolean needsHealth(ListGroupsRequest request) {
+        return request.getIncludeHealth() || dependsOnSamples(request);
+    }
+
+    private static boolean dependsOnSamples(ListGroupsRequest request) {
+        return request.getIllOnly() || request.getOrder() != Order.ORDER_UNSPECIFIED;
+    }
+
+    /** A shard can cut the page itself only if samples do not decide what is on it. Checks the whole request. */
     private static GroupSelection selection(ListGroupsRequest request) {
+        if (request.getOrder() == Order.UNRECOGNIZED) {
+            throw AdminErrors.invalid("order", "there is no order " + request.getOrderValue());
+        }
+        String afterId =
+                PageTokens.lastOf(request).map(GroupListing::getGroupId).orElse("");
+        int limit = pageSize(request) + 1;
         return new GroupSelection(
                 request.getIdPrefix(),
                 request.getIdContains(),
-                request.getTypesList().stream().map(ListGroupsCalls::type).collect(Collectors.toSet()),
+                request.getTypesList().stream()
+                        .filter(type -> type != CLASSIC)
+                        .map(ListGroupsCalls::type)
+                        .collect(Collectors.toSet()),
                 request.getStatesList().stream().map(ListGroupsCalls::state).collect(Collectors.toSet()),
-                afterId(request.getPageToken()),
-                pageSize(request) + 1);
+                dependsOnSamples(request) ? "" : afterId,
+                dependsOnSamples(request) ? Integer.MAX_VALUE : limit);
     }
 
     private static int pageSize(ListGroupsRequest request) {
@@ -113,24 +168,5 @@ record ListGroupsCalls(int shards, LocalNode node, LeaderCalls leaders) {
                 .filter(state -> state.name().equals(wanted))
                 .findAny()
                 .orElseThrow(() -> AdminErrors.invalid("states", "there is no group state " + wanted));
-    }
-
-    private static String afterId(String token) {
-        if (token.isEmpty()) {
-            return "";
-        }
-        if (!token.startsWith(TOKEN_PREFIX)) {
-            throw invalidToken();
-        }
-        try {
-            return new String(
-                    Base64.getUrlDecoder().decode(token.substring(TOKEN_PREFIX.length())), StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException e) {
-            throw invalidToken();
-        }
-    }
-
-    private static StatusRuntimeException invalidToken() {
-        return AdminErrors.invalid("page_token", "page_token is not the next_page_token of a page");
     }
 }

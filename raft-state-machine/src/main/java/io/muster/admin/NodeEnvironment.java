@@ -1,5 +1,6 @@
 package io.muster.admin;
 
+import io.muster.admin.health.SamplerSetup;
 import io.muster.core.collection.SafeCopies;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse.Certificate;
 import io.muster.session.BrokerOffsets;
@@ -21,7 +22,8 @@ public record NodeEnvironment(
         Map<String, String> settings,
         Supplier<Map<Certificate.Kind, Instant>> certificates,
         Optional<BrokerOffsets> offsets,
-        Optional<BrokerTopicSettings> topicSettings) {
+        Optional<BrokerTopicSettings> topicSettings,
+        SamplerSetup sampler) {
 
     public NodeEnvironment {
         settings = SafeCopies.mapOf(settings);

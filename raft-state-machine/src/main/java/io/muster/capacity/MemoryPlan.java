@@ -13,6 +13,7 @@ import io.muster.core.limit.MessageSizeLimits;
  *           1/16  commands that wait for a decision
  *           1/16  entries of the Raft logs
  *           1/32  the index of the Raft logs
+ *           1/32  the past of the groups' lag
  *           5/32  the gateway's caches, which are seldom full
  *           rest  decoded requests, decisions, and room for the collector
  * direct    12 MB per shard to write the log, and 1/8 of the heap each for the gateway's requests and replies
@@ -60,6 +61,11 @@ public record MemoryPlan(long heapBytes, int shards) {
     /** For the commands that wait in all shards together. */
     public long queuedCommandBytes() {
         return heapBytes / 16;
+    }
+
+    /** For the past of all groups' lag. */
+    public long lagHistoryBytes() {
+        return heapBytes / 32;
     }
 
     /** Ratis caches whole segments, so their size bounds the cache. */

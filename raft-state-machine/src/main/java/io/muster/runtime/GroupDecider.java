@@ -16,6 +16,7 @@ import io.muster.runtime.port.ShardPorts;
 import io.muster.runtime.topic.ShardTopics;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Builds the decision context and calls the engine. Confined to the shard's thread. */
 final class GroupDecider {
@@ -72,11 +73,16 @@ final class GroupDecider {
 
     /** @param loaded the group's mailbox; without one the store is read */
     GroupSnapshot snapshot(String groupId, Optional<GroupMailbox> loaded, List<HistoryEntry> history) {
-        Group group = loaded.map(GroupMailbox::group)
-                .orElseGet(() -> ports.groups().load(groupId).replay(groupId, engine));
+        return snapshotLater(groupId, loaded).apply(history);
+    }
+
+    /** The same in two steps. Any thread can take the second, which reads the store. */
+    Function<List<HistoryEntry>, GroupSnapshot> snapshotLater(String groupId, Optional<GroupMailbox> loaded) {
+        Optional<Group> group = loaded.map(GroupMailbox::group);
         LeaderMemory memory = loaded.map(GroupMailbox::memory).orElse(LeaderMemory.UNKNOWN);
-        return new GroupSnapshot(
-                engine, group, context(ports.clock().monotonicMillis(), memory, ShardTime.NONE), history);
+        DecisionContext context = context(ports.clock().monotonicMillis(), memory, ShardTime.NONE);
+        return history -> new GroupSnapshot(
+                engine, group.orElseGet(() -> ports.groups().load(groupId).replay(groupId, engine)), context, history);
     }
 
     /** Rises whenever a part of the context changes that all groups share, except the time. */

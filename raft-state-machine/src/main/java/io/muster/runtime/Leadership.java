@@ -1,6 +1,7 @@
 package io.muster.runtime;
 
 import io.muster.core.GroupEngine;
+import io.muster.core.GroupSnapshot;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.Response;
@@ -8,6 +9,7 @@ import io.muster.core.value.ClaimLineage;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.HistoryEntry;
+import io.muster.core.value.TimerKey;
 import io.muster.runtime.budget.StateBudget;
 import io.muster.runtime.log.ShardChange;
 import io.muster.runtime.mailbox.GroupMailbox;
@@ -27,9 +29,12 @@ import io.muster.runtime.query.ShardCounters;
 import io.muster.runtime.timer.GroupTimers;
 import io.muster.runtime.topic.ShardTopics;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -222,6 +227,25 @@ final class Leadership {
                 timers.lastHeartbeats(groupId),
                 timers.dueTimes(groupId),
                 ports.clock().wallMillis()));
+    }
+
+    /** Copies only what is confined to this thread. The store is read by whoever calls the supplier. */
+    Supplier<Optional<LeaderSnapshot>> peek(String groupId) {
+        Optional<GroupMailbox> loaded = mailboxes.find(groupId).filter(GroupMailbox::isLoaded);
+        Function<List<HistoryEntry>, GroupSnapshot> snapshot = decider.snapshotLater(groupId, loaded);
+        ClaimStatus claim = claimOf(groupId);
+        Map<String, Long> heartbeats = timers.lastHeartbeats(groupId);
+        Map<TimerKey, Long> due = timers.dueTimes(groupId);
+        long atMillis = ports.clock().wallMillis();
+        return () -> Optional.of(snapshot.apply(ports.groups().history(groupId)))
+                .filter(read ->
+                        loaded.isPresent() || read.group().typed().members().size() == 0)
+                .map(read -> new LeaderSnapshot(read, claim, heartbeats, due, atMillis));
+    }
+
+    /** Any thread. */
+    List<String> groupIds() {
+        return directory.ids();
     }
 
     private ClaimStatus claimOf(String groupId) {

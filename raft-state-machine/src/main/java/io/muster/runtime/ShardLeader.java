@@ -40,6 +40,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Takes the commands and queries of one shard from any thread, and passes them on the shard's thread to the current {@link Leadership},
@@ -196,6 +197,20 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     public CompletableFuture<Optional<LeaderSnapshot>> snapshot(String groupId) {
         return submit(new GroupCommand.History(groupId))
                 .thenApplyAsync(history -> active().flatMap(current -> current.snapshot(groupId, history)), inbox::put);
+    }
+
+    @Override
+    public List<String> groupIds() {
+        return leadership.map(Leadership::groupIds).orElse(List.of());
+    }
+
+    @Override
+    public CompletableFuture<List<Supplier<Optional<LeaderSnapshot>>>> peek(List<String> groupIds) {
+        return CompletableFuture.supplyAsync(
+                () -> active().map(
+                                current -> groupIds.stream().map(current::peek).toList())
+                        .orElse(List.of()),
+                inbox::put);
     }
 
     @Override

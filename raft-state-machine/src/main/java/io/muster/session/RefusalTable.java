@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Holds tallies of refusals until a day after their last refusal. A full pool drops the tally that changed longest ago. Thread-safe. */
 public final class RefusalTable {
@@ -52,11 +54,25 @@ public final class RefusalTable {
 
     /** The group's tallies summed over the gateways, the latest first. */
     public List<RefusalTally> ofGroup(String groupId, long nowMillis) {
-        Map<List<String>, RefusalTally> sums = new LinkedHashMap<>();
-        all(nowMillis).stream()
+        return sum(all(nowMillis).stream()
                 .filter(tally -> tally.key().isOf(groupId))
-                .forEach(tally ->
-                        sums.merge(List.of(tally.key().request(), tally.key().error()), tally, RefusalTally::plus));
+                .toList());
+    }
+
+    /** As {@link #ofGroup} for each, by group id, in one pass over the table. */
+    public Map<String, List<RefusalTally>> ofGroups(Set<String> groupIds, long nowMillis) {
+        Map<String, List<RefusalTally>> byKeptId = all(nowMillis).stream()
+                .collect(Collectors.groupingBy(tally -> tally.key().groupId()));
+        return groupIds.stream()
+                .collect(Collectors.toMap(
+                        groupId -> groupId,
+                        groupId -> sum(byKeptId.getOrDefault(RefusalTally.Key.keptId(groupId), List.of()))));
+    }
+
+    private static List<RefusalTally> sum(List<RefusalTally> ofOneGroup) {
+        Map<List<String>, RefusalTally> sums = new LinkedHashMap<>();
+        ofOneGroup.forEach(
+                tally -> sums.merge(List.of(tally.key().request(), tally.key().error()), tally, RefusalTally::plus));
         return sums.values().stream()
                 .sorted(Comparator.comparingLong(RefusalTally::lastAtMillis).reversed())
                 .toList();

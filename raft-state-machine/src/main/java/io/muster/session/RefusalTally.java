@@ -62,7 +62,11 @@ public record RefusalTally(
         }
 
         boolean isOf(String id) {
-            return groupId.equals(truncate(id, MAX_TEXT_LENGTH));
+            return groupId.equals(keptId(id));
+        }
+
+        static String keptId(String groupId) {
+            return truncate(groupId, MAX_TEXT_LENGTH);
         }
     }
 

@@ -72,7 +72,8 @@ public final class AdminGroupCodec {
         return group.getGroupId().startsWith(filters.getIdPrefix())
                 && group.getGroupId().contains(filters.getIdContains())
                 && (filters.getTypesCount() == 0 || filters.getTypesList().contains(group.getType()))
-                && (filters.getStatesCount() == 0 || filters.getStatesList().contains(group.getState()));
+                && (filters.getStatesCount() == 0 || filters.getStatesList().contains(group.getState()))
+                && (!filters.getIllOnly() || group.getHealth().hasWorst());
     }
 
     private static AdminWire.GroupHistoryEntry entry(HistoryEntry entry) {

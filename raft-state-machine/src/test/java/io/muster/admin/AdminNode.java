@@ -3,6 +3,7 @@ package io.muster.admin;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
+import io.muster.admin.health.SamplerSetup;
 import io.muster.capacity.DiskReading;
 import io.muster.capacity.ShardSizes;
 import io.muster.cluster.ClusterIdentity;
@@ -45,6 +46,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /** A real admin service over shards whose leader and groups the test sets. */
 final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
@@ -80,7 +82,7 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
                 this,
                 new AdminPeers(List.of(peers), null),
                 new ConnectedGateways(this, timer),
-                new NodeEnvironment(Map.of(), Map::of, Optional.empty(), Optional.empty()));
+                new NodeEnvironment(Map.of(), Map::of, Optional.empty(), Optional.empty(), SamplerSetup.OFF));
         this.server = new RpcServer(0, List.of(service));
         this.channel = Grpc.newChannelBuilderForAddress("127.0.0.1", server.port(), InsecureChannelCredentials.create())
                 .build();
@@ -239,6 +241,16 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
                             return group.snapshot();
                         }
                     }));
+        }
+
+        @Override
+        public List<String> groupIds() {
+            return List.copyOf(epochs.keySet());
+        }
+
+        @Override
+        public CompletableFuture<List<Supplier<Optional<LeaderSnapshot>>>> peek(List<String> groupIds) {
+            return CompletableFuture.completedFuture(List.of());
         }
 
         @Override

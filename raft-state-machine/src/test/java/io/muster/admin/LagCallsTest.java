@@ -3,6 +3,8 @@ package io.muster.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.muster.admin.health.LagHistory;
+import io.muster.admin.health.SamplerSetup;
 import io.muster.core.collection.Partitions;
 import io.muster.rpc.proto.AdminWire.DescribeTopologyRequest;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
@@ -11,6 +13,7 @@ import io.muster.rpc.proto.AdminWire.GroupTopology;
 import io.muster.rpc.transport.ErrorDetails;
 import io.muster.session.BrokerOffsets;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 final class LagCallsTest {
-    private final LagCalls lags = new LagCalls(Optional.of(LagCallsTest::tenRecordsEach));
+    private final LagCalls lags = lagCalls(Optional.of(LagCallsTest::tenRecordsEach));
 
     @Test
     void lag_ofConsumers_namesTheCurrentOwner() {
@@ -72,16 +75,20 @@ final class LagCallsTest {
 
     @Test
     void lag_withoutBrokers_isRefusedWithTheReason() {
-        LagCalls failing = new LagCalls(
+        LagCalls failing = lagCalls(
                 Optional.of((groupId, assigned) -> CompletableFuture.failedFuture(new IOException("no answer"))));
         GroupDetails group = GroupDetails.getDefaultInstance();
 
-        Throwable unconfigured = catchThrowable(new LagCalls(Optional.empty()).of(group, LagCallsTest::noRoll)::join);
+        Throwable unconfigured = catchThrowable(lagCalls(Optional.empty()).of(group, LagCallsTest::noRoll)::join);
         Throwable failed = catchThrowable(failing.of(group, LagCallsTest::noRoll)::join);
 
         assertThat(ErrorDetails.reasonOf(unconfigured)).isEqualTo("NO_UPSTREAM");
         assertThat(ErrorDetails.reasonOf(failed)).isEqualTo("UPSTREAM_FAILED");
         assertThat(failed).hasMessageEndingWith("the committed offsets cannot be read: no answer");
+    }
+
+    private static LagCalls lagCalls(Optional<BrokerOffsets> offsets) {
+        return new LagCalls(offsets, new LagHistory(SamplerSetup.OFF, InstantSource.system()), Runnable::run);
     }
 
     private static CompletableFuture<GroupTopology> noRoll(DescribeTopologyRequest request) {

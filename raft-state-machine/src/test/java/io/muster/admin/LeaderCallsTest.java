@@ -8,6 +8,7 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.muster.admin.health.SamplerSetup;
 import io.muster.capacity.DiskReading;
 import io.muster.capacity.ShardSizes;
 import io.muster.cluster.ClusterIdentity;
@@ -99,7 +100,7 @@ final class LeaderCallsTest {
                 new NoNode(),
                 new AdminPeers(peers, null),
                 new ConnectedGateways(shards, timer),
-                new NodeEnvironment(Map.of(), Map::of, Optional.empty(), Optional.empty()));
+                new NodeEnvironment(Map.of(), Map::of, Optional.empty(), Optional.empty(), SamplerSetup.OFF));
         RpcServer server = new RpcServer(0, List.of(service));
         opened.add(server);
         opened.add(service);

@@ -94,7 +94,7 @@ class LiveMigrationTest {
             // Then
             assertThat(rest.exit()).as(rest.output()).isZero();
             assertThat(rest.output()).contains("\"released\" : [ \"busy\" ]");
-            assertThat(node.run("groups list").output()).doesNotContain("busy", "idle");
+            assertThat(node.run("groups list -o json").output()).doesNotContain("busy", "idle");
             assertThat(members(admin, "busy")).isEmpty();
             assertThat(List.of(committed(admin, "busy"), committed(admin, "idle")))
                     .containsOnly(5L);

@@ -79,6 +79,11 @@ public final class AdminOptions {
             description = "How long to wait for a node's first sign of life. Default: MUSTER_CONNECT_TIMEOUT, or 1.")
     private String connectTimeout;
 
+    /** Whether a program reads the answer. */
+    public boolean isJson() {
+        return output.isJson();
+    }
+
     /** Sends a change request once and prints the answer with {@code show}; returns the exit code. */
     public int change(Function<AdminServiceBlockingStub, Output> show) {
         return with(nodes -> nodes.change(show));

@@ -34,6 +34,10 @@ public final class OutputOptions {
         json
     }
 
+    boolean isJson() {
+        return format == Format.json;
+    }
+
     /** Prints an answer in the chosen format; returns its exit code. */
     public int print(Output output) {
         PrintWriter out = spec.commandLine().getOut();

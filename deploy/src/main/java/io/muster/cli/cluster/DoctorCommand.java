@@ -20,17 +20,18 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code muster doctor}. */
 @Command(
         name = "doctor",
-        description = "Checks versions, feature levels, quorum, lag, the shards' work, claims, upstream, disks,"
+        description = "Checks versions, feature levels, quorum, lag, the shards' work, claims, upstream, groups, disks,"
                 + " certificates, clocks and configuration, and says what to do. Changes nothing. Run it before, during"
                 + " and after an upgrade.",
         footer = {
             "%nExamples:",
             "  muster doctor --admin muster1:7070,muster2:7070",
-            "  until muster doctor; do sleep 2; done"
+            "  until muster doctor --skip-groups; do sleep 2; done"
         },
         exitCodeList = {
             "0:Nothing but notes.",
@@ -46,6 +47,12 @@ public final class DoctorCommand implements Callable<Integer> {
     @Mixin
     private AdminOptions options;
 
+    @Option(
+            names = "--skip-groups",
+            description =
+                    "Leaves out the applications' health, so that an ill group does not hold up work on the nodes.")
+    private boolean skipGroups;
+
     /** The result of one check, also of {@code check-broker}. */
     record Row(String check, String severity, String summary, String advice) {}
 
@@ -53,7 +60,16 @@ public final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return options.read(stub -> show(diagnose(stub)));
+        return options.read(stub -> show(selected(diagnose(stub))));
+    }
+
+    private DiagnoseResponse selected(DiagnoseResponse all) {
+        return all.toBuilder()
+                .clearResults()
+                .addAllResults(all.getResultsList().stream()
+                        .filter(result -> !(skipGroups && result.getCheck().equals(Diagnosis.GROUPS)))
+                        .toList())
+                .build();
     }
 
     /** Before an upgrade, the nodes may be older than this call. Their status serves most checks. */

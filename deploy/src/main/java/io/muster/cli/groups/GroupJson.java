@@ -18,7 +18,9 @@ public final class GroupJson {
                 .put("type", GroupText.type(group.getType()))
                 .put("state", GroupText.state(group.getState()))
                 .put("groupEpoch", group.getGroupEpoch())
-                .put("members", group.getMembers());
+                .put("members", group.getMembers())
+                .put("health", group.hasHealth() ? HealthJson.of(group.getHealth()) : null)
+                .putIf(group.hasMigration(), "migration", HealthJson.of(group.getMigration()));
     }
 
     /** What {@code muster groups describe} prints. */
@@ -36,6 +38,7 @@ public final class GroupJson {
                 .put("claim", group.getClaim().getSummary())
                 .put("claimState", group.getClaim().getState().name().replace("STATE_", ""))
                 .put("claimDetail", group.getClaim().getDetail())
+                .putIf(group.hasMigration(), "migration", HealthJson.of(group.getMigration()))
                 .put("waiting", group.getWaitingList())
                 .putEach("constraints", group.getConstraintsList(), ConstraintOutput::json)
                 .putEach("members", group.getMembersList(), member -> json(member, group.getType()));

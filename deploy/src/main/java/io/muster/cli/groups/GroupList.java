@@ -1,30 +1,35 @@
 package io.muster.cli.groups;
 
+import io.muster.admin.health.GroupOrder;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
-import io.muster.cli.client.Table;
 import io.muster.core.value.GroupState;
-import io.muster.core.value.GroupType;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.GroupListing;
+import io.muster.rpc.proto.AdminWire.GroupType;
 import io.muster.rpc.proto.AdminWire.ListGroupsRequest;
+import io.muster.rpc.proto.AdminWire.ListGroupsRequest.Order;
 import io.muster.wire.AdminGroupCodec;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The filters of {@code groups list}, and its walk through the pages. */
+/** The options of {@code groups list}, and its walk through the pages. */
 final class GroupList {
-    private static final int PAGE_SIZE = 5_000;
+    private static final int PAGE_SIZE = 2_000;
     private static final int INCOMPLETE_EXIT = 3;
+    private static final GroupType[] TYPES = {
+        GroupType.GROUP_TYPE_CONSUMER, GroupType.GROUP_TYPE_STREAMS, GroupType.GROUP_TYPE_CLASSIC
+    };
 
     @Option(names = "--prefix", paramLabel = "TEXT", description = "Only ids that begin with this.")
     private String prefix = "";
@@ -37,7 +42,7 @@ final class GroupList {
             split = ",",
             paramLabel = "TYPE",
             completionCandidates = TypeNames.class,
-            description = "Only these types: ${COMPLETION-CANDIDATES}.")
+            description = "Only these types: ${COMPLETION-CANDIDATES}. Default: all; with -o json all but classic.")
     private List<String> types = List.of();
 
     @Option(
@@ -48,17 +53,43 @@ final class GroupList {
             description = "Only these states: ${COMPLETION-CANDIDATES}.")
     private List<String> states = List.of();
 
-    @Option(names = "--limit", paramLabel = "COUNT", description = "Only the first groups by id. Default: all.")
+    @Option(names = "--ill", description = "Only groups with a problem or a warning.")
+    private boolean illOnly;
+
+    @Option(
+            names = "--sort",
+            paramLabel = "COLUMN",
+            description =
+                    "${COMPLETION-CANDIDATES}; the worst, largest or latest first. Default: health; with -o json, id.")
+    private @Nullable Sort sort;
+
+    @Option(names = "--limit", paramLabel = "COUNT", description = "Only the first groups. Default: all.")
     private int limit = Integer.MAX_VALUE;
 
-    /** Groups in the order of their ids, and whether there are more than the limit allowed. */
+    /** The values of {@code --sort}. */
+    enum Sort {
+        health(Order.ORDER_HEALTH),
+        lag(Order.ORDER_LAG),
+        behind(Order.ORDER_LAG_TIME),
+        rebalance(Order.ORDER_LAST_REBALANCE),
+        members(Order.ORDER_MEMBERS),
+        id(Order.ORDER_UNSPECIFIED);
+
+        private final Order order;
+
+        Sort(Order order) {
+            this.order = order;
+        }
+    }
+
+    /** Groups in order, and whether there are more than the limit allowed. */
     record Listing(List<GroupListing> groups, Set<Integer> missingShards, boolean more) {}
 
     /** The values of {@code --type}. */
     static final class TypeNames implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return Stream.of(GroupType.values()).map(GroupType::kafkaName).iterator();
+            return Stream.of(TYPES).map(GroupText::type).iterator();
         }
     }
 
@@ -73,7 +104,7 @@ final class GroupList {
         }
     }
 
-    /** Checks the options, and returns the request for the first page. */
+    /** Checks the options, and returns the request for the first page. Programs that ask for nothing else get Muster's groups by id. */
     ListGroupsRequest request(AdminOptions options) {
         if (limit < 1) {
             throw options.usageError("--limit must be 1 or more, but is " + limit);
@@ -81,10 +112,14 @@ final class GroupList {
         ListGroupsRequest.Builder request = ListGroupsRequest.newBuilder()
                 .setIdPrefix(prefix)
                 .setIdContains(contains)
+                .setIncludeHealth(true)
+                .setIncludeClassic(!options.isJson())
+                .setIllOnly(illOnly)
+                .setOrder(Objects.requireNonNullElse(sort, options.isJson() ? Sort.id : Sort.health).order)
                 .setPageSize(Math.min(limit, PAGE_SIZE));
         for (String type : types) {
-            request.addTypes(AdminGroupCodec.encode(find(GroupType.values(), type)
-                    .orElseThrow(() -> options.usageError("there is no --type " + type))));
+            request.addTypes(find(TYPES, "GROUP_TYPE_" + type)
+                    .orElseThrow(() -> options.usageError("there is no --type " + type)));
         }
         for (String state : states) {
             request.addStates(find(GroupState.values(), state)
@@ -103,20 +138,24 @@ final class GroupList {
         return read(stub, ListGroupsRequest.newBuilder().setPageSize(PAGE_SIZE).build(), Integer.MAX_VALUE);
     }
 
+    /** Several pages are read by id and sorted here, because in another order a group may move between two pages. */
     private static Listing read(AdminServiceBlockingStub stub, ListGroupsRequest first, int limit) {
+        ListGroupsRequest asked =
+                limit > PAGE_SIZE ? first.toBuilder().clearOrder().build() : first;
+        int wanted = asked.getOrder() == first.getOrder() ? limit : Integer.MAX_VALUE;
         List<GroupListing> groups = new ArrayList<>();
         Set<Integer> missing = new TreeSet<>();
         String token = "";
         do {
             AdminWire.ListGroupsResponse page =
-                    stub.listGroups(first.toBuilder().setPageToken(token).build());
+                    stub.listGroups(asked.toBuilder().setPageToken(token).build());
             page.getGroupsList().stream()
                     .filter(group -> AdminGroupCodec.passes(group, first))
                     .forEach(groups::add);
             missing.addAll(page.getMissingShardsList());
             token = page.getNextPageToken();
-        } while (!token.isEmpty() && groups.size() < limit);
-        groups.sort(Comparator.comparing(GroupListing::getGroupId));
+        } while (!token.isEmpty() && groups.size() < wanted);
+        groups.sort(GroupOrder.of(first.getOrder()));
         return new Listing(
                 groups.subList(0, Math.min(limit, groups.size())), missing, !token.isEmpty() || groups.size() > limit);
     }
@@ -124,14 +163,7 @@ final class GroupList {
     private static Output show(Listing listing) {
         List<GroupListing> groups = listing.groups();
         Set<Integer> missing = listing.missingShards();
-        Table table = new Table("GROUP", "TYPE", "STATE", "EPOCH", "MEMBERS");
-        groups.forEach(group -> table.row(
-                group.getGroupId(),
-                GroupText.type(group.getType()),
-                GroupText.state(group.getState()),
-                group.getGroupEpoch(),
-                group.getMembers()));
-        String text = table.toString();
+        String text = GroupTable.of(groups);
         if (listing.more()) {
             text += System.lineSeparator() + "Not shown: the groups beyond --limit.";
         }

@@ -26,8 +26,12 @@ final class GroupText {
         List<String> lines = new ArrayList<>();
         lines.add("Group:            " + group.getGroupId() + " (" + type(group.getType()) + ")");
         lines.add("State:            " + state(group.getState()));
-        lines.add("Group epoch:      " + group.getGroupEpoch());
-        lines.add("Assignment epoch: " + group.getAssignmentEpoch());
+        if (group.getType() == AdminWire.GroupType.GROUP_TYPE_CLASSIC) {
+            lines.add("Migration:        " + group.getMigration().getText());
+        } else {
+            lines.add("Group epoch:      " + group.getGroupEpoch());
+            lines.add("Assignment epoch: " + group.getAssignmentEpoch());
+        }
         lines.add("Assignor:         " + group.getAssignor());
         if (group.hasTopologyEpoch()) {
             lines.add("Topology:         version " + group.getTopologyEpoch());

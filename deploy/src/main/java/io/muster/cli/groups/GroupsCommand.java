@@ -32,11 +32,13 @@ public final class GroupsCommand {
             footer = {
                 "%nExamples:",
                 "  muster groups list --admin muster1:7070,muster2:7070",
+                "  muster groups list --ill -o json",
+                "  muster groups list --sort lag --limit 10",
                 "  muster groups list --prefix billing- --state Assigning,Reconciling --watch"
             },
             exitCodeList = {"0:Done.", "1:Refused or failed.", "2:Wrong usage.", "3:The groups of a shard are missing."
             },
-            description = "All groups that Muster owns.")
+            description = "The groups with their lag and health, the ill ones first; also live classic groups.")
     int list(@Mixin AdminOptions options, @Mixin GroupList list, @Mixin WatchOption watch) {
         AdminWire.ListGroupsRequest request = list.request(options);
         // Every change of a group moves its shard's applied index.
@@ -56,7 +58,7 @@ public final class GroupsCommand {
             @Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId, @Mixin WatchOption watch) {
         return watch.isOn()
                 ? watch(options, groupId, GroupsCommand::show)
-                : options.read(stub -> show(stub.describeGroup(request(groupId))));
+                : options.read(stub -> show(stub.describeGroup(orClassic(groupId))));
     }
 
     @Command(
@@ -82,7 +84,7 @@ public final class GroupsCommand {
             description = "Committed offset, end offset, lag and owner of each partition, read from the brokers.")
     int lag(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId, @Mixin WatchOption watch) {
         // A commit does not change the group, but the stream repeats itself every few seconds.
-        GroupRequest group = request(groupId);
+        GroupRequest group = orClassic(groupId);
         return options.read(watch, stub -> stub.watchGroup(group), stub -> LagOutput.of(groupId, stub.groupLag(group)));
     }
 
@@ -97,7 +99,7 @@ public final class GroupsCommand {
             exitCodeList = {"0:Done.", "1:Refused or failed.", "2:Wrong usage.", "3:The group has a problem."})
     int explain(
             @Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId, @Mixin WatchOption watch) {
-        GroupRequest group = request(groupId);
+        GroupRequest group = orClassic(groupId);
         return options.read(watch, stub -> stub.watchGroup(group), stub -> ExplainOutput.of(stub.explainGroup(group)));
     }
 
@@ -275,6 +277,10 @@ public final class GroupsCommand {
 
     static GroupRequest request(String groupId) {
         return GroupRequest.newBuilder().setGroupId(groupId).build();
+    }
+
+    private static GroupRequest orClassic(String groupId) {
+        return request(groupId).toBuilder().setIncludeClassic(true).build();
     }
 
     private static int watch(AdminOptions options, String groupId, Function<GroupDetails, Output> show) {

@@ -4,12 +4,21 @@ import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
+import io.muster.rpc.proto.AdminWire.LagSample;
 import io.muster.rpc.proto.AdminWire.PartitionLag;
 import io.muster.support.Printable;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** What {@code muster groups lag} prints. */
 final class LagOutput {
     private static final int INCOMPLETE = 3;
+    private static final int MAX_PAST = 4;
+    private static final DateTimeFormatter CLOCK =
+            DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneOffset.UTC);
     private static final String NL = System.lineSeparator();
 
     private LagOutput() {}
@@ -18,7 +27,10 @@ final class LagOutput {
         Json json = new Json()
                 .put("groupId", groupId)
                 .put("totalLag", lag.getTotalLag())
+                .put("lagMillis", lag.hasLagMillis() ? lag.getLagMillis() : null)
+                .put("lagMillisIsLowerBound", lag.getLagMillisIsLowerBound())
                 .put("trouble", lag.getTrouble())
+                .putEach("past", lag.getPastList(), LagOutput::json)
                 .putEach("partitions", lag.getPartitionsList(), LagOutput::json);
         return new Output(text(groupId, lag), json, lag.getTrouble().isEmpty() ? 0 : INCOMPLETE);
     }
@@ -27,7 +39,7 @@ final class LagOutput {
         if (lag.getPartitionsCount() == 0) {
             return "Group " + groupId + " has neither partitions nor committed offsets.";
         }
-        Table table = new Table("TOPIC", "PARTITION", "COMMITTED", "END", "LAG", "MEMBER", "CLIENT");
+        Table table = new Table("TOPIC", "PARTITION", "COMMITTED", "END", "LAG", "MEMBER", "CLIENT", "BEHIND");
         for (PartitionLag each : lag.getPartitionsList()) {
             table.row(
                     each.getTopic(),
@@ -36,11 +48,36 @@ final class LagOutput {
                     each.hasEndOffset() ? each.getEndOffset() : "-",
                     each.hasLag() ? each.getLag() : "-",
                     Table.orDash(each.getMemberId()),
-                    Table.orDash(each.getClientId()));
+                    Table.orDash(each.getClientId()),
+                    behind(each) + (each.getStuck() ? ", stuck" : ""));
         }
         String missing =
                 lag.getTrouble().isEmpty() ? "" : NL + "End offsets are missing: " + Printable.line(lag.getTrouble());
-        return table + NL + NL + "Total lag: " + lag.getTotalLag() + missing;
+        return table + NL + NL + "Total lag: " + lag.getTotalLag() + past(lag) + missing;
+    }
+
+    private static String behind(PartitionLag lag) {
+        return lag.hasLagMillis() ? GroupTable.behind(lag.getLagMillis(), lag.getLagMillisIsLowerBound()) : "-";
+    }
+
+    /** Some samples, spread over the whole past and newest first. The last one is this reading. */
+    private static String past(GroupLagResponse lag) {
+        int earlier = lag.getPastCount() - 1;
+        int shown = Math.min(MAX_PAST, earlier);
+        if (shown < 1) {
+            return "";
+        }
+        return IntStream.rangeClosed(1, shown)
+                .mapToObj(step -> lag.getPast(earlier - step * earlier / shown))
+                .map(sample -> sample.getLag() + " at " + CLOCK.format(Instant.ofEpochMilli(sample.getAtMillis())))
+                .collect(Collectors.joining(", ", NL + "Before:    ", " (UTC)"));
+    }
+
+    private static Json json(LagSample sample) {
+        return new Json()
+                .put("at", Json.time(sample.getAtMillis()))
+                .put("lag", sample.getLag())
+                .put("lagMillis", sample.getLagMillis());
     }
 
     private static Json json(PartitionLag lag) {
@@ -50,6 +87,10 @@ final class LagOutput {
                 .put("committedOffset", lag.hasCommittedOffset() ? lag.getCommittedOffset() : null)
                 .put("endOffset", lag.hasEndOffset() ? lag.getEndOffset() : null)
                 .put("lag", lag.hasLag() ? lag.getLag() : null)
+                .put("lagMillis", lag.hasLagMillis() ? lag.getLagMillis() : null)
+                .put("lagMillisIsLowerBound", lag.getLagMillisIsLowerBound())
+                .put("stalledSince", lag.hasStalledSinceMillis() ? Json.time(lag.getStalledSinceMillis()) : null)
+                .put("stuck", lag.getStuck())
                 .put("memberId", lag.getMemberId().isEmpty() ? null : lag.getMemberId())
                 .put("clientId", lag.getMemberId().isEmpty() ? null : lag.getClientId());
     }

@@ -2,6 +2,7 @@ package io.muster.server.config;
 
 import static io.muster.support.ByteSizes.MEGABYTE;
 
+import io.muster.admin.health.SamplerConfig;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.config.ConnectionLimits;
 import io.muster.gateway.config.GatewayConfig;
@@ -75,7 +76,7 @@ public final class ConfigFile {
         ConfiguredCluster cluster = cluster(root, node);
         CoordinatorConfig coordinator = CoordinatorSection.read(root.section("coordinator"), cluster.name());
         RaftConfig.Timing raft = raft(root.section("raft"));
-        Upstream upstream = upstream(root.section("upstream"), node.roles());
+        Upstream upstream = upstream(root.section("upstream"), node.roles(), sampler(root.section("health")));
         MonitoringConfig monitoring =
                 MonitoringConfig.read(root.section("monitoring"), ConsoleConfig.read(root, node, cluster));
         MusterConfig config = new MusterConfig(
@@ -278,7 +279,7 @@ public final class ConfigFile {
         return megabytes == 0 ? byDefault : MEGABYTE * megabytes;
     }
 
-    static Upstream upstream(ConfigSection section, Set<Role> roles) {
+    static Upstream upstream(ConfigSection section, Set<Role> roles, SamplerConfig sampler) {
         boolean needed = roles.contains(Role.GATEWAY) || section.has("bootstrapServers");
         List<String> servers = section.has("bootstrapServers") ? section.strings("bootstrapServers") : List.of();
         UpstreamProperties properties = UpstreamProperties.read(section, needed);
@@ -293,9 +294,19 @@ public final class ConfigFile {
                 sharedRights(section),
                 section.millis("topicPollInterval", "2s", "100ms", "10m"),
                 section.millis("brokerRetention", "15m", "10s", "7d"),
-                section.integer("claimConnections", 500, 1, 10_000));
+                section.integer("claimConnections", 500, 1, 10_000),
+                sampler);
         section.requireNothingElse();
         return upstream;
+    }
+
+    private static SamplerConfig sampler(ConfigSection section) {
+        SamplerConfig sampler = new SamplerConfig(
+                section.flag("enabled", true),
+                section.duration("interval", "10s", "100ms", "1h"),
+                section.duration("stuckAfter", "1m", "1s", "1d"));
+        section.requireNothingElse();
+        return sampler;
     }
 
     private static Set<SharedRight> sharedRights(ConfigSection section) {

@@ -1,5 +1,6 @@
 package io.muster.server.config;
 
+import io.muster.admin.health.SamplerConfig;
 import io.muster.capacity.DiskLimits;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.core.value.CoordinatorConfig;
@@ -119,6 +120,7 @@ public record MusterConfig(
      * @param bootstrapServers {@code host:port} of some brokers
      * @param properties Kafka client properties of Muster's own principal
      * @param claimConnections the most connections per broker on which new groups are claimed
+     * @param sampler from the section {@code health}
      */
     public record Upstream(
             List<String> bootstrapServers,
@@ -126,7 +128,8 @@ public record MusterConfig(
             Set<SharedRight> shared,
             int topicPollMillis,
             int brokerRetentionMillis,
-            int claimConnections) {
+            int claimConnections,
+            SamplerConfig sampler) {
         public Upstream {
             bootstrapServers = List.copyOf(bootstrapServers);
             properties = Map.copyOf(properties);

@@ -7,6 +7,9 @@ import java.util.function.BiConsumer;
 
 /** Runs all checks. A new check is one method and one line here. */
 public final class Diagnosis {
+    /** The one check that is about applications rather than the cluster. */
+    public static final String GROUPS = "groups";
+
     private record Check(String name, boolean needsFacts, BiConsumer<ClusterReport, CheckResults> run) {}
 
     private static final List<Check> CHECKS = List.of(
@@ -20,6 +23,7 @@ public final class Diagnosis {
             new Check("memory", false, ShardChecks::memory),
             new Check("claims", false, ClusterChecks::claims),
             new Check("upstream", false, ClusterChecks::upstream),
+            new Check(GROUPS, true, GroupChecks::groups),
             new Check("disk", true, MachineChecks::disk),
             new Check("certificates", true, MachineChecks::certificates),
             new Check("clocks", true, MachineChecks::clocks),

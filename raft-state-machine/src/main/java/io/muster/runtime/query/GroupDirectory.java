@@ -76,6 +76,11 @@ public final class GroupDirectory {
         return summaries;
     }
 
+    /** Without touching the store, so it lacks groups until the scan has ended. */
+    public List<String> ids() {
+        return List.copyOf(listings.keySet());
+    }
+
     /** Visits the groups that have been read, without touching the store. */
     public void forEachRead(Consumer<GroupSummary> visitor) {
         for (Listing listing : listings.values()) {

@@ -3,6 +3,7 @@ package io.muster.runtime.query;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** What operators can read from a shard's leader. Thread-safe and non-blocking. */
 public interface GroupQueries {
@@ -14,6 +15,17 @@ public interface GroupQueries {
 
     /** Reads a group, which need not exist, for work on another thread; empty if this node cannot confirm that it leads. */
     CompletableFuture<Optional<LeaderSnapshot>> snapshot(String groupId);
+
+    /** The ids of the groups that are known so far, in order; none if this node does not lead. Costs O(groups) on the caller's thread. */
+    List<String> groupIds();
+
+    /**
+     * As {@link #snapshot} for background work: it loads no group, keeps none in memory, and does not confirm the leadership.
+     *
+     * @return in the order of the ids, or nothing if this node does not lead. Each supplier reads the store, and gives nothing for a
+     *     group with members that a new leader has not loaded yet
+     */
+    CompletableFuture<List<Supplier<Optional<LeaderSnapshot>>>> peek(List<String> groupIds);
 
     /**
      * Calls {@code changed} whenever the group may have changed here, in this and later leaderships.

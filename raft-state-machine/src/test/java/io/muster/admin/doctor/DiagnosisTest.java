@@ -3,11 +3,15 @@ package io.muster.admin.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.admin.doctor.ClusterReport.Sample;
+import io.muster.admin.health.HealthTotals;
 import io.muster.rpc.proto.AdminWire.CheckResult;
 import io.muster.rpc.proto.AdminWire.CheckResult.Severity;
 import io.muster.rpc.proto.AdminWire.ClaimCounts;
 import io.muster.rpc.proto.AdminWire.ClusterStatusResponse;
 import io.muster.rpc.proto.AdminWire.DiskStatus;
+import io.muster.rpc.proto.AdminWire.Finding;
+import io.muster.rpc.proto.AdminWire.GroupListing;
+import io.muster.rpc.proto.AdminWire.HealthCounts;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse.Certificate;
 import io.muster.rpc.proto.AdminWire.NodeState;
@@ -64,7 +68,7 @@ class DiagnosisTest {
 
     @Test
     void healthyCluster_hasOneOkPerCheck() {
-        assertThat(results()).extracting(CheckResult::getCheck).hasSize(14).doesNotHaveDuplicates();
+        assertThat(results()).extracting(CheckResult::getCheck).hasSize(15).doesNotHaveDuplicates();
         assertThat(remarks()).isEmpty();
     }
 
@@ -88,6 +92,24 @@ class DiagnosisTest {
                 .containsExactly(
                         "NOTE versions: gateways differ from the nodes: an older version on edge",
                         "NOTE levels: the cluster is at feature level 4, and all nodes read 5");
+    }
+
+    @Test
+    void illGroups_areCountedOverAllLeaders_andWarnOnlyOfAProblem() {
+        facts.get("a").setGroups(groups("slow", "LAGGING", Finding.Severity.SEVERITY_WARNING));
+        assertThat(remarks())
+                .containsExactly("NOTE groups: of 2 group(s), 0 have a problem and 1 a warning: slow (LAGGING)");
+
+        facts.get("b").setGroups(groups("stuck", "STALLED", Finding.Severity.SEVERITY_PROBLEM));
+        assertThat(remarks())
+                .containsExactly(
+                        "WARNING groups: of 4 group(s), 1 have a problem and 1 a warning: stuck (STALLED), slow (LAGGING)");
+    }
+
+    private static HealthCounts groups(String illId, String kind, Finding.Severity severity) {
+        GroupListing.Builder ill = GroupListing.newBuilder().setGroupId(illId);
+        ill.getHealthBuilder().getWorstBuilder().setKind(kind).setSeverity(severity);
+        return HealthTotals.of(List.of(ill.build(), GroupListing.getDefaultInstance()));
     }
 
     @Test

@@ -50,6 +50,11 @@ public final class KnownBrokers {
         return List.copyOf(bootstrap);
     }
 
+    /** Those that the cluster lists. */
+    public List<Node> listed() {
+        return cluster.listed();
+    }
+
     /** Those that the cluster lists, and then the absent ones. */
     public List<Node> brokers() {
         Cluster now = cluster;

@@ -111,17 +111,23 @@ final class MigrationSteps {
             return new ClassicConversion.Result(
                     ClaimCalls.unavailable(group.groupId(), Errors.forCode(group.errorCode())), List.of());
         }
-        ClassicConversion.State state = switch (group.groupState()) {
+        return ClassicConversion.decide(stateOf(group), consumersOf(group), read);
+    }
+
+    static ClassicConversion.State stateOf(DescribedGroup group) {
+        return switch (group.groupState()) {
             case "Stable" -> ClassicConversion.State.STABLE;
             case "CompletingRebalance" -> ClassicConversion.State.COMPLETING_REBALANCE;
             default -> ClassicConversion.State.PREPARING_REBALANCE;
         };
-        List<ClassicConversion.Listed> consumers = group.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL)
+    }
+
+    static List<ClassicConversion.Listed> consumersOf(DescribedGroup group) {
+        return group.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL)
                 ? group.members().stream()
                         .map(member -> listed(member, group.protocolData()))
                         .toList()
                 : List.of();
-        return ClassicConversion.decide(state, consumers, read);
     }
 
     private static ClassicConversion.Listed listed(DescribedGroupMember member, String protocol) {

@@ -6,11 +6,13 @@ import io.muster.core.collection.Partitions;
 import io.muster.gateway.broker.BrokerCalls;
 import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.kafka.PartitionBacklogs;
+import io.muster.session.BatchedOffsets;
 import io.muster.session.BrokerOffsets;
 import io.muster.session.BrokerOffsets.Position;
 import io.muster.support.Futures;
 import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -93,14 +95,42 @@ public final class BacklogReader implements PartitionBacklogs {
             return completedFuture(OptionalLong.empty());
         }
         long total = unread.values().stream().mapToLong(Range::size).sum();
-        return calls.metadataInParts(List.copyOf(wanted.byKey().keySet()))
+        return skippedIn(unread)
+                .thenApply(skipped -> OptionalLong.of(total
+                        - skipped.values().stream().mapToLong(Long::longValue).sum()));
+    }
+
+    /** See {@link BatchedOffsets#areDrained}. A fetch names a partition once, so a second position in it has to wait. */
+    CompletableFuture<Map<Position, Boolean>> areDrained(Set<Position> positions) {
+        Map<TopicPartition, Position> asked = positions.stream()
+                .collect(Collectors.toMap(
+                        position -> new TopicPartition(position.topic(), position.partition()),
+                        position -> position,
+                        (first, second) -> first));
+        Map<TopicPartition, Range> unread = new HashMap<>();
+        asked.forEach((partition, position) -> unread.put(partition, Range.unread(position)));
+        return skippedIn(unread)
+                .thenApply(skipped -> asked.entrySet().stream()
+                        .filter(each -> skipped.containsKey(each.getKey()))
+                        .collect(Collectors.toMap(
+                                Map.Entry::getValue,
+                                each -> skipped.getOrDefault(each.getKey(), 0L)
+                                        == Range.unread(each.getValue()).size())));
+    }
+
+    /** Never fails. Lacks the partitions whose leader fails, and those that found no room in its response. */
+    private CompletableFuture<Map<TopicPartition, Long>> skippedIn(Map<TopicPartition, Range> unread) {
+        return calls.metadataInParts(unread.keySet().stream()
+                        .map(TopicPartition::topic)
+                        .distinct()
+                        .toList())
                 .thenCompose(metadata -> Futures.all(byLeader(metadata, unread).entrySet().stream()
-                        .map(led -> skippedAt(led.getKey(), led.getValue()))
+                        .map(led -> skippedAt(led.getKey(), led.getValue()).exceptionally(failure -> Map.of()))
                         .toList()))
-                .thenApply(
-                        skipped -> skipped.stream().mapToLong(Long::longValue).sum())
-                .exceptionally(failure -> 0L)
-                .thenApply(skipped -> OptionalLong.of(total - skipped));
+                .thenApply(byLeader -> byLeader.stream()
+                        .flatMap(skipped -> skipped.entrySet().stream())
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)))
+                .exceptionally(failure -> Map.of());
     }
 
     private static Map<Node, Map<TopicPartition, Range>> byLeader(
@@ -122,7 +152,7 @@ public final class BacklogReader implements PartitionBacklogs {
         return byLeader;
     }
 
-    private CompletableFuture<Long> skippedAt(Node leader, Map<TopicPartition, Range> unread) {
+    private CompletableFuture<Map<TopicPartition, Long>> skippedAt(Node leader, Map<TopicPartition, Range> unread) {
         Map<TopicPartition, FetchRequest.PartitionData> starts = new LinkedHashMap<>();
         unread.forEach((partition, range) -> starts.put(
                 partition,
@@ -137,10 +167,21 @@ public final class BacklogReader implements PartitionBacklogs {
                 .isolationLevel(IsolationLevel.READ_COMMITTED)
                 .setMaxBytes(MAX_RESPONSE_BYTES);
         return calls.call(leader, request, FetchResponse.class)
-                .thenApply(response -> response.responseData(Map.of(), FETCH_VERSION).entrySet().stream()
-                        .mapToLong(fetched ->
-                                skipped(fetched.getValue(), Objects.requireNonNull(unread.get(fetched.getKey()))))
-                        .sum());
+                .thenApply(response -> skipped(response.responseData(Map.of(), FETCH_VERSION), unread));
+    }
+
+    private static Map<TopicPartition, Long> skipped(
+            Map<TopicPartition, FetchResponseData.PartitionData> fetched, Map<TopicPartition, Range> unread) {
+        boolean full =
+                fetched.values().stream().mapToLong(FetchResponse::recordsSize).sum()
+                        > MAX_RESPONSE_BYTES - MAX_PARTITION_BYTES;
+        Map<TopicPartition, Long> skipped = new HashMap<>();
+        fetched.forEach((partition, data) -> {
+            if (!full || FetchResponse.recordsOrFail(data).batches().iterator().hasNext()) {
+                skipped.put(partition, skipped(data, Objects.requireNonNull(unread.get(partition))));
+            }
+        });
+        return skipped;
     }
 
     /** How many offsets of the range a {@code read_committed} consumer skips in these batches. An error comes without batches. */

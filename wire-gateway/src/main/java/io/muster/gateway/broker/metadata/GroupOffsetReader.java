@@ -6,17 +6,11 @@ import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.KnownBrokers;
 import io.muster.gateway.broker.UpstreamException;
 import io.muster.session.BrokerOffsets;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
@@ -25,7 +19,6 @@ import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchRespon
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
-import org.jspecify.annotations.Nullable;
 
 /** Reads a group's committed offsets and the ends of its partitions, as Muster's own principal. */
 public final class GroupOffsetReader implements BrokerOffsets {
@@ -45,35 +38,9 @@ public final class GroupOffsetReader implements BrokerOffsets {
     public CompletableFuture<Reading> read(String groupId, Partitions<String> assigned) {
         return coordinator(groupId)
                 .thenCompose(coordinator -> committed(coordinator, groupId))
-                .thenCompose(committed -> withEnds(committed, assigned));
-    }
-
-    private CompletableFuture<Reading> withEnds(Map<TopicPartition, Long> committed, Partitions<String> assigned) {
-        Map<String, List<Integer>> byTopic = committed.keySet().stream()
-                .collect(Collectors.groupingBy(
-                        TopicPartition::topic, Collectors.mapping(TopicPartition::partition, Collectors.toList())));
-        Partitions<String> all = assigned.plus(Partitions.copyOf(byTopic));
-        if (all.isEmpty()) {
-            return CompletableFuture.completedFuture(new Reading(List.of(), Optional.empty()));
-        }
-        Queue<String> failures = new ConcurrentLinkedQueue<>();
-        return EndOffsetReader.ends(calls, all, failures::add).thenApply(found -> {
-            Map<TopicPartition, Long> ends = new HashMap<>();
-            found.forEach(end -> ends.put(new TopicPartition(end.topic(), end.partition()), end.offset()));
-            if (ends.size() < all.size()) {
-                failures.add("a partition has no leader, or its topic is gone, or Muster may not describe it");
-            }
-            List<Position> positions = new ArrayList<>();
-            all.forEach((topic, number) -> {
-                TopicPartition key = new TopicPartition(topic, number);
-                positions.add(new Position(topic, number, optional(committed.get(key)), optional(ends.get(key))));
-            });
-            return new Reading(positions, failures.stream().findFirst());
-        });
-    }
-
-    private static OptionalLong optional(@Nullable Long offset) {
-        return offset == null ? OptionalLong.empty() : OptionalLong.of(offset);
+                .thenApply(committed -> GroupOffsets.of(committed, assigned))
+                .thenCompose(group ->
+                        GroupOffsets.Ends.read(calls, group.partitions()).thenApply(group::with));
     }
 
     private CompletableFuture<Map<TopicPartition, Long>> committed(Node coordinator, String groupId) {
@@ -87,7 +54,7 @@ public final class GroupOffsetReader implements BrokerOffsets {
                 .thenApply(response -> offsetsOf(response.group(groupId)));
     }
 
-    private static Map<TopicPartition, Long> offsetsOf(OffsetFetchResponseGroup group) {
+    static Map<TopicPartition, Long> offsetsOf(OffsetFetchResponseGroup group) {
         requireNoError(group.errorCode());
         Map<TopicPartition, Long> committed = new HashMap<>();
         group.topics()

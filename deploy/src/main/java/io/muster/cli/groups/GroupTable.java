@@ -1,0 +1,89 @@
+package io.muster.cli.groups;
+
+import io.muster.cli.client.Table;
+import io.muster.core.value.Durations;
+import io.muster.rpc.proto.AdminWire.Finding;
+import io.muster.rpc.proto.AdminWire.GroupHealth;
+import io.muster.rpc.proto.AdminWire.GroupListing;
+import io.muster.rpc.proto.AdminWire.GroupType;
+import io.muster.rpc.proto.AdminWire.MigrationCheck.Verdict;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The text of {@code muster groups list}: a row for each group, and a sentence for the first that need one. */
+final class GroupTable {
+    private static final int MAX_SENTENCES = 10;
+    private static final String NL = System.lineSeparator();
+
+    private GroupTable() {}
+
+    static String of(List<GroupListing> groups) {
+        Table table =
+                new Table("GROUP", "TYPE", "STATE", "EPOCH", "MEMBERS", "LAG", "BEHIND", "LAST REBALANCE", "HEALTH");
+        for (GroupListing group : groups) {
+            GroupHealth health = group.getHealth();
+            table.row(
+                    group.getGroupId(),
+                    GroupText.type(group.getType()),
+                    GroupText.state(group.getState()),
+                    group.getType() == GroupType.GROUP_TYPE_CLASSIC ? "-" : group.getGroupEpoch(),
+                    group.getMembers(),
+                    health.hasLag() ? (health.getLagTrouble().isEmpty() ? "" : ">") + health.getLag() : "-",
+                    health.hasLagMillis() ? behind(health.getLagMillis(), health.getLagMillisIsLowerBound()) : "-",
+                    health.hasLastRebalance()
+                            ? RefusalOutput.toSeconds(health.getLastRebalance().getStartedAtMillis())
+                            : "-",
+                    health(group) + migration(group));
+        }
+        List<String> sentences = groups.stream().flatMap(GroupTable::sentences).toList();
+        String shown = sentences.stream()
+                .limit(MAX_SENTENCES)
+                .map(sentence -> NL + NL + ExplainOutput.wrap("", sentence))
+                .collect(Collectors.joining());
+        return table
+                + shown
+                + (sentences.size() > MAX_SENTENCES
+                        ? NL + NL + "For the other " + (sentences.size() - MAX_SENTENCES)
+                                + ", see muster groups explain GROUP."
+                        : "");
+    }
+
+    /** Samples lie seconds apart, so fractions would say more than is known. */
+    static String behind(long millis, boolean isLowerBound) {
+        long wholeMillis = millis / 1_000 * 1_000;
+        return (isLowerBound ? ">" : "") + (wholeMillis <= 0 ? "0 s" : Durations.text(wholeMillis));
+    }
+
+    static String severity(Finding finding) {
+        return finding.getSeverity().name().replace("SEVERITY_", "").toLowerCase(Locale.ROOT);
+    }
+
+    private static String health(GroupListing group) {
+        GroupHealth health = group.getHealth();
+        if (health.hasWorst()) {
+            return severity(health.getWorst()) + ": " + health.getWorst().getKind();
+        }
+        if (!group.hasHealth()) {
+            return "not sampled";
+        }
+        return health.getLagTrouble().isEmpty() ? "ok" : "lag unknown";
+    }
+
+    private static String migration(GroupListing group) {
+        return switch (group.getMigration().getVerdict()) {
+            case VERDICT_READY -> ", can migrate";
+            case VERDICT_BLOCKED -> ", cannot migrate";
+            case VERDICT_UNKNOWN, VERDICT_UNSPECIFIED, UNRECOGNIZED -> "";
+        };
+    }
+
+    private static Stream<String> sentences(GroupListing group) {
+        String obstacle = group.getMigration().getVerdict() == Verdict.VERDICT_BLOCKED
+                ? group.getMigration().getText()
+                : "";
+        String text = (group.getHealth().getWorst().getText() + " " + obstacle).strip();
+        return text.isEmpty() ? Stream.empty() : Stream.of(group.getGroupId() + ": " + text);
+    }
+}

@@ -1,0 +1,50 @@
+package io.muster.cli.groups;
+
+import io.muster.cli.client.Json;
+import io.muster.rpc.proto.AdminWire.Finding;
+import io.muster.rpc.proto.AdminWire.GroupHealth;
+import io.muster.rpc.proto.AdminWire.MigrationCheck;
+import io.muster.rpc.proto.AdminWire.Rebalance;
+
+/** A group's last sample as JSON, for programs. */
+final class HealthJson {
+    private HealthJson() {}
+
+    static Json of(GroupHealth health) {
+        return new Json()
+                .put("sampledAt", Json.time(health.getSampledAtMillis()))
+                .put("lag", health.hasLag() ? health.getLag() : null)
+                .put("lagMillis", health.hasLagMillis() ? health.getLagMillis() : null)
+                .put("lagMillisIsLowerBound", health.getLagMillisIsLowerBound())
+                .put("lagTrouble", health.getLagTrouble())
+                .put("worst", health.hasWorst() ? of(health.getWorst()) : null)
+                .put("kinds", health.getKindsList())
+                .put("stuck", health.getStuck())
+                .put("flapping", health.getFlapping())
+                .put("readsNothing", health.getReadsNothing())
+                .put("stuckPartitions", health.getStuckPartitions())
+                .put("lastRebalance", health.hasLastRebalance() ? of(health.getLastRebalance()) : null)
+                .put("rebalancesLastHour", health.getRebalancesLastHour());
+    }
+
+    static Json of(MigrationCheck check) {
+        return new Json()
+                .put("verdict", check.getVerdict().name().replace("VERDICT_", ""))
+                .put("text", check.getText());
+    }
+
+    private static Json of(Finding finding) {
+        return new Json()
+                .put("kind", finding.getKind())
+                .put("severity", GroupTable.severity(finding))
+                .put("text", finding.getText());
+    }
+
+    private static Json of(Rebalance rebalance) {
+        return new Json()
+                .put("startedAt", Json.time(rebalance.getStartedAtMillis()))
+                .put("reason", rebalance.getReason())
+                .put("outcome", rebalance.getOutcome().name().replace("OUTCOME_", ""))
+                .put("durationMillis", rebalance.hasDurationMillis() ? rebalance.getDurationMillis() : null);
+    }
+}

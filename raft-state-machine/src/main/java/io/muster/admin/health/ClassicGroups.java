@@ -1,0 +1,148 @@
+package io.muster.admin.health;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.muster.core.GroupSnapshot;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.ObservedGroup;
+import io.muster.core.migration.ClassicConversion;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.value.GroupState;
+import io.muster.core.value.MigrationPolicy;
+import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.GroupDetails;
+import io.muster.rpc.proto.AdminWire.MigrationCheck;
+import io.muster.rpc.proto.AdminWire.MigrationCheck.Verdict;
+import io.muster.runtime.port.UpstreamClaims;
+import io.muster.session.BrokerClassicGroups;
+import io.muster.session.BrokerClassicGroups.Description;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the live classic groups whose members use a gateway, and checks whether they could migrate. It asks what the first reading of a
+ * real upgrade asks, and changes nothing. Thread-safe.
+ *
+ * @param brokers empty if this node knows none
+ * @param thread takes the work off the threads of gateways and brokers
+ */
+public record ClassicGroups(Optional<BrokerClassicGroups> brokers, UpstreamClaims gateways, Executor thread) {
+    private static final ClaimOperation.AskGateways QUESTION = new ClaimOperation.AskGateways("", false);
+
+    /** The ids that {@link #find} may find, and others. Never fails. */
+    CompletableFuture<List<String>> candidates() {
+        return brokers.map(BrokerClassicGroups::listLive).orElseGet(() -> completedFuture(List.of()));
+    }
+
+    /**
+     * Empty unless a gateway has seen one of the members that the broker lists. Fails if the broker does not describe such a group.
+     *
+     * @param absent the leader's snapshot of a group that Muster does not have
+     */
+    public CompletableFuture<Optional<GroupDetails>> find(GroupSnapshot absent) {
+        // A gateway of an older level would not understand the question.
+        if (brokers.isEmpty() || absent.context().featureLevel() < FeatureLevel.CLASSIC_MEMBERS) {
+            return completedFuture(Optional.empty());
+        }
+        String groupId = absent.group().id();
+        CompletableFuture<ClaimOutcome> answer = new CompletableFuture<>();
+        gateways.start(groupId, QUESTION, answer::complete);
+        return answer.thenCompose(outcome -> {
+            if (!(outcome instanceof ClaimOutcome.Observed seen)
+                    || seen.group().members().isEmpty()) {
+                return completedFuture(Optional.empty());
+            }
+            return brokers.orElseThrow()
+                    .describe(groupId)
+                    .thenApplyAsync(described -> details(absent, described, seen.group()), thread);
+        });
+    }
+
+    private static Optional<GroupDetails> details(GroupSnapshot absent, Description described, ObservedGroup seen) {
+        Set<String> seenIds =
+                seen.members().stream().map(ObservedGroup.Member::memberId).collect(Collectors.toSet());
+        if (described.members().stream().noneMatch(member -> seenIds.contains(member.memberId()))) {
+            return Optional.empty();
+        }
+        boolean stable = described.state() == ClassicConversion.State.STABLE;
+        return Optional.of(GroupDetails.newBuilder()
+                .setGroupId(absent.group().id())
+                .setType(AdminWire.GroupType.GROUP_TYPE_CLASSIC)
+                .setState((stable ? GroupState.STABLE : GroupState.RECONCILING).name())
+                .setAssignor(described.assignor())
+                .setObservedAtMillis(absent.context().wallMillis())
+                .setClaim(GroupDetails.Claim.newBuilder()
+                        .setState(GroupDetails.Claim.State.STATE_NONE)
+                        .setSummary("The brokers coordinate this group; Muster only passes its requests on."))
+                .addAllMembers(
+                        described.members().stream().map(ClassicGroups::member).toList())
+                .setMigration(described.streams() ? ofStreams(absent) : ofConsumers(absent, described, seen))
+                .build());
+    }
+
+    private static GroupDetails.Member member(ClassicConversion.Listed listed) {
+        GroupDetails.Assignment.Builder assignment = GroupDetails.Assignment.newBuilder();
+        Optional.ofNullable(listed.assigned())
+                .ifPresent(assigned -> assigned.byKey()
+                        .forEach((topic, numbers) -> assignment
+                                .addPartitionsBuilder()
+                                .setTopic(topic)
+                                .addAllPartitions(numbers)));
+        GroupDetails.Member.Builder member = GroupDetails.Member.newBuilder()
+                .setMemberId(listed.memberId())
+                .setClientId(listed.client().clientId())
+                .setClientHost(listed.client().clientHost())
+                .setClassic(true)
+                .addAllSubscribedTopicNames(listed.subscription().topics())
+                .setCurrent(assignment)
+                .setTarget(assignment);
+        Optional.ofNullable(listed.instanceId()).ifPresent(member::setInstanceId);
+        Optional.ofNullable(listed.subscription().rackId()).ifPresent(member::setRackId);
+        return member.build();
+    }
+
+    private static MigrationCheck ofStreams(GroupSnapshot absent) {
+        return absent.context().featureLevel() < FeatureLevel.WAITING_INSTANCES
+                ? check(
+                        Verdict.VERDICT_BLOCKED,
+                        "It cannot migrate while it runs before the feature level is " + FeatureLevel.WAITING_INSTANCES
+                                + ".")
+                : check(
+                        Verdict.VERDICT_READY,
+                        "It can migrate, if its release has the streams protocol: restart the instances one by one with group.protocol=streams.");
+    }
+
+    private static MigrationCheck ofConsumers(GroupSnapshot absent, Description described, ObservedGroup seen) {
+        MigrationPolicy policy =
+                GroupConfigs.migrationPolicy(absent.group(), absent.context().config());
+        if (!policy.allowsUpgrade()) {
+            return check(
+                    Verdict.VERDICT_BLOCKED,
+                    "It cannot migrate while it runs, because its migration policy is " + policy.configValue() + ".");
+        }
+        int maxSize = absent.context().config().consumer().maxSize();
+        ClaimOutcome outcome = ClassicConversion.decide(
+                        described.state(), described.members(), new ClaimOperation.ReadMembers(QUESTION, seen, maxSize))
+                .outcome();
+        if (outcome instanceof ClaimOutcome.OwnedElsewhere refusal) {
+            return check(Verdict.VERDICT_BLOCKED, "It cannot migrate while it runs, because " + refusal.detail());
+        }
+        if (outcome instanceof ClaimOutcome.Unavailable unclear) {
+            return check(
+                    Verdict.VERDICT_UNKNOWN, "Whether it can migrate is not known, because " + unclear.detail() + ".");
+        }
+        return check(
+                Verdict.VERDICT_READY,
+                "It can migrate, if its clients have the consumer protocol: restart them one by one with group.protocol=consumer.");
+    }
+
+    private static MigrationCheck check(Verdict verdict, String text) {
+        return MigrationCheck.newBuilder().setVerdict(verdict).setText(text).build();
+    }
+}

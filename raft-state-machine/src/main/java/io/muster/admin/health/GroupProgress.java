@@ -1,0 +1,116 @@
+package io.muster.admin.health;
+
+import io.muster.rpc.proto.AdminWire.GroupDetails;
+import io.muster.rpc.proto.AdminWire.GroupLagResponse;
+import io.muster.rpc.proto.AdminWire.PartitionLag;
+import io.muster.session.BrokerOffsets.Position;
+import io.muster.session.BrokerOffsets.Reading;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The past of one group's lag: its totals, and its way through each partition. Thread-safe. */
+final class GroupProgress {
+    private static final int MAX_TOTALS = 48;
+    private static final long KEPT_MILLIS = Duration.ofDays(1).toMillis();
+
+    private final long stuckAfterMillis;
+    private final ThinnedSeries totals = new ThinnedSeries(2, MAX_TOTALS);
+
+    /** The partitions of the last reading. Its positions would be as large again, so only what may be drained is kept of them. */
+    private Map<String, Map<Integer, PartitionProgress>> partitions = Map.of();
+
+    private List<Position> mayBeDrained = List.of();
+
+    GroupProgress(long stuckAfterMillis) {
+        this.stuckAfterMillis = stuckAfterMillis;
+    }
+
+    /** A reading by itself, without what only the past shows. */
+    static GroupLagResponse.Builder withoutPast(Reading reading, PartitionOwners owners, long nowMillis) {
+        GroupLagResponse.Builder response = GroupLagResponse.newBuilder()
+                .setSampledAtMillis(nowMillis)
+                .setTrouble(reading.warning().orElse(""));
+        for (Position position : reading.partitions()) {
+            GroupDetails.Member owner = owners.of(position.topic(), position.partition());
+            PartitionLag.Builder lag = response.addPartitionsBuilder()
+                    .setTopic(position.topic())
+                    .setPartition(position.partition())
+                    .setMemberId(owner.getMemberId())
+                    .setClientId(owner.getClientId());
+            position.committed().ifPresent(lag::setCommittedOffset);
+            position.end().ifPresent(lag::setEndOffset);
+            if (lag.hasCommittedOffset() && lag.hasEndOffset()) {
+                lag.setLag(Math.max(0, lag.getEndOffset() - lag.getCommittedOffset()));
+                response.setTotalLag(response.getTotalLag() + lag.getLag());
+            }
+        }
+        return response;
+    }
+
+    synchronized GroupLagResponse add(Reading reading, PartitionOwners owners, long nowMillis) {
+        GroupLagResponse.Builder response = withoutPast(reading, owners, nowMillis);
+        // Some applications keep their offsets elsewhere.
+        boolean commits =
+                reading.partitions().stream().anyMatch(each -> each.committed().isPresent());
+        Map<String, Map<Integer, PartitionProgress>> next = new HashMap<>();
+        mayBeDrained = new ArrayList<>();
+        for (int i = 0; i < reading.partitions().size(); i++) {
+            Position position = reading.partitions().get(i);
+            PartitionLag.Builder lag = response.getPartitionsBuilder(i);
+            PartitionProgress progress = find(position).orElseGet(PartitionProgress::new);
+            next.computeIfAbsent(position.topic(), unused -> new HashMap<>()).put(position.partition(), progress);
+            progress.onSample(position, !lag.getMemberId().isEmpty(), nowMillis);
+            if (lag.hasEndOffset()) {
+                progress.describe(lag, nowMillis);
+                lag.setStuck(commits && progress.isStalledFor(stuckAfterMillis, nowMillis));
+                if (progress.mayBeDrained() && progress.isStalledFor(stuckAfterMillis / 4, nowMillis)) {
+                    mayBeDrained.add(position);
+                }
+            }
+        }
+        partitions = next;
+        return withTotals(response).build();
+    }
+
+    /** The partitions of the last reading that will be called stuck, though only transaction markers may wait in them. */
+    synchronized List<Position> mayBeDrained() {
+        return List.copyOf(mayBeDrained);
+    }
+
+    synchronized void onChecked(Position position, boolean drained) {
+        find(position).ifPresent(progress -> progress.onChecked(position, drained));
+    }
+
+    private Optional<PartitionProgress> find(Position position) {
+        return Optional.ofNullable(
+                partitions.getOrDefault(position.topic(), Map.of()).get(position.partition()));
+    }
+
+    /** A total that lacks some partitions would look like a recovery, so it stays out of the past. */
+    private GroupLagResponse.Builder withTotals(GroupLagResponse.Builder response) {
+        for (PartitionLag.Builder lag : response.getPartitionsBuilderList()) {
+            if (lag.hasLagMillis()) {
+                response.setLagMillis(Math.max(response.getLagMillis(), lag.getLagMillis()))
+                        .setLagMillisIsLowerBound(
+                                response.getLagMillisIsLowerBound() || lag.getLagMillisIsLowerBound());
+            }
+        }
+        if (response.hasLagMillis() && response.getTrouble().isEmpty()) {
+            totals.add(response.getSampledAtMillis(), response.getTotalLag(), response.getLagMillis());
+        }
+        while (totals.size() > 0 && totals.timeAt(0) < response.getSampledAtMillis() - KEPT_MILLIS) {
+            totals.remove(0);
+        }
+        for (int i = 0; i < totals.size(); i++) {
+            response.addPastBuilder()
+                    .setAtMillis(totals.timeAt(i))
+                    .setLag(totals.valueAt(i, 0))
+                    .setLagMillis(totals.valueAt(i, 1));
+        }
+        return response;
+    }
+}

@@ -1,0 +1,172 @@
+package io.muster.admin.health;
+
+import io.muster.admin.explain.ClassicExplanations;
+import io.muster.admin.explain.Explanations;
+import io.muster.admin.explain.Symptoms;
+import io.muster.admin.explain.TopologyReport;
+import io.muster.admin.health.SampledGroups.Sample;
+import io.muster.core.GroupSnapshot;
+import io.muster.core.limit.ClientText;
+import io.muster.core.streams.TopologyOverview;
+import io.muster.rpc.proto.AdminWire.Finding;
+import io.muster.rpc.proto.AdminWire.GroupDetails;
+import io.muster.rpc.proto.AdminWire.GroupExplanation;
+import io.muster.rpc.proto.AdminWire.GroupHealth;
+import io.muster.rpc.proto.AdminWire.GroupLagResponse;
+import io.muster.rpc.proto.AdminWire.GroupListing;
+import io.muster.rpc.proto.AdminWire.PartitionLag;
+import io.muster.rpc.proto.AdminWire.Rebalance;
+import io.muster.rpc.proto.AdminWire.Refusal;
+import io.muster.rpc.proto.AdminWire.TopologyVersion;
+import io.muster.runtime.query.GroupObservation;
+import io.muster.runtime.query.LeaderSnapshot;
+import io.muster.session.ShardLeadership;
+import io.muster.wire.AdminGroupCodec;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A group in the middle of a sample: all is known of it but its offsets and refusals.
+ *
+ * @param listing without health
+ * @param term of the leadership in which it was read
+ */
+record GroupReading(GroupListing listing, long term, PartitionOwners owners, GroupExplanation explanation) {
+    private static final int MAX_TEXT_LENGTH = 300;
+    private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
+
+    /** The group must exist. Costs O(members + partitions). */
+    static GroupReading ofOwned(LeaderSnapshot leader, ShardLeadership leadership) {
+        GroupSnapshot snapshot = leader.snapshot();
+        GroupDetails group = AdminGroupCodec.encode(new GroupObservation(
+                        snapshot.inspect().orElseThrow(), leader.claim(), Map.of(), leader.atMillis()))
+                .build();
+        return of(group, versions(group, snapshot), Explanations.of(leader), leadership);
+    }
+
+    static GroupReading ofClassic(GroupDetails group, ShardLeadership leadership) {
+        GroupExplanation unknown = GroupExplanation.newBuilder()
+                .setGroupId(group.getGroupId())
+                .setObservedAtMillis(group.getObservedAtMillis())
+                .build();
+        return of(group, List.of(), ClassicExplanations.of(unknown, group), leadership);
+    }
+
+    private static GroupReading of(
+            GroupDetails group,
+            List<TopologyVersion> versions,
+            GroupExplanation explanation,
+            ShardLeadership leadership) {
+        GroupListing.Builder listing = GroupListing.newBuilder()
+                .setGroupId(group.getGroupId())
+                .setType(group.getType())
+                .setState(group.getState())
+                .setGroupEpoch(group.getGroupEpoch())
+                .setMembers(group.getMembersCount())
+                .setShard(leadership.shard());
+        if (group.hasMigration()) {
+            listing.setMigration(group.getMigration());
+        }
+        return new GroupReading(listing.build(), leadership.term(), new PartitionOwners(group, versions), explanation);
+    }
+
+    private static List<TopologyVersion> versions(GroupDetails group, GroupSnapshot snapshot) {
+        if (!PartitionOwners.needVersions(group)) {
+            return List.of();
+        }
+        TopologyOverview overview = TopologyOverview.of(
+                        snapshot.group(), snapshot.context().config())
+                .orElseThrow();
+        return new TopologyReport(snapshot, overview)
+                .comparing(group.getTopologyEpoch(), group.getTopologyEpoch())
+                .getVersionsList();
+    }
+
+    String groupId() {
+        return listing.getGroupId();
+    }
+
+    /**
+     * @param lag without partitions, and with the reason as its trouble, if the offsets could not be read
+     * @param previous the group's last sample in this leadership
+     */
+    Sample complete(GroupLagResponse lag, List<Refusal> refusals, Optional<Sample> previous) {
+        GroupHealth.Builder health = GroupHealth.newBuilder().setSampledAtMillis(lag.getSampledAtMillis());
+        addLag(health, lag);
+        addFindings(health, Explanations.withLag(Explanations.withRefusals(explanation, refusals), lag));
+        addRebalances(health);
+        List<Rebalance> ended = explanation.getRebalancesList().stream()
+                .filter(each -> each.getOutcome() != Rebalance.Outcome.OUTCOME_UNDER_WAY)
+                .toList();
+        previous.ifPresent(before -> countEnded(health, ended, before));
+        long countedSequence = ended.stream()
+                .mapToLong(GroupReading::lastSequence)
+                .reduce(previous.map(Sample::countedSequence).orElse(-1L), Math::max);
+        return new Sample(listing.toBuilder().setHealth(health).build(), term, countedSequence);
+    }
+
+    private static void addLag(GroupHealth.Builder health, GroupLagResponse lag) {
+        health.setLagTrouble(ClientText.truncate(lag.getTrouble(), MAX_TEXT_LENGTH));
+        if (lag.getPartitionsList().stream().anyMatch(PartitionLag::hasLag)) {
+            health.setLag(lag.getTotalLag());
+        }
+        if (lag.hasLagMillis()) {
+            health.setLagMillis(lag.getLagMillis()).setLagMillisIsLowerBound(lag.getLagMillisIsLowerBound());
+        } else if (health.hasLag() && lag.getTrouble().isEmpty()) {
+            health.setLagTrouble("the leader's heap has no room for its past, so stuck partitions go unnoticed");
+        }
+    }
+
+    private static void addFindings(GroupHealth.Builder health, GroupExplanation explained) {
+        Symptoms symptoms = Symptoms.of(explained);
+        symptoms.worst()
+                .ifPresent(worst -> health.setWorst(worst.toBuilder()
+                        .setText(shortened(worst.getText()))
+                        .clearAdvice()
+                        .clearMemberIds()));
+        health.setStuck(symptoms.stuck())
+                .setFlapping(symptoms.flapping())
+                .setReadsNothing(symptoms.readsNothing())
+                .setStuckPartitions(symptoms.stuckPartitions());
+        Stream.concat(explained.getWaitsList().stream(), explained.getFindingsList().stream())
+                .filter(finding -> finding.getSeverityValue() >= Finding.Severity.SEVERITY_WARNING_VALUE)
+                .sorted(Comparator.comparingInt(Finding::getSeverityValue).reversed())
+                .map(Finding::getKind)
+                .distinct()
+                .forEach(health::addKinds);
+    }
+
+    private static String shortened(String text) {
+        return text.length() <= MAX_TEXT_LENGTH ? text : ClientText.truncate(text, MAX_TEXT_LENGTH) + "...";
+    }
+
+    private void addRebalances(GroupHealth.Builder health) {
+        List<Rebalance> rebalances = explanation.getRebalancesList();
+        if (!rebalances.isEmpty()) {
+            health.setLastRebalance(rebalances.get(rebalances.size() - 1).toBuilder()
+                    .clearCause()
+                    .clearEntries());
+        }
+        health.setRebalancesLastHour((int) rebalances.stream()
+                .filter(each -> each.getStartedAtMillis() >= explanation.getObservedAtMillis() - HOUR_MILLIS)
+                .count());
+    }
+
+    private static void countEnded(GroupHealth.Builder health, List<Rebalance> ended, Sample before) {
+        List<Rebalance> since = ended.stream()
+                .filter(each -> lastSequence(each) > before.countedSequence())
+                .toList();
+        GroupHealth counted = before.listing().getHealth();
+        health.setEndedRebalances(counted.getEndedRebalances() + since.size())
+                .setEndedRebalancesMillis(counted.getEndedRebalancesMillis()
+                        + since.stream().mapToLong(Rebalance::getDurationMillis).sum());
+    }
+
+    private static long lastSequence(Rebalance rebalance) {
+        return rebalance.getEntries(rebalance.getEntriesCount() - 1).getSequence();
+    }
+}

@@ -1,0 +1,279 @@
+package io.muster.admin.health;
+
+import io.muster.cluster.ShardRouter;
+import io.muster.core.GroupSnapshot;
+import io.muster.rpc.proto.AdminWire.GroupListing;
+import io.muster.rpc.proto.AdminWire.GroupType;
+import io.muster.runtime.port.UpstreamClaims;
+import io.muster.runtime.query.GroupQueries;
+import io.muster.runtime.query.LeaderSnapshot;
+import io.muster.session.LocalShards;
+import io.muster.session.RefusalTable;
+import io.muster.session.ShardLeadership;
+import io.muster.support.Futures;
+import io.muster.support.LogThrottle;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Goes through the groups of the shards that this node leads in rounds, one batch per tick (ADR 24). The pace is fixed: more groups make
+ * a round longer, and a slow broker makes batches overlap. Confined to its thread.
+ */
+public final class HealthSampler {
+    static final int BATCHES_PER_INTERVAL = 4;
+    static final int GROUPS_PER_BATCH = 250;
+
+    /** A batch takes no more groups once it has this many partitions. */
+    static final int PARTITIONS_PER_BATCH = 10_000;
+
+    static final int MAX_BATCHES_IN_FLIGHT = 4;
+
+    /** The most groups whose timers a shard's thread copies while a heartbeat waits. */
+    private static final int GROUPS_PER_STEP = 25;
+
+    private static final int MAX_CLASSIC_GROUPS = 10_000;
+    private static final long SHARD_TIMEOUT_MILLIS = 2_000;
+    private static final long BATCH_TIMEOUT_MILLIS = 60_000;
+    private static final Logger LOG = LoggerFactory.getLogger(HealthSampler.class);
+
+    private final SamplerConfig config;
+    private final LocalShards shards;
+    private final IntFunction<GroupQueries> leaders;
+    private final ClassicGroups classicGroups;
+    private final LagHistory history;
+    private final SampledGroups samples;
+    private final Executor thread;
+    private final SampleBatch batches;
+    private final LogThrottle failures = LogThrottle.oncePer(Duration.ofMinutes(1));
+
+    /** What is left of the round. */
+    private final Queue<Step> steps = new ArrayDeque<>();
+
+    /** The ids that the round has, so that none comes twice. */
+    private Set<String> inRound = new HashSet<>();
+
+    private int ticksInRound = BATCHES_PER_INTERVAL;
+    private int inFlight;
+    private boolean listingClassic;
+
+    private record Step(int shard, List<String> groupIds) {}
+
+    /** The groups of one tick. */
+    private static final class Batch {
+        final List<GroupReading> owned = new ArrayList<>();
+        final List<CompletableFuture<Optional<GroupReading>>> classic = new ArrayList<>();
+        int groups;
+        int partitions;
+    }
+
+    /** @param thread runs its tasks one at a time, and is the one that calls {@link #tick} */
+    public HealthSampler(
+            SamplerSetup setup,
+            LocalShards shards,
+            IntFunction<GroupQueries> leaders,
+            UpstreamClaims gateways,
+            RefusalTable refusals,
+            LagHistory history,
+            SampledGroups samples,
+            InstantSource clock,
+            Executor thread) {
+        this.config = setup.config();
+        this.shards = shards;
+        this.leaders = leaders;
+        this.classicGroups = new ClassicGroups(setup.classicGroups(), gateways, thread);
+        this.history = history;
+        this.samples = samples;
+        this.thread = thread;
+        this.batches = new SampleBatch(setup.offsets(), history, samples, refusals, clock, thread, this::onFailure);
+    }
+
+    /** The pause between two calls of {@link #tick}. */
+    public long tickMillis() {
+        return config.interval().toMillis() / BATCHES_PER_INTERVAL;
+    }
+
+    /** Begins the next batch, if one is due. Waits for shards, but for no broker. */
+    public void tick() {
+        ticksInRound++;
+        if (steps.isEmpty() && ticksInRound >= BATCHES_PER_INTERVAL) {
+            beginRound();
+        }
+        if (steps.isEmpty() || inFlight == MAX_BATCHES_IN_FLIGHT) {
+            return;
+        }
+        Batch batch = new Batch();
+        while (!steps.isEmpty()
+                && batch.groups + steps.element().groupIds().size() <= GROUPS_PER_BATCH
+                && batch.partitions < PARTITIONS_PER_BATCH) {
+            read(steps.remove(), batch);
+        }
+        send(batch);
+    }
+
+    /** With the sampler off, this only forgets the past of what operators have asked for and is gone. */
+    private void beginRound() {
+        ticksInRound = 0;
+        inRound = new HashSet<>();
+        IntStream.range(0, shards.count())
+                .filter(this::leads)
+                .forEach(shard -> enqueue(shard, leaders.apply(shard).groupIds()));
+        // A broker that fails to list its groups must not make them vanish.
+        enqueueByShard(knownClassicIds());
+        samples.retain(inRound);
+        history.retain(inRound);
+        if (!config.enabled()) {
+            steps.clear();
+        } else if (!listingClassic && IntStream.range(0, shards.count()).anyMatch(this::leads)) {
+            listClassic();
+        }
+    }
+
+    private void listClassic() {
+        CompletableFuture<List<String>> listed = classicGroups.candidates();
+        listingClassic = true;
+        var unused = listed.whenCompleteAsync(
+                (groupIds, failure) -> {
+                    listingClassic = false;
+                    if (failure == null && knownClassicIds().size() < MAX_CLASSIC_GROUPS) {
+                        enqueueByShard(groupIds);
+                    }
+                },
+                thread);
+    }
+
+    private List<String> knownClassicIds() {
+        return samples.all().stream()
+                .filter(group -> group.getType() == GroupType.GROUP_TYPE_CLASSIC)
+                .map(GroupListing::getGroupId)
+                .toList();
+    }
+
+    private boolean leads(int shard) {
+        return shards.leadership(shard).here();
+    }
+
+    private void enqueueByShard(List<String> groupIds) {
+        ShardRouter router = new ShardRouter(shards.count());
+        groupIds.stream().collect(Collectors.groupingBy(router::shardOf)).forEach((shard, some) -> {
+            if (leads(shard)) {
+                enqueue(shard, some);
+            }
+        });
+    }
+
+    private void enqueue(int shard, List<String> groupIds) {
+        List<String> added = new ArrayList<>();
+        for (String groupId : groupIds) {
+            if (inRound.add(groupId)) {
+                added.add(groupId);
+            }
+        }
+        for (int from = 0; from < added.size(); from += GROUPS_PER_STEP) {
+            steps.add(new Step(shard, added.subList(from, Math.min(added.size(), from + GROUPS_PER_STEP))));
+        }
+    }
+
+    private void read(Step step, Batch batch) {
+        ShardLeadership leadership = shards.leadership(step.shard());
+        List<Supplier<Optional<LeaderSnapshot>>> snapshots = peek(step);
+        if (snapshots.isEmpty()) {
+            // A stuck shard must not cost the others a timeout per step.
+            steps.removeIf(other -> other.shard() == step.shard());
+        }
+        batch.groups += snapshots.size();
+        for (int i = 0; i < snapshots.size(); i++) {
+            try {
+                snapshots.get(i).get().ifPresent(snapshot -> add(snapshot, leadership, batch));
+            } catch (RuntimeException | StackOverflowError e) {
+                onFailure(step.groupIds().get(i), e);
+            }
+        }
+    }
+
+    private List<Supplier<Optional<LeaderSnapshot>>> peek(Step step) {
+        try {
+            return leaders.apply(step.shard()).peek(step.groupIds()).get(SHARD_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return List.of();
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.atDebug().addKeyValue("shard", step.shard()).setCause(e).log("a shard is left out of a round");
+            return List.of();
+        }
+    }
+
+    private void add(LeaderSnapshot leader, ShardLeadership leadership, Batch batch) {
+        GroupSnapshot snapshot = leader.snapshot();
+        int lastRead = history.partitionsOf(snapshot.group().id());
+        if (snapshot.group().exists()) {
+            GroupReading group = GroupReading.ofOwned(leader, leadership);
+            batch.owned.add(group);
+            batch.partitions += Math.max(lastRead, group.owners().size());
+        } else {
+            batch.classic.add(readClassic(snapshot, leadership));
+            batch.partitions += lastRead;
+        }
+    }
+
+    /** A group that its broker does not describe keeps its last sample, whose time shows its age. */
+    private CompletableFuture<Optional<GroupReading>> readClassic(GroupSnapshot absent, ShardLeadership leadership) {
+        String groupId = absent.group().id();
+        return classicGroups
+                .find(absent)
+                .thenApplyAsync(
+                        found -> {
+                            if (found.isEmpty()) {
+                                samples.remove(groupId);
+                            }
+                            return found.map(group -> GroupReading.ofClassic(group, leadership));
+                        },
+                        thread)
+                .exceptionally(failure -> {
+                    LOG.atDebug()
+                            .addKeyValue("groupId", groupId)
+                            .setCause(failure)
+                            .log("a classic group cannot be described");
+                    return Optional.empty();
+                });
+    }
+
+    /** Muster's own groups do not wait until the gateways and brokers have described the classic ones. */
+    private void send(Batch batch) {
+        CompletableFuture<?> owned = batches.complete(batch.owned);
+        CompletableFuture<?> classic = Futures.all(batch.classic)
+                .thenApply(found -> found.stream().flatMap(Optional::stream).toList())
+                .thenComposeAsync(batches::complete, thread);
+        inFlight++;
+        var unused = CompletableFuture.allOf(owned, classic)
+                .orTimeout(BATCH_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                .whenCompleteAsync((done, failure) -> inFlight--, thread);
+    }
+
+    private void onFailure(String groupId, Throwable failure) {
+        // A node that stops closes its stores under the sampler.
+        boolean leads = leads(new ShardRouter(shards.count()).shardOf(groupId));
+        (leads ? failures.at(LOG, Level.WARN) : LOG.atDebug())
+                .addKeyValue("groupId", groupId)
+                .setCause(failure)
+                .log("a group cannot be sampled");
+    }
+}

@@ -1,0 +1,80 @@
+package io.muster.admin.health;
+
+import io.muster.core.collection.Partitions;
+import io.muster.rpc.proto.AdminWire.GroupDetails;
+import io.muster.rpc.proto.AdminWire.TopologyVersion;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Which member reads which partition. A partition that is only in a target assignment has the default member, whose ids are empty. */
+public final class PartitionOwners {
+    private static final GroupDetails.Member NOBODY = GroupDetails.Member.getDefaultInstance();
+
+    private final Map<String, Map<Integer, GroupDetails.Member>> byTopic = new HashMap<>();
+
+    /** @param versions of the topology; may be empty unless {@link #needVersions} */
+    public PartitionOwners(GroupDetails group, List<TopologyVersion> versions) {
+        Map<String, List<String>> current = group.getSubtopologiesList().stream()
+                .collect(Collectors.toMap(
+                        GroupDetails.Subtopology::getSubtopologyId, GroupDetails.Subtopology::getSourceTopicsList));
+        Map<Integer, Map<String, List<String>>> stale = versions.stream()
+                .filter(version -> version.getVersion() != group.getTopologyEpoch())
+                .collect(Collectors.toMap(TopologyVersion::getVersion, PartitionOwners::sources));
+        Function<GroupDetails.Member, Map<String, List<String>>> sources =
+                member -> stale.getOrDefault(member.getTopologyEpoch(), current);
+        group.getMembersList().forEach(member -> add(member.getTarget(), sources.apply(member), NOBODY));
+        group.getMembersList().forEach(member -> add(member.getCurrent(), sources.apply(member), member));
+    }
+
+    /** Whether a roll is under way, in which a task id may mean other topics to a stale member. */
+    public static boolean needVersions(GroupDetails group) {
+        return group.hasTopologyEpoch()
+                && group.getMembersList().stream()
+                        .anyMatch(member -> member.getTopologyEpoch() != group.getTopologyEpoch());
+    }
+
+    /** All partitions of the current and target assignments. */
+    public Partitions<String> partitions() {
+        Map<String, Set<Integer>> assigned = new HashMap<>();
+        byTopic.forEach((topic, byNumber) -> assigned.put(topic, byNumber.keySet()));
+        return Partitions.copyOf(assigned);
+    }
+
+    int size() {
+        return byTopic.values().stream().mapToInt(Map::size).sum();
+    }
+
+    GroupDetails.Member of(String topic, int partition) {
+        return byTopic.getOrDefault(topic, Map.of()).getOrDefault(partition, NOBODY);
+    }
+
+    private static Map<String, List<String>> sources(TopologyVersion version) {
+        return version.getSubtopologiesList().stream()
+                .collect(Collectors.toMap(
+                        TopologyVersion.Subtopology::getSubtopologyId,
+                        each -> Stream.concat(
+                                        each.getSourceTopicsList().stream(),
+                                        each.getRepartitionSourceTopicsList().stream())
+                                .toList()));
+    }
+
+    private void add(GroupDetails.Assignment assignment, Map<String, List<String>> sources, GroupDetails.Member owner) {
+        for (GroupDetails.Partitions some : assignment.getPartitionsList()) {
+            add(some.getTopic(), some.getPartitionsList(), owner);
+        }
+        for (GroupDetails.Tasks tasks : assignment.getActiveList()) {
+            sources.getOrDefault(tasks.getSubtopologyId(), List.of())
+                    .forEach(topic -> add(topic, tasks.getPartitionsList(), owner));
+        }
+    }
+
+    private void add(String topic, List<Integer> numbers, GroupDetails.Member owner) {
+        numbers.forEach(number ->
+                byTopic.computeIfAbsent(topic, unused -> new HashMap<>()).put(number, owner));
+    }
+}

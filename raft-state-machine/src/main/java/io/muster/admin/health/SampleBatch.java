@@ -1,0 +1,111 @@
+package io.muster.admin.health;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.muster.core.collection.Partitions;
+import io.muster.rpc.proto.AdminWire.GroupLagResponse;
+import io.muster.rpc.proto.AdminWire.Refusal;
+import io.muster.session.BatchedOffsets;
+import io.muster.session.BrokerOffsets.Position;
+import io.muster.session.BrokerOffsets.Reading;
+import io.muster.session.RefusalTable;
+import io.muster.session.RefusalTally;
+import io.muster.support.Futures;
+import io.muster.wire.RefusalCodec;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+
+/**
+ * Completes the samples of some groups with their offsets and refusals, and stores them.
+ *
+ * @param offsets empty if this node knows no brokers
+ * @param thread the sampler's
+ * @param failed gets the id of a group whose sample has thrown
+ */
+record SampleBatch(
+        Optional<BatchedOffsets> offsets,
+        LagHistory history,
+        SampledGroups samples,
+        RefusalTable refusals,
+        InstantSource clock,
+        Executor thread,
+        BiConsumer<String, Throwable> failed) {
+    private static final int MAX_DRAIN_CHECKS = 250;
+
+    /** Completes when every group is stored, and the brokers have no request of this batch left. */
+    CompletableFuture<?> complete(List<GroupReading> groups) {
+        Map<String, Partitions<String>> assigned = new HashMap<>();
+        groups.forEach(group -> assigned.put(group.groupId(), group.owners().partitions()));
+        Map<String, List<RefusalTally>> refused = refusals.ofGroups(assigned.keySet(), clock.millis());
+        Map<String, CompletableFuture<Reading>> readings =
+                offsets.map(brokers -> brokers.readAll(assigned)).orElse(Map.of());
+        return Futures.all(groups.stream()
+                        .map(group -> complete(
+                                group,
+                                Objects.requireNonNullElseGet(readings.get(group.groupId()), SampleBatch::noBrokers),
+                                refused.getOrDefault(group.groupId(), List.of())))
+                        .toList())
+                .thenComposeAsync(this::checkDrained, thread);
+    }
+
+    private static CompletableFuture<Reading> noBrokers() {
+        return CompletableFuture.failedFuture(
+                new IllegalStateException("the group's leader knows no brokers; set its upstream.bootstrapServers"));
+    }
+
+    private CompletableFuture<String> complete(
+            GroupReading group, CompletableFuture<Reading> reading, List<RefusalTally> refused) {
+        return reading.handleAsync(
+                        (read, failure) ->
+                                failure == null ? history.add(group.groupId(), read, group.owners()) : unknown(failure),
+                        thread)
+                .thenAccept(lag -> store(group, lag, refused))
+                .handle((stored, failure) -> {
+                    if (failure != null) {
+                        failed.accept(group.groupId(), failure);
+                    }
+                    return group.groupId();
+                });
+    }
+
+    private GroupLagResponse unknown(Throwable failure) {
+        return GroupLagResponse.newBuilder()
+                .setSampledAtMillis(clock.millis())
+                .setTrouble("the committed offsets cannot be read: "
+                        + Futures.unwrap(failure).getMessage())
+                .build();
+    }
+
+    private void store(GroupReading group, GroupLagResponse lag, List<RefusalTally> refused) {
+        List<Refusal> described = refused.stream().map(RefusalCodec::describe).toList();
+        samples.put(group.complete(lag, described, samples.find(group.groupId(), group.term())));
+    }
+
+    /** An idle topic of transactions ends with markers that its readers never commit. They must not count as stuck. */
+    private CompletableFuture<?> checkDrained(List<String> groupIds) {
+        Map<Position, List<GroupProgress>> doubtful = new HashMap<>();
+        groupIds.stream()
+                .flatMap(groupId -> history.find(groupId).stream())
+                .forEach(group -> group.mayBeDrained().stream()
+                        .takeWhile(position -> doubtful.size() < MAX_DRAIN_CHECKS)
+                        .forEach(position -> doubtful.computeIfAbsent(position, unused -> new ArrayList<>())
+                                .add(group)));
+        if (doubtful.isEmpty() || offsets.isEmpty()) {
+            return completedFuture(Map.of());
+        }
+        return offsets.get()
+                .areDrained(doubtful.keySet())
+                .thenAcceptAsync(
+                        checked -> checked.forEach((position, drained) -> doubtful.getOrDefault(position, List.of())
+                                .forEach(group -> group.onChecked(position, drained))),
+                        thread);
+    }
+}

@@ -1,0 +1,54 @@
+package io.muster.admin.health;
+
+import io.muster.rpc.proto.AdminWire.GroupListing;
+import io.muster.session.LocalShards;
+import io.muster.session.ShardLeadership;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.IntStream;
+
+/** The last sample of each group. It counts only as long as the leadership in which it was taken. Thread-safe; nothing blocks. */
+public final class SampledGroups {
+    private final LocalShards shards;
+    private final Map<String, Sample> samples = new ConcurrentSkipListMap<>();
+
+    /** @param countedSequence the last history entry whose rebalance is among the listing's ended ones */
+    record Sample(GroupListing listing, long term, long countedSequence) {
+        private boolean isOf(ShardLeadership leadership) {
+            return leadership.here() && leadership.term() == term;
+        }
+    }
+
+    public SampledGroups(LocalShards shards) {
+        this.shards = shards;
+    }
+
+    /** Ordered by id. */
+    public List<GroupListing> all() {
+        List<ShardLeadership> leaderships =
+                IntStream.range(0, shards.count()).mapToObj(shards::leadership).toList();
+        return samples.values().stream()
+                .filter(sample -> sample.isOf(leaderships.get(sample.listing().getShard())))
+                .map(Sample::listing)
+                .toList();
+    }
+
+    Optional<Sample> find(String groupId, long term) {
+        return Optional.ofNullable(samples.get(groupId)).filter(sample -> sample.term() == term);
+    }
+
+    void put(Sample sample) {
+        samples.put(sample.listing().getGroupId(), sample);
+    }
+
+    void remove(String groupId) {
+        samples.remove(groupId);
+    }
+
+    void retain(Set<String> groupIds) {
+        samples.keySet().retainAll(groupIds);
+    }
+}

@@ -1,0 +1,67 @@
+package io.muster.admin.health;
+
+import java.util.Arrays;
+
+/**
+ * A bounded series of points, each a time and some values, oldest first. When it is full, it drops the point that leaves the smallest
+ * gap for its age, so that a few points cover both the last minute and the last day. Not thread-safe.
+ */
+final class ThinnedSeries {
+    private static final long[] NO_POINTS = {};
+
+    private final int width;
+    private final int maxPoints;
+    private long[] points = NO_POINTS;
+
+    /** @param maxPoints 3 or more */
+    ThinnedSeries(int valuesPerPoint, int maxPoints) {
+        this.width = 1 + valuesPerPoint;
+        this.maxPoints = maxPoints;
+    }
+
+    int size() {
+        return points.length / width;
+    }
+
+    long timeAt(int index) {
+        return points[index * width];
+    }
+
+    long valueAt(int index, int column) {
+        return points[index * width + 1 + column];
+    }
+
+    /** Replaces the points that are not older, as after the clock was set back. */
+    void add(long atMillis, long... values) {
+        while (size() > 0 && timeAt(size() - 1) >= atMillis) {
+            remove(size() - 1);
+        }
+        int end = points.length;
+        points = Arrays.copyOf(points, end + width);
+        points[end] = atMillis;
+        System.arraycopy(values, 0, points, end + 1, width - 1);
+        if (size() > maxPoints) {
+            remove(leastMissed(atMillis));
+        }
+    }
+
+    void remove(int index) {
+        long[] rest = Arrays.copyOf(points, points.length - width);
+        System.arraycopy(points, (index + 1) * width, rest, index * width, rest.length - index * width);
+        points = rest;
+    }
+
+    private int leastMissed(long nowMillis) {
+        int least = 1;
+        for (int index = 2; index < size() - 1; index++) {
+            if (gapForAge(index, nowMillis) < gapForAge(least, nowMillis)) {
+                least = index;
+            }
+        }
+        return least;
+    }
+
+    private double gapForAge(int index, long nowMillis) {
+        return (double) (timeAt(index + 1) - timeAt(index - 1)) / (nowMillis - timeAt(index - 1));
+    }
+}

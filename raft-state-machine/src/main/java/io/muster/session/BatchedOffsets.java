@@ -1,0 +1,26 @@
+package io.muster.session;
+
+import io.muster.core.collection.Partitions;
+import io.muster.session.BrokerOffsets.Position;
+import io.muster.session.BrokerOffsets.Reading;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Reads from the brokers how far many groups have got, with a few requests for all of them. Thread-safe; no method blocks. */
+public interface BatchedOffsets {
+    /**
+     * As {@link BrokerOffsets#read} for each group. A group or a broker that fails does not fail the others.
+     *
+     * @param assigned by group id
+     */
+    Map<String, CompletableFuture<Reading>> readAll(Map<String, Partitions<String>> assigned);
+
+    /**
+     * Finds out whether only transaction markers and aborted records lie between the committed offset and the end. Never fails.
+     *
+     * @param positions each with both offsets
+     * @return lacks those for which the brokers' answers had no room
+     */
+    CompletableFuture<Map<Position, Boolean>> areDrained(Set<Position> positions);
+}
