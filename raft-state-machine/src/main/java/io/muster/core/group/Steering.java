@@ -132,9 +132,9 @@ public record Steering(
         ConstraintRecords.add(draft, drain);
         String detail = describe(draft, ids) + describe(drain.terms(), "until it leaves");
         if (isRenewal) {
-            draft.history(Reason.DRAINING, ids.first(), detail);
+            draft.history(Reason.DRAINING, "", detail);
         } else {
-            epoch.raise(draft, Reason.DRAINING, ids.first(), detail);
+            epoch.raise(draft, Reason.DRAINING, "", detail);
         }
         return new Response.Done();
     }
@@ -155,7 +155,7 @@ public record Steering(
 
     private void endDrain(GroupDraft draft, SortedSet<String> ids, String why) {
         ConstraintRecords.narrow(draft, Kind.DRAIN, drain -> drain.withoutMembers(ids));
-        epoch.raise(draft, Reason.DRAIN_ENDED, ids.first(), describe(draft, ids) + why);
+        epoch.raise(draft, Reason.DRAIN_ENDED, "", describe(draft, ids) + why);
     }
 
     /**
