@@ -2,6 +2,7 @@ package io.muster.core.state;
 
 import io.muster.core.collection.Partitions;
 import io.muster.core.collection.PersistentMap;
+import io.muster.core.collection.SafeCopies;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.Response.EndpointInformation;
@@ -454,7 +455,7 @@ public record LeaderMemory(
         public static final EndOffsetReading IDLE = new EndOffsetReading(NEVER, false, 0, NEVER, NEVER, Map.of());
 
         public EndOffsetReading {
-            ends = Map.copyOf(ends);
+            ends = SafeCopies.mapOf(ends);
         }
 
         public EndOffsetReading askedAt(long millis) {
