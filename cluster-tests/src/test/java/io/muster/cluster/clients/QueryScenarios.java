@@ -54,16 +54,14 @@ public final class QueryScenarios {
      *     #PARTITIONS} partitions, and that of one whose topic has one partition
      */
     public static void main(String[] args) {
-        int status = 1;
-        try {
-            new QueryScenarios(args[0], args[2], Path.of(args[1])).scaleOutWithTwoThreadsEach();
-            new QueryScenarios(args[0], args[3], Path.of(args[1])).standbyHostLeaves();
-            status = 0;
-        } catch (RuntimeException | AssertionError failure) {
+        // The applications' threads would keep the process alive.
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
             failure.printStackTrace();
-        } finally {
-            Runtime.getRuntime().halt(status);
-        }
+            Runtime.getRuntime().halt(1);
+        });
+        new QueryScenarios(args[0], args[2], Path.of(args[1])).scaleOutWithTwoThreadsEach();
+        new QueryScenarios(args[0], args[3], Path.of(args[1])).standbyHostLeaves();
+        Runtime.getRuntime().halt(0);
     }
 
     private void scaleOutWithTwoThreadsEach() {
