@@ -26,6 +26,11 @@ final class CallDeadlines {
         return Math.min(maxMillis, remainingMillis(Long.MAX_VALUE) / 5 * 4);
     }
 
+    /** As {@link #partMillis(long)}, limited only by the caller. */
+    static long partMillis() {
+        return remainingMillis(LeaderCalls.TIMEOUT_MILLIS) / 5 * 4;
+    }
+
     /** Throws if the caller has cancelled, or its deadline has passed. */
     static void requireNotCancelled() {
         Status ended = Contexts.statusFromCancelled(Context.current());

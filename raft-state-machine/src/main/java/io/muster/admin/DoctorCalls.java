@@ -25,13 +25,13 @@ import java.util.stream.Stream;
 /** The admin calls behind {@code muster doctor}. They need no quorum and change nothing. */
 record DoctorCalls(
         AdminPeers peers, ConnectedGateways gateways, NodeEnvironment environment, SampledGroups sampledGroups) {
-    private static final long FACTS_TIMEOUT_MILLIS = 5_000;
-
     void addTo(MethodTable methods, NodeStatusCalls states) {
         methods.add(AdminServiceGrpc.getNodeFactsMethod(), request -> CompletableFuture.completedFuture(ownFacts()))
                 .add(
                         AdminServiceGrpc.getDiagnoseMethod(),
-                        request -> states.ofCluster(false).thenComposeAsync(this::diagnose, CallDeadlines.sameCall()));
+                        request -> states.ofAll()
+                                .thenApply(states::clusterOf)
+                                .thenComposeAsync(this::diagnose, CallDeadlines.sameCall()));
     }
 
     private NodeFactsResponse ownFacts() {
@@ -69,19 +69,25 @@ record DoctorCalls(
                         node.getNodeId(),
                         AdminServiceGrpc.getNodeFactsMethod(),
                         NodeFactsRequest.getDefaultInstance(),
-                        CallDeadlines.partMillis(FACTS_TIMEOUT_MILLIS))
+                        CallDeadlines.partMillis())
                 .thenApply(facts -> {
                     long roundTripMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentNanos);
                     samples.put(node.getNodeId(), new Sample(facts, sentAtMillis, roundTripMillis));
                     return node;
                 })
-                .exceptionally(failure ->
-                        withoutFacts(node, Status.fromThrowable(failure).getCode()));
+                .exceptionally(failure -> withoutFacts(node, Status.fromThrowable(failure)));
     }
 
-    private static NodeState withoutFacts(NodeState node, Status.Code code) {
-        return code == Status.Code.UNIMPLEMENTED
-                ? node
-                : node.toBuilder().setReachable(false).setTrouble(code.name()).build();
+    private static NodeState withoutFacts(NodeState node, Status status) {
+        if (status.getCode() == Status.Code.UNIMPLEMENTED) {
+            return node;
+        }
+        boolean timedOut = status.getCode() == Status.Code.DEADLINE_EXCEEDED;
+        return node.toBuilder()
+                .setReachable(false)
+                .setTrouble(NodeStatusCalls.failureReason(status))
+                .setTimedOut(timedOut)
+                .setSlow(timedOut) // it has just sent its status
+                .build();
     }
 }

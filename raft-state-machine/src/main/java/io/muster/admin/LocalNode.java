@@ -10,12 +10,16 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Admin operations on this node. Thread-safe; every method may take seconds. */
 public interface LocalNode {
     /** The shards as this node sees them, in order. */
     List<ShardState> shardStates();
+
+    /** The ids of the nodes that have just answered this one, in a shard that it leads. */
+    Set<String> liveFollowers();
 
     /** The latest reading of the disk; empty if it is not watched. Returns at once. */
     Optional<DiskReading> disk();

@@ -161,7 +161,8 @@ record NodeCalls(NodeIdentity self, LocalNode node, NodeStatusCalls states, Lead
                 .setRaftAddress(listed.raftAddress())
                 .setRpcAddress(listed.rpcAddress())
                 .setState(listed.state().name())
-                .setReachable(state.getReachable());
+                .setReachable(state.getReachable())
+                .setTimedOut(state.getTimedOut());
         for (AdminWire.ShardState shard : state.getShardsList()) {
             if (!shard.getRole().equals("LISTENER")) {
                 described.addVotingShards(shard.getShard());

@@ -76,7 +76,7 @@ record NodeChangeRules(NodeDirectory directory, Set<String> up) {
                     Status.FAILED_PRECONDITION,
                     "NODE_DOWN",
                     "a node can join only while all others answer; start or remove " + String.join(", ", down)
-                            + " first");
+                            + " first, or give a slow node a longer timeout");
         }
         return directory.adding(id, raftAddress, rpcAddress);
     }

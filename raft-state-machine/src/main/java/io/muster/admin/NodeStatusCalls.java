@@ -17,12 +17,15 @@ import io.muster.wire.DiskCodec;
 import io.muster.wire.ListenersCodec;
 import io.muster.wire.ShardHealthCodec;
 import java.io.IOException;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Collects the status of this node and its peers. */
@@ -30,7 +33,9 @@ final class NodeStatusCalls {
     /** How Netty's native transport begins a message, as in {@code finishConnect(..) failed with error(-111): }. */
     private static final Pattern NATIVE_CALL = Pattern.compile("^\\w+\\(\\.\\.\\) failed[^:]*: ");
 
+    /** The least that a node gets, as far as the caller's deadline allows. */
     private static final long STATUS_TIMEOUT_MILLIS = 3_000;
+
     private static final long QUICK_TIMEOUT_MILLIS = 1_000;
     private static final long DIGEST_TIMEOUT_MILLIS = 600_000;
     private static final long CLAIMS_TIMEOUT_MILLIS = 500;
@@ -62,59 +67,95 @@ final class NodeStatusCalls {
     }
 
     CompletableFuture<AdminWire.ClusterStatusResponse> ofCluster(boolean digests) {
-        return (digests ? collect(this::withDigests) : ofAllQuickly())
-                .thenApply(all -> ListenersCodec.merge(all)
-                        .setClusterName(self.clusterName())
-                        .setShards(self.configured().shards())
-                        .addAllNodes(all)
-                        .build());
+        return (digests ? ofAll().thenComposeAsync(this::withDigests, CallDeadlines.sameCall()) : ofAllQuickly())
+                .thenApply(this::clusterOf);
     }
 
-    /** The status of all nodes, ordered by id. A node that does not answer is marked as unreachable. */
+    AdminWire.ClusterStatusResponse clusterOf(List<NodeState> all) {
+        return ListenersCodec.merge(all)
+                .setClusterName(self.clusterName())
+                .setShards(self.configured().shards())
+                .addAllNodes(all)
+                .build();
+    }
+
+    /** The status of all nodes, ordered by id. A silent node costs a quarter of the caller's time, and is marked as unreachable. */
     CompletableFuture<List<NodeState>> ofAll() {
-        return collect(peer -> ofPeer(peer, false, STATUS_TIMEOUT_MILLIS));
+        return collect(Math.max(STATUS_TIMEOUT_MILLIS, CallDeadlines.remainingMillis(0) / 4));
     }
 
-    /** Like {@link #ofAll}, but a silent node costs one second. The first round gets more, because it loads classes and connects. */
+    /** Like {@link #ofAll}, but a silent node costs a twentieth. The first round gets more, because the nodes load classes and connect. */
     CompletableFuture<List<NodeState>> ofAllQuickly() {
-        long timeoutMillis = askedBefore ? QUICK_TIMEOUT_MILLIS : STATUS_TIMEOUT_MILLIS;
-        return collect(peer -> ofPeer(peer, false, timeoutMillis)).whenComplete((all, failure) -> askedBefore = true);
+        long minMillis = askedBefore ? QUICK_TIMEOUT_MILLIS : STATUS_TIMEOUT_MILLIS;
+        return collect(Math.max(minMillis, CallDeadlines.remainingMillis(0) / 20))
+                .whenComplete((all, failure) -> askedBefore = true);
+    }
+
+    /** This node gets all the time there is. That of the others begins with its answer, so its own slowness is not held against them. */
+    private CompletableFuture<List<NodeState>> collect(long othersMillis) {
+        long maxMillis = CallDeadlines.partMillis();
+        Map<Peer, CompletableFuture<NodeState>> answers = new LinkedHashMap<>();
+        peers.all().forEach(peer -> answers.put(peer, ask(peer.nodeId(), false, maxMillis)));
+        CompletableFuture<?> own = CallDeadlines.all(answers.entrySet().stream()
+                .filter(answer -> answer.getKey().nodeId().equals(self.nodeId()))
+                .map(Map.Entry::getValue));
+        return own.thenCompose(answered -> CallDeadlines.all(answers.entrySet().stream()
+                        .map(answer -> within(othersMillis, answer.getKey(), answer.getValue()))))
+                .thenApply(this::withSlowNodesMarked);
+    }
+
+    private static CompletableFuture<NodeState> within(long millis, Peer peer, CompletableFuture<NodeState> answer) {
+        NodeState timedOut = unreachable(peer.nodeId(), Status.DEADLINE_EXCEEDED.asRuntimeException());
+        return answer.completeOnTimeout(timedOut, millis, TimeUnit.MILLISECONDS)
+                .thenApply(
+                        state -> state.toBuilder().setRpcAddress(peer.address()).build());
+    }
+
+    private List<NodeState> withSlowNodesMarked(List<NodeState> all) {
+        Set<String> running = new HashSet<>(Set.of(self.nodeId()));
+        for (NodeState state : all) {
+            running.addAll(state.getLiveFollowersList());
+            state.getShardsList().forEach(shard -> running.add(shard.getLeaderId()));
+        }
+        return all.stream()
+                .map(state -> state.toBuilder()
+                        .setSlow(state.getTimedOut() && running.contains(state.getNodeId()))
+                        .build())
+                .toList();
     }
 
     /** Only a node that answers at all gets the time that digests take. */
-    private CompletableFuture<NodeState> withDigests(Peer peer) {
-        return ofPeer(peer, false, STATUS_TIMEOUT_MILLIS)
-                .thenComposeAsync(
-                        state -> state.getReachable()
-                                ? ofPeer(peer, true, DIGEST_TIMEOUT_MILLIS)
-                                : CompletableFuture.completedFuture(state),
-                        CallDeadlines.sameCall());
+    private CompletableFuture<List<NodeState>> withDigests(List<NodeState> all) {
+        return CallDeadlines.all(all.stream()
+                .map(state -> state.getReachable()
+                        ? ask(state.getNodeId(), true, DIGEST_TIMEOUT_MILLIS)
+                                .thenApply(next -> next.toBuilder()
+                                        .setRpcAddress(state.getRpcAddress())
+                                        .build())
+                        : CompletableFuture.completedFuture(state)));
     }
 
-    private CompletableFuture<List<NodeState>> collect(Function<Peer, CompletableFuture<NodeState>> ask) {
-        return CallDeadlines.all(peers.all().stream().map(ask));
-    }
-
-    private CompletableFuture<NodeState> ofPeer(Peer peer, boolean digests, long timeoutMillis) {
+    private CompletableFuture<NodeState> ask(String nodeId, boolean digests, long timeoutMillis) {
         return peers.ask(
-                        peer.nodeId(),
+                        nodeId,
                         AdminServiceGrpc.getNodeStatusMethod(),
                         AdminWire.NodeStatusRequest.newBuilder()
                                 .setDigests(digests)
                                 .build(),
-                        digests ? timeoutMillis : CallDeadlines.partMillis(timeoutMillis))
-                .exceptionally(failure -> unreachable(peer, failure))
+                        timeoutMillis)
+                .exceptionally(failure -> unreachable(nodeId, failure))
                 .thenApply(state -> state.toBuilder()
-                        .setRpcAddress(peer.address())
                         .setReachable(state.getTrouble().isEmpty())
                         .build());
     }
 
     /** A node whose coordinator is stopped names its disk in the refusal. */
-    private static NodeState unreachable(Peer peer, Throwable failure) {
+    private static NodeState unreachable(String nodeId, Throwable failure) {
+        Status status = Status.fromThrowable(failure);
         NodeState.Builder state = NodeState.newBuilder()
-                .setNodeId(peer.nodeId())
-                .setTrouble(failureReason(Status.fromThrowable(failure)));
+                .setNodeId(nodeId)
+                .setTrouble(failureReason(status))
+                .setTimedOut(status.getCode() == Status.Code.DEADLINE_EXCEEDED);
         ErrorDetails.find(failure, AdminWire.DiskStatus.class).ifPresent(state::setDisk);
         return state.build();
     }
@@ -174,6 +215,7 @@ final class NodeStatusCalls {
         node.disk().map(DiskCodec::encode).ifPresent(state::setDisk);
         return state.setNodeId(self.nodeId())
                 .setReachable(true)
+                .addAllLiveFollowers(node.liveFollowers())
                 .setGateways(gateways.count())
                 .addAllGatewayTroubles(gateways.warnings())
                 .addAllGatewayListeners(ListenersCodec.encode(gateways.presences()))

@@ -42,6 +42,8 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -312,6 +314,13 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
                     status.leaderChanges()));
         }
         return states;
+    }
+
+    @Override
+    public Set<String> liveFollowers() {
+        Set<String> followers = new TreeSet<>();
+        led().forEach(shard -> followers.addAll(raft().transfers(shard).liveFollowers()));
+        return followers;
     }
 
     @Override

@@ -40,6 +40,7 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -61,6 +62,7 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
     final AtomicLong backedUpMegabytes = new AtomicLong();
     volatile String leaderId;
     volatile boolean givesSnapshots = true;
+    volatile Set<String> liveFollowers = Set.of();
 
     /** Decides the commands and gives the snapshots, under its own lock. */
     volatile Optional<GroupStory> story = Optional.empty();
@@ -137,6 +139,11 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
     @Override
     public GroupQueries leader(int shard) {
         return new Queries(shard);
+    }
+
+    @Override
+    public Set<String> liveFollowers() {
+        return liveFollowers;
     }
 
     @Override

@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -145,6 +146,11 @@ final class LeaderCallsTest {
     }
 
     private static final class NoNode implements LocalNode {
+        @Override
+        public Set<String> liveFollowers() {
+            return Set.of();
+        }
+
         @Override
         public List<ShardState> shardStates() {
             return List.of();

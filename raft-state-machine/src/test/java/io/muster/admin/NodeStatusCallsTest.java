@@ -22,6 +22,7 @@ import java.io.OutputStream;
 import java.net.ConnectException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
@@ -128,6 +129,11 @@ class NodeStatusCallsTest {
     /** A node whose store is so large that its digest waits for the test. */
     private record SlowlyDigested(CountDownLatch digested, CompletableFuture<Optional<ClaimCounts>> claims)
             implements LocalNode {
+        @Override
+        public Set<String> liveFollowers() {
+            return Set.of();
+        }
+
         @Override
         public List<ShardState> shardStates() {
             return List.of(new ShardState(0, "LEADER", "node1", 1, new LogPositions(2, 2, -1), 1, 0));

@@ -34,7 +34,7 @@ public final class ClusterCommand {
             },
             exitCodeList = {"0:Healthy.", "1:No node could be asked.", "2:Wrong usage.", "3:Unhealthy."},
             description =
-                    "Every node and shard: roles, terms, log indices, disks, claims. Exits with 3 if a node is down,"
+                    "Every node and shard: roles, terms, log indices, disks, claims. Exits with 3 if a node does not answer,"
                             + " a shard has no leader, a disk is nearly full or upstream is away.")
     int status(
             @Mixin AdminOptions options,
@@ -143,7 +143,8 @@ public final class ClusterCommand {
                 hasDigests(status) ? "DIGEST" : "");
         for (NodeState node : status.getNodesList()) {
             if (!node.getReachable()) {
-                table.row(node.getNodeId(), node.getRpcAddress(), "-", "unreachable", "-", "-", "-", "-", "-", "");
+                String state = node.getSlow() ? "slow" : "unreachable";
+                table.row(node.getNodeId(), node.getRpcAddress(), "-", state, "-", "-", "-", "-", "-", "");
             }
             for (ShardState shard : node.getShardsList()) {
                 table.row(
@@ -218,6 +219,8 @@ public final class ClusterCommand {
                 .put("address", node.getRpcAddress())
                 .put("reachable", node.getReachable())
                 .put("trouble", node.getTrouble())
+                .put("timedOut", node.getTimedOut())
+                .put("slow", node.getSlow())
                 .put("gateways", node.getGateways())
                 .put("gatewayTroubles", node.getGatewayTroublesList())
                 .put("supportedFeatureLevel", node.getSupportedFeatureLevel())

@@ -1,11 +1,11 @@
 package io.muster.cli.cluster;
 
+import io.muster.admin.doctor.ClusterReport;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.session.ConnectedGateways;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
@@ -20,11 +20,7 @@ record ClusterHealth(int gateways, int gatewaysWithoutUpstream, List<String> pro
 
     static ClusterHealth of(AdminWire.ClusterStatusResponse status) {
         List<AdminWire.NodeState> nodes = status.getNodesList();
-        Set<Integer> led = nodes.stream()
-                .flatMap(node -> node.getShardsList().stream())
-                .filter(shard -> shard.getRole().equals("LEADER"))
-                .map(AdminWire.ShardState::getShard)
-                .collect(Collectors.toSet());
+        ClusterReport report = new ClusterReport(status, Map.of());
         int away = (int) nodes.stream()
                 .flatMap(node -> node.getGatewayTroublesList().stream())
                 .filter(warning -> warning.endsWith(ConnectedGateways.UPSTREAM_UNREACHABLE))
@@ -35,9 +31,9 @@ record ClusterHealth(int gateways, int gatewaysWithoutUpstream, List<String> pro
         nodes.stream()
                 .filter(node ->
                         !node.getReachable() && node.getDisk().getState() != AdminWire.DiskStatus.State.STATE_STOPPING)
-                .forEach(node -> problems.add("node " + node.getNodeId() + " is down"));
+                .forEach(node -> problems.add("node " + node.getNodeId() + " " + failureOf(node)));
         IntStream.range(0, status.getShards())
-                .filter(shard -> !led.contains(shard))
+                .filter(report::lacksLeader)
                 .forEach(shard -> problems.add("shard " + shard + " has no leader"));
         for (AdminWire.NodeState node : nodes) {
             node.getShardsList().stream()
@@ -46,13 +42,21 @@ record ClusterHealth(int gateways, int gatewaysWithoutUpstream, List<String> pro
                             problems.add("shard " + shard.getShard() + " is stuck on node " + node.getNodeId()));
         }
         boolean diskProblems = problems.addAll(DiskText.problems(nodes));
-        if (gateways == 0 && !diskProblems) { // a stopped coordinator does not report its gateways
+        // A stopped coordinator does not report its gateways.
+        if (gateways == 0 && !diskProblems && !report.isInconclusive()) {
             problems.add("no gateway is connected");
         }
         if (away > 0) {
             problems.add(away + " gateway(s) cannot reach upstream");
         }
         return new ClusterHealth(gateways, away, problems);
+    }
+
+    private static String failureOf(AdminWire.NodeState node) {
+        if (node.getSlow()) {
+            return "runs, but did not answer in time (--timeout)";
+        }
+        return node.getTimedOut() ? "did not answer in time (--timeout)" : "is down";
     }
 
     int exitCode() {

@@ -148,7 +148,7 @@ public final class NodesCommand {
                     node.getRaftAddress(),
                     node.getRpcAddress(),
                     node.getState().toLowerCase(Locale.ROOT),
-                    up ? "yes" : "no",
+                    up ? "yes" : node.getTimedOut() ? "not in time" : "no",
                     up ? node.getVotingShardsCount() + "/" + list.getShards() : "-",
                     up ? node.getLedShardsCount() : "-");
         }
@@ -166,6 +166,7 @@ public final class NodesCommand {
                 .put("rpcAddress", node.getRpcAddress())
                 .put("state", node.getState())
                 .put("reachable", node.getReachable())
+                .put("timedOut", node.getTimedOut())
                 .put("votingShards", node.getVotingShardsList())
                 .put("ledShards", node.getLedShardsList());
     }

@@ -57,6 +57,15 @@ class ClusterCommandTest {
     }
 
     @Test
+    void status_withASlowLeader_callsNeitherItDownNorItsShardLeaderless() {
+        var status = healthy();
+        status.getNodesBuilder(0).clear().setNodeId("a").setTimedOut(true).setSlow(true);
+        status.getNodesBuilder(1).getShardsBuilder(0).setLeaderId("a");
+
+        assertUnhealthy(status, "node a runs, but did not answer in time (--timeout)");
+    }
+
+    @Test
     void status_withoutALeader_isUnhealthy() {
         var status = healthy();
         status.setShards(2);

@@ -16,21 +16,17 @@ final class ClusterChecks {
     /** The nodes answer at slightly different moments, so under load they never agree exactly. */
     private static final long TOLERATED_ENTRIES = 1_000;
 
+    private static final long SLOW_ANSWER_MILLIS = 2_000;
+
+    private static final String CHECK_MACHINE = "Check the CPU, memory and disk of its machine.";
+
     private ClusterChecks() {}
 
     static void quorum(ClusterReport report, CheckResults results) {
-        for (NodeState node : report.status().getNodesList()) {
-            if (!node.getReachable() && node.getDisk().getState() == DiskStatus.State.STATE_STOPPING) {
-                results.problem(
-                        node.getNodeId() + " does not coordinate: " + node.getTrouble(),
-                        "It comes back once its disk has room. Stop no other node until then.");
-            } else if (!node.getReachable()) {
-                results.problem(
-                        "%s does not answer at %s: %s"
-                                .formatted(node.getNodeId(), node.getRpcAddress(), node.getTrouble()),
-                        "Start it, or replace it if it is lost. Stop no other node until then.");
-            }
-        }
+        report.status().getNodesList().stream()
+                .filter(node -> !node.getReachable())
+                .forEach(node -> unreachable(node, results));
+        slowAnswers(report, results);
         IntStream.range(0, report.status().getShards()).forEach(shard -> leadership(shard, report, results));
         int nodes = report.status().getNodesCount();
         if (nodes < 3) {
@@ -43,12 +39,45 @@ final class ClusterChecks {
         results.okIfEmpty("all " + nodes + " nodes answer, and every shard has a leader");
     }
 
+    private static void unreachable(NodeState node, CheckResults results) {
+        String id = node.getNodeId();
+        if (node.getDisk().getState() == DiskStatus.State.STATE_STOPPING) {
+            results.problem(
+                    id + " does not coordinate: " + node.getTrouble(),
+                    "It comes back once its disk has room. Stop no other node until then.");
+        } else if (node.getSlow()) {
+            results.warning(
+                    "%s runs, but did not answer in time at %s, so it was not checked"
+                            .formatted(id, node.getRpcAddress()),
+                    "Repeat with a longer --timeout. " + CHECK_MACHINE);
+        } else if (node.getTimedOut()) {
+            results.problem(
+                    "%s did not answer in time at %s: it is very slow, paused, cut off or down"
+                            .formatted(id, node.getRpcAddress()),
+                    "Repeat with a longer --timeout, and check its machine. Stop no other node until it answers.");
+        } else {
+            results.problem(
+                    "%s does not answer at %s: %s".formatted(id, node.getRpcAddress(), node.getTrouble()),
+                    "Start it, or replace it if it is lost. Stop no other node until then.");
+        }
+    }
+
+    private static void slowAnswers(ClusterReport report, CheckResults results) {
+        report.facts().forEach((id, sample) -> {
+            if (sample.roundTripMillis() >= SLOW_ANSWER_MILLIS) {
+                results.note("%s took %s s to answer".formatted(id, sample.roundTripMillis() / 1_000), CHECK_MACHINE);
+            }
+        });
+    }
+
     private static void leadership(int shard, ClusterReport report, CheckResults results) {
-        Optional<ShardState> leader = report.leaderOf(shard);
-        if (leader.isEmpty()) {
+        if (report.lacksLeader(shard)) {
             results.problem(
                     "shard " + shard + " has no leader",
                     "Bring back a majority of the nodes. If they are up, check the network between their raft ports.");
+        }
+        Optional<ShardState> leader = report.leaderOf(shard);
+        if (leader.isEmpty()) {
             return;
         }
         Map<String, ShardState> replicas = report.replicasOf(shard);

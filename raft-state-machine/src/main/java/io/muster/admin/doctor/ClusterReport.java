@@ -34,6 +34,25 @@ public record ClusterReport(ClusterStatusResponse status, Map<String, Sample> fa
         return status.getNodesList().stream().filter(NodeState::getReachable).toList();
     }
 
+    /** Whether nothing is known of the shards, because no node answered and some may only be slow. */
+    public boolean isInconclusive() {
+        return reachable().isEmpty() && status.getNodesList().stream().anyMatch(NodeState::getTimedOut);
+    }
+
+    /** Whether the shard is known to have no leader. It has one if a node follows a leader that is only too slow to answer. */
+    public boolean lacksLeader(int shard) {
+        List<String> slow = status.getNodesList().stream()
+                .filter(NodeState::getSlow)
+                .map(NodeState::getNodeId)
+                .toList();
+        return !isInconclusive()
+                && reachable().stream()
+                        .flatMap(node -> node.getShardsList().stream())
+                        .filter(replica -> replica.getShard() == shard)
+                        .noneMatch(
+                                replica -> replica.getRole().equals("LEADER") || slow.contains(replica.getLeaderId()));
+    }
+
     /** The shard on each node that answered, by node id. */
     Map<String, ShardState> replicasOf(int shard) {
         Map<String, ShardState> replicas = new TreeMap<>();

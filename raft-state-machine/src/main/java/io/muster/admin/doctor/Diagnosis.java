@@ -2,6 +2,7 @@ package io.muster.admin.doctor;
 
 import io.muster.rpc.proto.AdminWire.CheckResult;
 import io.muster.rpc.proto.AdminWire.DiagnoseResponse;
+import io.muster.rpc.proto.AdminWire.NodeState;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -29,9 +30,6 @@ public final class Diagnosis {
             new Check("clocks", true, MachineChecks::clocks),
             new Check("configuration", true, MachineChecks::configuration));
 
-    /** The checks that still apply when full disks have stopped every coordinator. */
-    private static final List<String> WITHOUT_COORDINATORS = List.of("quorum", "disk");
-
     private Diagnosis() {}
 
     /** At least one result per check, always in the same order of checks. */
@@ -46,8 +44,12 @@ public final class Diagnosis {
 
     private static List<CheckResult> run(Check check, ClusterReport report) {
         CheckResults results = new CheckResults(check.name());
-        if (report.reachable().isEmpty() && !WITHOUT_COORDINATORS.contains(check.name())) {
-            results.note("not checked: no coordinator runs", "");
+        if (report.reachable().isEmpty() && !appliesWithoutCoordinators(check, report)) {
+            results.note(
+                    report.isInconclusive()
+                            ? "not checked: no node answered in time"
+                            : "not checked: no coordinator runs",
+                    "");
         } else if (check.needsFacts()
                 && report.facts().isEmpty()
                 && !report.reachable().isEmpty()) {
@@ -56,5 +58,12 @@ public final class Diagnosis {
             check.run().accept(report, results);
         }
         return results.all();
+    }
+
+    /** A coordinator that a full disk has stopped still reports that disk. */
+    private static boolean appliesWithoutCoordinators(Check check, ClusterReport report) {
+        return check.name().equals("quorum")
+                || (check.name().equals("disk")
+                        && report.status().getNodesList().stream().anyMatch(NodeState::hasDisk));
     }
 }

@@ -27,6 +27,9 @@ public final class LeaderTransfers {
     /** Entries that a healthy follower may lack under load. */
     private static final long CAUGHT_UP_LAG = 100;
 
+    /** Many heartbeats, so that a slow follower counts as live too. */
+    private static final long LIVE_MILLIS = 3_000;
+
     private final int shard;
     private final RaftServer.Division division;
     private final RaftPeers peers;
@@ -40,6 +43,14 @@ public final class LeaderTransfers {
     /** Whether no other node could lead. */
     public boolean isAlone() {
         return otherVoters().isEmpty();
+    }
+
+    /** The node ids of the followers that have answered lately; none unless this node leads. */
+    public List<String> liveFollowers() {
+        return silentMillis().entrySet().stream()
+                .filter(follower -> follower.getValue() < LIVE_MILLIS)
+                .map(follower -> NodeDirectory.nodeIdOf(follower.getKey()))
+                .toList();
     }
 
     /** The member that leads the shard when leaders are spread evenly. */
@@ -128,15 +139,21 @@ public final class LeaderTransfers {
         for (CommitInfoProto commit : division.getCommitInfos()) {
             committed.put(commit.getServer().getId().toStringUtf8(), commit.getCommitIndex());
         }
-        Map<String, Long> silentMillis = new HashMap<>();
-        for (ServerRpcProto follower :
-                division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
-            silentMillis.put(follower.getId().getId().toStringUtf8(), follower.getLastRpcElapsedTimeMs());
-        }
+        Map<String, Long> silentMillis = silentMillis();
         return otherVoters().stream()
                 .filter(ShardVoters.of(division)::contains)
                 .max(Comparator.<String>comparingLong(id -> committed.getOrDefault(id, -1L))
                         .thenComparingLong(id -> -silentMillis.getOrDefault(id, Long.MAX_VALUE)))
                 .orElseThrow(() -> new IOException("shard " + shard + " has no other member to lead it"));
+    }
+
+    /** The time since each follower's last answer, by member id. */
+    private Map<String, Long> silentMillis() {
+        Map<String, Long> silentMillis = new HashMap<>();
+        for (ServerRpcProto follower :
+                division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
+            silentMillis.put(follower.getId().getId().toStringUtf8(), follower.getLastRpcElapsedTimeMs());
+        }
+        return silentMillis;
     }
 }

@@ -135,6 +135,46 @@ class DiagnosisTest {
     }
 
     @Test
+    void slowLeader_isAWarning_andItsShardHasALeader() {
+        timeOut("a").setSlow(true);
+
+        assertThat(remarks())
+                .containsExactly(
+                        "WARNING quorum: a runs, but did not answer in time at a:7070, so it was not checked",
+                        "NOTE claims: not counted in 1 shard(s), whose leader is missing or busy");
+    }
+
+    @Test
+    void silentNode_isAProblem_butIsNotToBeReplaced() {
+        timeOut("b");
+
+        assertThat(remarks())
+                .containsExactly(
+                        "PROBLEM quorum: b did not answer in time at b:7070: it is very slow, paused, cut off or down");
+        assertThat(results()).noneMatch(result -> result.getAdvice().contains("replace"));
+    }
+
+    @Test
+    void clusterInWhichAllTimeOut_isNotCalledDead() {
+        List.of("a", "b", "c").forEach(id -> timeOut(id).setSlow(true));
+        nodes.get("c").addShards(ShardState.getDefaultInstance()); // results() counts the shards there
+
+        assertThat(remarks())
+                .allMatch(remark -> remark.startsWith("WARNING quorum") || remark.endsWith("no node answered in time"));
+        assertThat(results()).noneMatch(result -> result.getSeverity() == Severity.SEVERITY_OK);
+    }
+
+    private NodeState.Builder timeOut(String id) {
+        facts.remove(id);
+        return nodes.get(id)
+                .clear()
+                .setNodeId(id)
+                .setRpcAddress(id + ":7070")
+                .setTrouble("no answer in time")
+                .setTimedOut(true);
+    }
+
+    @Test
     void nodeThatHasJustStarted_holdsUpTheNextStep() {
         shard("c").setLeaderId("").setTerm(1).setAppliedIndex(1_000).setCommitIndex(1_000);
         nodes.get("c").setGateways(1);
@@ -179,7 +219,11 @@ class DiagnosisTest {
         assertThat(remarks()).containsExactly("WARNING clocks: the clock of b is 4 s ahead of that of a");
 
         roundTripMillis = 4_500;
-        assertThat(remarks()).isEmpty();
+        assertThat(remarks())
+                .containsExactly(
+                        "NOTE quorum: a took 4 s to answer",
+                        "NOTE quorum: b took 4 s to answer",
+                        "NOTE quorum: c took 4 s to answer");
     }
 
     @Test
