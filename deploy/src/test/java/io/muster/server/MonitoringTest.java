@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.muster.cli.CommandRun;
 import io.muster.cli.Main;
 import io.muster.gateway.channel.CloseReason;
 import io.muster.node.data.StartException;
@@ -85,6 +86,10 @@ class MonitoringTest {
         awaitPage("gateway", "/readyz", 503, "[-]listening failed", "[+]quorum ok", "[-]upstream failed");
         assertThat(Main.execute("cluster", "status", "--admin", "127.0.0.1:" + ports.get("a-rpc")))
                 .isEqualTo(3);
+        String raftPort = "127.0.0.1:" + ports.get("a-raft");
+        CommandRun.of("doctor --admin %s", raftPort).assertFailed(1, "is not an rpc port, and may be a raft port");
+        CommandRun.of("nodes list --admin %s", raftPort + ",127.0.0.1:" + ports.get("a-rpc"))
+                .assertSucceeded();
         Scrape scrape = new Scrape(
                 get("a", "/metrics").body() + get("gateway", "/metrics").body());
         scrape.assertMatchesReference();

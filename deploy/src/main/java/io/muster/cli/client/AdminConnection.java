@@ -9,6 +9,8 @@ import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthGrpc;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
@@ -25,12 +27,14 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** One attempt of a command at one node. Knows whether a change may have been made, and describes failures. */
 final class AdminConnection implements ClientInterceptor, AutoCloseable {
     private static final Set<String> NOTHING_DONE = Set.of(ErrorDetails.NO_LEADER, ErrorDetails.NODE_STARTING);
+    private static final String GIVE_RPC_ADDRESS = "give --admin a node's rpc address";
 
     private final HandshakeTracker handshake = new HandshakeTracker();
     private final AtomicInteger changesSent = new AtomicInteger();
@@ -99,16 +103,44 @@ final class AdminConnection implements ClientInterceptor, AutoCloseable {
                 || (changesSent.get() == 1 && NOTHING_DONE.contains(ErrorDetails.reasonOf(failure)));
     }
 
-    /** Whether the node never completed a handshake, so that asking it again is pointless. */
-    boolean isUnusable() {
-        return !handshake.isCompleted();
+    /**
+     * Why a call failed.
+     *
+     * @param unusable whether no node's rpc port answered, so that asking the address again is pointless
+     */
+    record Failure(String message, boolean unusable) {}
+
+    /** May make a further call, so the connection must still be open. */
+    Failure examine(Status status) {
+        if (isMissingMethod(status) && !isRpcPort()) {
+            return new Failure(address + " is not an rpc port, and may be a raft port; " + GIVE_RPC_ADDRESS, true);
+        }
+        return new Failure(describe(status), !handshake.isCompleted());
     }
 
-    String describe(Status status) {
+    private static boolean isMissingMethod(Status status) {
+        return status.getCode() == Status.Code.UNIMPLEMENTED
+                && String.valueOf(status.getDescription()).startsWith("Method not found");
+    }
+
+    /** The raft port speaks gRPC too. Only the rpc port has the health service, and it has had it in every release. */
+    private boolean isRpcPort() {
+        try {
+            var unused = HealthGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(settings.timeout().toSeconds(), TimeUnit.SECONDS)
+                    .check(HealthCheckRequest.getDefaultInstance());
+            return true;
+        } catch (StatusRuntimeException e) {
+            return !isMissingMethod(e.getStatus());
+        }
+    }
+
+    private String describe(Status status) {
         if (handshake.hasFailed(status)) {
             return settings.credentials() instanceof ClusterTls
                     ? "no TLS connection to " + address + ": " + HandshakeTracker.tlsReason(status)
-                    : address + " closed the connection; if it uses TLS, give --tls-directory or MUSTER_TLS_DIRECTORY";
+                    : address + " closed the connection; if it uses TLS, give --tls-directory or MUSTER_TLS_DIRECTORY,"
+                            + " and if it is another port, " + GIVE_RPC_ADDRESS;
         }
         String detail = status.getDescription() == null
                 ? status.getCode().name()
@@ -121,9 +153,7 @@ final class AdminConnection implements ClientInterceptor, AutoCloseable {
                         + (status.getDescription() == null ? "" : " (" + detail + ")");
             case UNAVAILABLE -> detail.startsWith("io exception") ? address + " cannot be reached" : detail;
             case UNIMPLEMENTED ->
-                detail.startsWith("Method not found")
-                        ? address + " runs a version without this call; finish the upgrade"
-                        : detail;
+                isMissingMethod(status) ? address + " runs a version without this call; finish the upgrade" : detail;
             default -> detail;
         };
     }

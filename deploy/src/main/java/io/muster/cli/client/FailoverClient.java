@@ -137,11 +137,12 @@ public final class FailoverClient {
             return Optional.empty();
         }
         AdminConnection node = new AdminConnection(address, settings);
-        try (node) {
+        try {
             return Optional.of(command.apply(node.stub().withDeadline(deadline)));
         } catch (StatusRuntimeException e) {
-            String message = node.describe(e.getStatus());
-            if (node.isUnusable()) {
+            AdminConnection.Failure failure = node.examine(e.getStatus());
+            String message = failure.message();
+            if (failure.unusable()) {
                 unusable.add(address);
             } else if (!RETRIABLE.contains(e.getStatus().getCode())) {
                 throw new CommandFailure(message);
@@ -151,6 +152,8 @@ public final class FailoverClient {
             // An earlier refusal is more useful than the timeout of the last retry.
             failures.merge(address, message, (earlier, last) -> deadline.isExpired() ? earlier : last);
             return Optional.empty();
+        } finally {
+            node.close();
         }
     }
 

@@ -108,6 +108,15 @@ class FailoverClientTest {
     }
 
     @Test
+    void nodeWithoutTheCall_isToBeUpgraded() throws IOException {
+        try (RpcServer old = new RpcServer(0, List.of())) {
+            old.setServing(true);
+
+            CommandRun.of("groups list --admin %s", "127.0.0.1:" + old.port()).assertFailed(1, "finish the upgrade");
+        }
+    }
+
+    @Test
     void watch_goesOnAtTheNextNode_andPrintsALinePerChange() {
         CommandRun run = CommandRun.of("groups describe g --watch -o json --admin %s", both);
 
