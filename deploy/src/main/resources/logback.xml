@@ -3,6 +3,7 @@
   <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
     <target>${muster.logtarget:-System.out}</target>
     <filter class="io.muster.server.monitoring.FollowerWarningFilter"/>
+    <filter class="io.muster.server.monitoring.ClosedShardFilter"/>
     <encoder class="ch.qos.logback.core.encoder.LayoutWrappingEncoder">
       <layout class="io.muster.server.monitoring.TextLogLayout">
         <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSX} %-5level [%thread] %logger{20} %msg %kvp</pattern>

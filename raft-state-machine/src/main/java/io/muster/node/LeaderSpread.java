@@ -47,7 +47,8 @@ public final class LeaderSpread implements AutoCloseable {
             } catch (IOException | RuntimeException e) {
                 LOG.atWarn()
                         .addKeyValue("shard", shard)
-                        .setCause(e)
+                        .addKeyValue("reason", e.getMessage())
+                        .setCause(e instanceof IOException ? null : e)
                         .log("a shard could not be returned to its preferred node");
             }
         }

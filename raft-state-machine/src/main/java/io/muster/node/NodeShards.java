@@ -363,7 +363,11 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
             try {
                 transferLeadership(shard, "");
             } catch (IOException | RuntimeException e) {
-                LOG.atWarn().addKeyValue("shard", shard).setCause(e).log("stopping without handing over a shard");
+                LOG.atWarn()
+                        .addKeyValue("shard", shard)
+                        .addKeyValue("reason", e.getMessage())
+                        .setCause(e instanceof IOException ? null : e)
+                        .log("stopping without handing over a shard");
             }
         }
     }

@@ -38,11 +38,11 @@ class FollowerWarningFilterTest {
     }
 
     @Test
-    void log_hasTheFilter() {
+    void log_hasTheFilters() {
         Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
 
         assertThat(root.getAppender("stdout").getCopyOfAttachedFiltersList())
-                .hasExactlyElementsOfTypes(FollowerWarningFilter.class);
+                .hasExactlyElementsOfTypes(FollowerWarningFilter.class, ClosedShardFilter.class);
     }
 
     @Test

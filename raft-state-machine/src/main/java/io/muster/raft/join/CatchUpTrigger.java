@@ -49,7 +49,7 @@ public final class CatchUpTrigger implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             LOG.atInfo()
                     .addKeyValue("shard", division.getGroup().getGroupId())
-                    .setCause(e)
+                    .addKeyValue("reason", e)
                     .log("not caught up yet");
         }
     }

@@ -148,7 +148,7 @@ public final class ShardJoiner {
         } catch (IOException e) {
             LOG.atInfo()
                     .addKeyValue("leaderId", decision.leaderId())
-                    .setCause(e)
+                    .addKeyValue("reason", e)
                     .log("no copy yet");
             return false;
         }

@@ -59,11 +59,18 @@ public final class ShardVoters {
         return !division.getRaftConf().getPreviousPeers().isEmpty();
     }
 
-    /** @throws IOException if the voters have changed since that index */
+    /**
+     * The log entry of the current voters; empty if they are still those of the configuration file, which Ratis cannot read back.
+     *
+     * @throws IOException if the voters have changed since that index
+     */
     public static byte[] entryAt(RaftServer.Division division, AppliedIndex at) throws IOException {
         RaftConfiguration voters = division.getRaftConf();
         if (voters.getLogEntryIndex() > at.index()) {
             throw new IOException("the shard's voters are changing");
+        }
+        if (voters.getLogEntryIndex() < 0) {
+            return new byte[0];
         }
         return LogProtoUtils.toLogEntryProto(voters, at.term(), voters.getLogEntryIndex())
                 .toByteArray();
