@@ -5,17 +5,19 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Class data sharing archives that halve the start-up time of the quickstart's processes. The first quickstart writes them;
+ * Class data sharing archives that halve the start-up time of the quickstart's processes. The first run with {@code --once} writes them;
  * {@code bin/muster} activates them and deletes stale ones.
  *
  * @param prefix path and beginning of the names of all archives; empty if there are none
+ * @param writes whether missing archives are written, which delays the exit
  */
-record ClassArchives(String prefix) {
+record ClassArchives(String prefix, boolean writes) {
     private static final String WRITE_OPTION = "-XX:ArchiveClassesAtExit=";
 
     /** The archives that {@code bin/muster} found. */
     static ClassArchives ofThisRun() {
-        return new ClassArchives(System.getProperty("muster.archives", ""));
+        return new ClassArchives(
+                System.getProperty("muster.archives", ""), Boolean.getBoolean("muster.archives.write"));
     }
 
     /**
@@ -30,12 +32,12 @@ record ClassArchives(String prefix) {
     }
 
     /**
-     * As {@link #use}; if there is no archive yet, the child writes one when it stops cleanly.
+     * As {@link #use}; if there is no archive yet and this run writes them, the child does so when it stops cleanly.
      *
      * @param child distinguishes the files of children of one kind
      */
     List<String> useOrWrite(String kind, int child) {
-        if (prefix.isEmpty() || Files.exists(archive(kind))) {
+        if (!writes || prefix.isEmpty() || Files.exists(archive(kind))) {
             return use(kind);
         }
         String unfinished =

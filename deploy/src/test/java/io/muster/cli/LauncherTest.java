@@ -65,7 +65,24 @@ final class LauncherTest {
     void launcher_whenAnotherAdoptsTheClassArchiveFirst_startsWithIt() throws Exception {
         assertThat(launch()).contains("-XX:ArchiveClassesAtExit");
 
-        assertThat(launch()).contains("-XX:SharedArchiveFile", "io.muster.cli.Main server");
+        assertThat(launch()).contains("-XX:SharedArchiveFile", "io.muster.cli.Main doctor");
+    }
+
+    @Test
+    void commandThatAStopWaitsFor_writesNoClassArchive() throws Exception {
+        Files.createFile(Files.createDirectory(home.resolve("lib-quickstart")).resolve("kafka_2.13.jar"));
+
+        for (String command : List.of("server", "quickstart", "cluster status --watch", "members drain g m")) {
+            assertThat(launch(command, Map.of())).doesNotContain("-XX:ArchiveClassesAtExit", "archives.write=true");
+        }
+        assertThat(launch("quickstart --once", Map.of())).contains("-XX:ArchiveClassesAtExit", "archives.write=true");
+    }
+
+    @Test
+    void server_usesTheClassArchiveOfTheCommands() throws Exception {
+        assertThat(launch()).contains("-XX:ArchiveClassesAtExit");
+
+        assertThat(launch("server", Map.of())).contains("-XX:SharedArchiveFile");
     }
 
     @Test
@@ -76,7 +93,7 @@ final class LauncherTest {
         Files.createFile(plugins.resolve("login.jar"));
         Files.createFile(other.resolve("login.jar"));
 
-        assertThat(launch()).contains("/lib/*:" + plugins + "/* io.muster");
+        assertThat(launch("server", Map.of())).contains("/lib/*:" + plugins + "/* io.muster");
         assertThat(launch("check-config", Map.of("MUSTER_PLUGINS", other.toString())))
                 .contains("/lib/*:" + other + "/* io.muster");
     }
@@ -98,12 +115,13 @@ final class LauncherTest {
     }
 
     private String launch() throws IOException, InterruptedException {
-        return launch("server", Map.of());
+        return launch("doctor", Map.of());
     }
 
     private String launch(String command, Map<String, String> environment) throws IOException, InterruptedException {
         ProcessBuilder builder =
-                new ProcessBuilder("bash", home.resolve("bin/muster").toString(), command);
+                new ProcessBuilder("bash", home.resolve("bin/muster").toString());
+        builder.command().addAll(List.of(command.split(" ")));
         builder.environment().put("JAVA_HOME", home.toString());
         builder.environment().keySet().removeIf(name -> name.startsWith("MUSTER_"));
         builder.environment().putAll(environment);
