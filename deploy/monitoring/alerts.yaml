@@ -186,3 +186,39 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.instance }} will be full within four hours."
           description: "muster cluster status shows how much of it is Muster's (docs/operations.md)."
+
+  # For the groups that monitoring.groups matches. A symptom must last two minutes. The window keeps an alert firing while a new leader
+  # finds the symptom again.
+  - name: muster-groups
+    rules:
+      - alert: MusterGroupStuck
+        expr: max by (job, namespace, group) (max_over_time(muster_group_symptom{symptom="stuck"}[3m])) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Group {{ $labels.group }} is stuck."
+          description: "muster groups explain names the member and the partitions. muster groups seek skips a record that cannot be processed."
+
+      - alert: MusterGroupFlapping
+        expr: max by (job, namespace, group) (max_over_time(muster_group_symptom{symptom="flapping"}[3m])) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Group {{ $labels.group }} keeps rebalancing."
+          description: "muster groups explain names the member that keeps leaving or timing out. Read its log."
+
+      - alert: MusterGroupReadsNothing
+        expr: max by (job, namespace, group) (max_over_time(muster_group_symptom{symptom="reads_nothing"}[3m])) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Group {{ $labels.group }} leaves its records unread."
+          description: "muster groups explain says why, such as a missing topic or a refused application."
+
+      - alert: MusterGroupsOmitted
+        expr: muster_coordinator_omitted_groups > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} publishes no metrics of {{ $value }} groups that match monitoring.groups."
+          description: "Narrow the pattern, or raise monitoring.maxGroups. Very long or unprintable ids are always left out."

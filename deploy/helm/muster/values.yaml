@@ -22,6 +22,8 @@ config:
     bootstrapServers: []
   monitoring:
     logFormat: json
+    # A pattern of the groups that get metrics and alerts of their own (docs/monitoring.md). Default: none.
+    # groups: ".*"
 
 # gateway.rack of pod 0, pod 1 and so on: the zones that their volumes keep them in. If your cluster gives pods the label
 # topology.kubernetes.io/zone, you can instead set config.gateway.rack to ${env:ZONE}, and add this to extraEnv:

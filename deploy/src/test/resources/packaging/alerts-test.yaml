@@ -175,3 +175,54 @@ tests:
     promql_expr_test:
       - *quiet
       - {expr: 'count(ALERTS{alertname="MusterDiskFillsUp",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
+      - {series: 'muster_group_symptom{job="muster",instance="a",group="orders",symptom="stuck"}', values: 0x20 1x40}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterGroupStuck",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
+      - {series: 'muster_group_symptom{job="muster",instance="a",group="orders",symptom="flapping"}', values: 0x20 1x40}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterGroupFlapping",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
+      - {series: 'muster_group_symptom{job="muster",instance="a",group="orders",symptom="reads_nothing"}', values: 0x20 1x40}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterGroupReadsNothing",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
+      - {series: 'muster_coordinator_omitted_groups{job="muster",instance="a"}', values: 0x20 7x40}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterGroupsOmitted",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  # A symptom that lasts a minute fires nothing. An alert outlasts a change of the leader, and ends when its group is deleted.
+  - interval: 1m
+    input_series:
+      - {series: 'muster_group_symptom{job="muster",instance="a",group="orders",symptom="stuck"}', values: 0x5 1 0x13 1x9 stale}
+      - {series: 'muster_group_symptom{job="muster",instance="b",group="orders",symptom="stuck"}', values: _x31 0 1x18 stale}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[20m])', eval_time: 20m, exp_samples: []}
+      - {expr: 'count(count_over_time(ALERTS{alertstate="firing"}[19m30s]) == 20)', eval_time: 49m, exp_samples: *once}
+      - {expr: ALERTS, eval_time: 55m, exp_samples: []}
+
+  # The query of keda.yaml has one value through a change of the leader, and none once the lag has been unknown for a minute.
+  - interval: 15s
+    input_series:
+      - {series: 'muster_group_lag_records{job="muster",instance="a",group="orders"}', values: 5000x8 stale}
+      - {series: 'muster_group_lag_records{job="muster",instance="b",group="orders"}', values: _x11 6000x8 stale}
+      - {series: 'muster_group_lag_records{job="muster",instance="b",group="other"}', values: 90000x30}
+    promql_expr_test:
+      - expr: &keda 'max(last_over_time(muster_group_lag_records{job="muster", group="orders"}[1m]))'
+        eval_time: 2m30s
+        exp_samples: [{labels: '{}', value: 5000}]
+      - {expr: *keda, eval_time: 2m45s, exp_samples: [{labels: '{}', value: 6000}]}
+      - {expr: *keda, eval_time: 6m, exp_samples: []}

@@ -141,6 +141,7 @@ final class ArchitectureTest {
                 classes,
                 "io.netty..",
                 "rpc.transport gateway gateway.channel gateway.connection gateway.frame gateway.proxy gateway.tls");
+        checkUsers(classes, "io.prometheus..", "server.monitoring");
         checkUsers(classes, "picocli..", "cli..");
     }
 

@@ -27,6 +27,7 @@ import io.muster.rpc.CoordinatorService;
 import io.muster.rpc.PeerService;
 import io.muster.rpc.RpcServer;
 import io.muster.rpc.client.AdminPeers;
+import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse.Certificate;
 import io.muster.security.ClusterTls;
 import io.muster.server.config.MusterConfig;
@@ -287,6 +288,11 @@ final class CoordinatorNode implements AutoCloseable {
                 .mapToObj(shard ->
                         shards.hasLeader(shard) ? shards.leadership(shard).leaderId() : "nobody")
                 .collect(Collectors.joining(",", "led by ", ""));
+    }
+
+    /** The groups of the shards that this node leads, as last sampled. */
+    List<GroupListing> sampledGroups() {
+        return admin.sampledGroups();
     }
 
     /** For the gateway of this process. */

@@ -14,6 +14,7 @@ import io.muster.server.config.MusterConfig;
 import io.muster.server.config.MusterConfig.Role;
 import io.muster.server.config.NodeMemory;
 import io.muster.server.console.ConsoleServer;
+import io.muster.server.monitoring.GroupSelector;
 import io.muster.server.monitoring.MonitoringServer;
 import io.muster.server.monitoring.Readiness;
 import io.muster.storage.NativeLibraries;
@@ -167,6 +168,10 @@ public final class MusterServer {
                         () -> gateway.map(GatewayNode::gateway).flatMap(Gateway::certificateExpiry)));
         coordinator = Optional.of(node);
         node.addChecks(readiness);
+        monitoring.ifPresent(server -> server.addGroups(
+                new GroupSelector(
+                        config.monitoring().groups(), config.monitoring().maxGroups()),
+                node::sampledGroups));
         if (node.endsStartWithin(GATEWAY_DELAY)) {
             node.awaitStart();
             startConsoleAndGateway(meters);

@@ -3,12 +3,14 @@ package io.muster.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.server.monitoring.GroupMetricsPage;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,8 +26,46 @@ class AlertsTest {
     void everyAlert_firesInItsStory_andNotBefore() throws Exception {
         assertThat(Matches.of("alertname=\"(\\w+)", Files.readString(STORIES)))
                 .hasSameElementsAs(Matches.of("- alert: (\\w+)", Files.readString(MonitoringFiles.ALERTS)));
+        assertThat(Files.readString(STORIES)).contains(MonitoringFiles.kedaQuery());
 
         Programs.run("promtool", "test", "rules", STORIES).assertSucceeded();
+    }
+
+    @Test
+    @Tag("full")
+    void amongFiveHundredGroups_theAlertsOfTheThreeIllOnesFire(@TempDir Path directory) throws Exception {
+        // Given
+        GroupMetricsPage groups = new GroupMetricsPage(".*", 1_000);
+        IntStream.range(0, 500).forEach(number -> groups.add("g" + number));
+        groups.healthOf("g7").setLag(1_000_000).setLagMillis(600_000);
+        groups.healthOf("g100").setStuck(true);
+        groups.healthOf("g250").setFlapping(true);
+        groups.healthOf("g499").setReadsNothing(true);
+
+        // When
+        List<Map<String, String>> scrapes = groups.series().stream()
+                .map(line -> line.split(" ", -1))
+                .map(sample -> Map.of("series", sample[0], "values", sample[1] + "x10"))
+                .toList();
+
+        // Then
+        List<Map<String, Object>> alerts = List.of(
+                firing("MusterGroupStuck", "g100"),
+                firing("MusterGroupFlapping", "g250"),
+                firing("MusterGroupReadsNothing", "g499"));
+        Map<String, Object> check = Map.of(
+                "expr", "sum by (alertname, alertstate, group) (ALERTS)", "eval_time", "6m", "exp_samples", alerts);
+        Map<String, Object> story =
+                Map.of("interval", "1m", "input_series", scrapes, "promql_expr_test", List.of(check));
+        File file = directory.resolve("groups.yaml").toFile();
+        String rules = MonitoringFiles.ALERTS.toAbsolutePath().toString();
+        new ObjectMapper().writeValue(file, Map.of("rule_files", List.of(rules), "tests", List.of(story)));
+        Programs.run("promtool", "test", "rules", file).assertSucceeded();
+    }
+
+    private static Map<String, Object> firing(String alert, String groupId) {
+        String labels = "{alertname=\"%s\", alertstate=\"firing\", group=\"%s\"}".formatted(alert, groupId);
+        return Map.of("labels", labels, "value", 1);
     }
 
     @Test

@@ -12,18 +12,24 @@ import java.util.stream.Stream;
 final class MonitoringFiles {
     static final Path ALERTS = Path.of("monitoring/alerts.yaml");
     private static final Path DASHBOARD = Path.of("monitoring/dashboard.json");
+    private static final Path KEDA = Path.of("monitoring/keda.yaml");
 
     private MonitoringFiles() {}
 
-    /** The PromQL of all alerts, panels and dashboard variables. */
+    static String kedaQuery() throws IOException {
+        return new YAMLMapper().readTree(KEDA.toFile()).findValue("query").asText();
+    }
+
+    /** The PromQL of all alerts, panels and dashboard variables, and of the KEDA example. */
     static List<String> queries() throws IOException {
         JsonNode dashboard = new ObjectMapper().readTree(DASHBOARD.toFile());
         return Stream.of(
                         new YAMLMapper().readTree(ALERTS.toFile()).findValuesAsText("expr"),
                         dashboard.findValuesAsText("expr"),
+                        List.of(kedaQuery()),
                         Matches.of("label_values\\((.*),", String.join("\n", dashboard.findValuesAsText("query"))))
                 .flatMap(List::stream)
-                .map(query -> query.replace("$__rate_interval", "1m"))
+                .map(query -> query.replace("$__rate_interval", "1m").replace("$group", ".*"))
                 .toList();
     }
 }

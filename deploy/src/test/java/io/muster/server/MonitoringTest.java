@@ -11,6 +11,7 @@ import io.muster.node.data.StartException;
 import io.muster.packaging.Scrape;
 import io.muster.server.config.ConfigFile;
 import io.muster.server.config.yaml.InvalidConfigException;
+import io.muster.server.monitoring.GroupMetricsPage;
 import io.muster.testing.TestPorts;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -91,7 +92,7 @@ class MonitoringTest {
         CommandRun.of("nodes list --admin %s", raftPort + ",127.0.0.1:" + ports.get("a-rpc"))
                 .assertSucceeded();
         Scrape scrape = new Scrape(
-                get("a", "/metrics").body() + get("gateway", "/metrics").body());
+                get("a", "/metrics").body() + get("gateway", "/metrics").body() + GroupMetricsPage.pageOfEveryKind());
         scrape.assertMatchesReference();
         scrape.assertServesDashboardAndAlerts();
 

@@ -12,6 +12,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.muster.gateway.metrics.Meters;
 import io.muster.node.data.StartException;
+import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.support.DaemonThreads;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Supplier;
 
 /** Serves {@code /metrics}, {@code /livez} and {@code /readyz} on threads of its own. */
 public final class MonitoringServer implements AutoCloseable {
@@ -69,6 +71,11 @@ public final class MonitoringServer implements AutoCloseable {
     /** Where the parts of the process register their metrics. */
     public Meters meters() {
         return new Meters(registry);
+    }
+
+    /** Publishes the groups that {@code samples} gives at each scrape. It must not block. */
+    public void addGroups(GroupSelector selector, Supplier<List<GroupListing>> samples) {
+        registry.getPrometheusRegistry().register(new GroupMetrics(selector, samples));
     }
 
     private void handle(HttpExchange exchange) throws IOException {

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
@@ -35,7 +36,8 @@ class ConfigFileTest {
         assertThat(config.gateway().location().basePort()).isEqualTo(19_092);
         assertThat(config.self().rpc()).hasToString("localhost:7070");
         assertThat(config.monitoring())
-                .isEqualTo(new MonitoringConfig("127.0.0.1", 0, false, new ConsoleConfig("127.0.0.1", 0, List.of())));
+                .isEqualTo(new MonitoringConfig(
+                        "127.0.0.1", 0, false, "", 1_000, new ConsoleConfig("127.0.0.1", 0, List.of())));
     }
 
     @Test
@@ -189,6 +191,18 @@ class ConfigFileTest {
         MusterConfig config = ConfigFile.read(file(rest + "gateway: {" + gateway + "}"));
 
         assertThat(config.gateway().advertise()).isEqualTo(expected);
+    }
+
+    @Test
+    void groupsOfTheMetrics_mustBeAPattern_andNeedAPort() throws Exception {
+        List<String> warnings = new ArrayList<>();
+        ConfigFile.read(file(minimal() + "monitoring: {groups: 'orders.*'}"), warnings::add);
+        Path glob = file(minimal() + "monitoring: {port: 9190, groups: '*'}");
+
+        assertThat(warnings).singleElement().asString().contains("no effect without monitoring.port");
+        assertThatThrownBy(() -> ConfigFile.read(glob))
+                .isInstanceOf(InvalidConfigException.class)
+                .hasMessageContaining("monitoring.groups must be a regular expression such as '.*'");
     }
 
     @Test

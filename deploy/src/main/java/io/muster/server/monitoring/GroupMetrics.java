@@ -1,0 +1,175 @@
+package io.muster.server.monitoring;
+
+import io.muster.rpc.proto.AdminWire.GroupHealth;
+import io.muster.rpc.proto.AdminWire.GroupListing;
+import io.muster.rpc.proto.AdminWire.GroupType;
+import io.muster.rpc.proto.AdminWire.Rebalance;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+
+/**
+ * Turns the latest samples of the groups into series at each scrape. It keeps nothing in between, so a group's series end with the group,
+ * and with this node's leadership of its shard.
+ */
+final class GroupMetrics implements MultiCollector {
+    private final GroupSelector selector;
+    private final Supplier<List<GroupListing>> samples;
+
+    GroupMetrics(GroupSelector selector, Supplier<List<GroupListing>> samples) {
+        this.selector = selector;
+        this.samples = samples;
+    }
+
+    @Override
+    public MetricSnapshots collect() {
+        List<GroupListing> sampled = samples.get();
+        GroupSelector.Selection selection = selector.select(sampled);
+        List<GroupListing> groups = selection.groups();
+        return new MetricSnapshots(
+                Stream.of(totals(sampled, selection.omitted()), conditions(groups), lags(groups), rebalances(groups))
+                        .flatMap(List::stream)
+                        .toList());
+    }
+
+    /** These name no group, so they cover all. */
+    private static List<MetricSnapshot> totals(List<GroupListing> sampled, int omitted) {
+        return List.of(
+                gauge(
+                        "muster_coordinator_ill_groups",
+                        "Groups with this symptom, whether or not monitoring.groups matches them",
+                        Stream.of(GroupSymptom.values())
+                                .map(symptom -> point(Labels.of("symptom", symptom.label()), (double)
+                                        sampled.stream().filter(symptom::isIn).count()))),
+                gauge(
+                        "muster_coordinator_omitted_groups",
+                        "Groups that match monitoring.groups and have no metrics of their own",
+                        Stream.of(point(Labels.EMPTY, omitted))));
+    }
+
+    private static List<MetricSnapshot> conditions(List<GroupListing> groups) {
+        return List.of(
+                gauge(
+                        "muster_group_state",
+                        "1 for the state that the group is in",
+                        groups.stream().map(group -> point(stateOf(group), 1))),
+                gauge(
+                        "muster_group_symptom",
+                        "Whether the group has this symptom",
+                        groups.stream().flatMap(GroupMetrics::symptomsOf)),
+                gauge("muster_group_members", "Members of the group", groups, GroupListing::getMembers),
+                gauge(
+                        "muster_group_stuck_partitions",
+                        "Partitions on which records wait, and the owner has stopped committing",
+                        groups,
+                        group -> group.getHealth().getStuckPartitions()),
+                gauge(
+                        "muster_group_sample_timestamp_seconds",
+                        "When the group's values were sampled",
+                        groups,
+                        group -> seconds(group.getHealth().getSampledAtMillis())));
+    }
+
+    private static Labels stateOf(GroupListing group) {
+        String protocol = group.getType().name().replace("GROUP_TYPE_", "");
+        return labelOf(group)
+                .add("protocol", protocol.toLowerCase(Locale.ROOT))
+                .add("state", group.getState().toLowerCase(Locale.ROOT));
+    }
+
+    private static Stream<GaugeDataPointSnapshot> symptomsOf(GroupListing group) {
+        return Stream.of(GroupSymptom.values())
+                .map(symptom -> point(labelOf(group).add("symptom", symptom.label()), symptom.isIn(group) ? 1 : 0));
+    }
+
+    private static List<MetricSnapshot> lags(List<GroupListing> groups) {
+        return List.of(
+                gauge(
+                        "muster_group_lag_records",
+                        "Records behind the committed offsets, over all partitions",
+                        withCompleteLag(groups, GroupHealth::hasLag),
+                        group -> (double) group.getHealth().getLag()),
+                gauge(
+                        "muster_group_lag_seconds",
+                        "How long the oldest record that is not committed has waited",
+                        withCompleteLag(groups, GroupHealth::hasLagMillis),
+                        group -> seconds(group.getHealth().getLagMillis())));
+    }
+
+    /** A part of the lag would tell an autoscaler that the group has caught up. */
+    private static List<GroupListing> withCompleteLag(List<GroupListing> groups, Predicate<GroupHealth> isKnown) {
+        return groups.stream()
+                .filter(group -> isKnown.test(group.getHealth())
+                        && group.getHealth().getLagTrouble().isEmpty())
+                .toList();
+    }
+
+    /** The brokers rebalance a classic group, and do not say when. */
+    private static List<MetricSnapshot> rebalances(List<GroupListing> all) {
+        List<GroupListing> groups = all.stream()
+                .filter(group -> group.getType() != GroupType.GROUP_TYPE_CLASSIC)
+                .toList();
+        return List.of(
+                counter("muster_group_rebalances", "Rebalances that have ended", groups, group ->
+                        (double) group.getHealth().getEndedRebalances()),
+                counter(
+                        "muster_group_rebalance_seconds",
+                        "The sum of the durations of the rebalances that have ended",
+                        groups,
+                        group -> seconds(group.getHealth().getEndedRebalancesMillis())),
+                gauge(
+                        "muster_group_current_rebalance_seconds",
+                        "How long the current rebalance has lasted, or 0",
+                        groups,
+                        group -> secondsUnderWay(group.getHealth().getLastRebalance())));
+    }
+
+    private static double secondsUnderWay(Rebalance last) {
+        return last.getOutcome() == Rebalance.Outcome.OUTCOME_UNDER_WAY ? seconds(last.getDurationMillis()) : 0;
+    }
+
+    private static MetricSnapshot counter(
+            String name, String help, List<GroupListing> groups, ToDoubleFunction<GroupListing> value) {
+        CounterSnapshot.Builder family = CounterSnapshot.builder().name(name).help(help);
+        groups.forEach(group -> family.dataPoint(CounterDataPointSnapshot.builder()
+                .labels(labelOf(group))
+                .value(value.applyAsDouble(group))
+                .build()));
+        return family.build();
+    }
+
+    private static MetricSnapshot gauge(
+            String name, String help, List<GroupListing> groups, ToDoubleFunction<GroupListing> value) {
+        return gauge(name, help, groups.stream().map(group -> point(labelOf(group), value.applyAsDouble(group))));
+    }
+
+    private static MetricSnapshot gauge(String name, String help, Stream<GaugeDataPointSnapshot> points) {
+        GaugeSnapshot.Builder family = GaugeSnapshot.builder().name(name).help(help);
+        points.forEach(family::dataPoint);
+        return family.build();
+    }
+
+    private static GaugeDataPointSnapshot point(Labels labels, double value) {
+        return GaugeDataPointSnapshot.builder().labels(labels).value(value).build();
+    }
+
+    private static Labels labelOf(GroupListing group) {
+        return Labels.of("group", group.getGroupId());
+    }
+
+    /** A clock that was set back can make a duration negative, which a counter refuses. */
+    private static double seconds(long millis) {
+        return Math.max(0, millis) / 1_000.0;
+    }
+}
