@@ -75,6 +75,11 @@ record ConsumerGroup(GroupSet status, ConsumerMembers members, Migration migrati
     }
 
     @Override
+    public long assignedAtMillis() {
+        return status.assignedAtMillis();
+    }
+
+    @Override
     public SortedSet<String> topicsOfInterest() {
         return migration.isAt(Migration.Stage.INTERCEPTING)
                 ? new TreeSet<>(migration.topics())

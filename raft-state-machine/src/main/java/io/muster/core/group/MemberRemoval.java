@@ -72,13 +72,14 @@ public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember
 
     /** Removes members, and raises the group epoch once if there are any. */
     public void remove(GroupDraft draft, List<? extends GroupMember> members, Reason reason, String detail) {
+        String why = members.isEmpty() ? detail : HoldUps.ofRemoval(draft, members.get(0), reason, detail);
         for (GroupMember member : members) {
             beforeRemoval.accept(draft, member);
             Freezes.onRemoval(draft, member, reason);
             forget(draft, member);
         }
         if (!members.isEmpty()) {
-            epoch.raise(draft, reason, members.get(0).id(), HistoryMessages.withOthers(detail, members.size()));
+            epoch.raise(draft, reason, members.get(0).id(), HistoryMessages.withOthers(why, members.size()));
         }
     }
 

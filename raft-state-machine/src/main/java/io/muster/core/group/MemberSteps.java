@@ -24,6 +24,7 @@ public final class MemberSteps {
             draft.await(index);
         } else if (!after.equals(before.current())) {
             draft.emit(after);
+            HoldUps.onRevocationEnd(draft, before);
             MemberTimers.updateRebalanceTimeout(draft, before, after);
         }
         return !waits;
@@ -31,10 +32,12 @@ public final class MemberSteps {
 
     /** Records that a static member left: it keeps what it has, and has one session timeout to come back. */
     public static void leaveTemporarily(GroupDraft draft, String memberId) {
-        CurrentAssignment current = draft.findMember(memberId).orElseThrow().current();
+        GroupMember member = draft.findMember(memberId).orElseThrow();
+        CurrentAssignment current = member.current();
         GroupRecord away = current.afterTemporaryLeave();
         if (!away.equals(current)) {
             draft.emit(away);
+            HoldUps.onRevocationEnd(draft, member);
         }
         MemberTimers.armSession(draft, memberId, MemberHeartbeat.TEMPORARY_LEAVE_EPOCH);
         draft.cancel(new TimerKey(TimerKey.Kind.REBALANCE, memberId));

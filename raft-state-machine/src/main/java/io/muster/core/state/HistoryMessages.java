@@ -2,12 +2,16 @@ package io.muster.core.state;
 
 import io.muster.core.limit.ClientText;
 import io.muster.core.message.MemberProfile;
+import io.muster.core.value.ClientInfo;
+import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.HistoryEntry.Reason;
+import io.muster.core.value.MemberOrigin;
 import io.muster.core.value.TopicInfo;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -99,6 +103,35 @@ public final class HistoryMessages {
     public static String memberIn(String detail) {
         int end = detail.indexOf(": ");
         return end < 0 ? detail : detail.substring(0, end);
+    }
+
+    /** The member of a join or removal, as far as {@link #ofMember} recorded it. Empty for other entries. */
+    public static Optional<MemberOrigin> originIn(HistoryEntry entry) {
+        return MEMBERSHIP_CHANGES.contains(entry.reason())
+                ? originIn(entry.memberId(), entry.detail())
+                : Optional.empty();
+    }
+
+    /** Empty unless the detail begins with a client. */
+    public static Optional<MemberOrigin> originIn(String memberId, String detail) {
+        String who = memberIn(detail);
+        String instanceId = "";
+        int comma = who.indexOf(", client ");
+        if (who.startsWith("instance ") && comma >= 0) {
+            instanceId = who.substring("instance ".length(), comma);
+            who = who.substring(comma + ", ".length());
+        }
+        int at = who.lastIndexOf(" at ");
+        if (!who.startsWith("client ") || at < "client ".length()) {
+            return Optional.empty();
+        }
+        ClientInfo client = new ClientInfo(who.substring("client ".length(), at), who.substring(at + " at ".length()));
+        return Optional.of(new MemberOrigin(memberId, instanceId, "", client));
+    }
+
+    /** The part of a detail after {@link #memberIn}. */
+    public static String afterMember(String detail) {
+        return detail.substring(Math.min(detail.length(), memberIn(detail).length() + ": ".length()));
     }
 
     /** The detail for a join into a new or empty group. */

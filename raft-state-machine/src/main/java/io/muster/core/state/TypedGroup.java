@@ -20,6 +20,11 @@ public interface TypedGroup {
 
     int assignmentEpoch();
 
+    /** When the last target was computed, in milliseconds since 1970; 0 if that is not known. */
+    default long assignedAtMillis() {
+        return 0;
+    }
+
     GroupMembers<?> members();
 
     /** Whether every member has exactly its target for the group epoch. Costs O(1). */

@@ -81,6 +81,11 @@ record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers membe
     }
 
     @Override
+    public long assignedAtMillis() {
+        return status.assignedAtMillis();
+    }
+
+    @Override
     public boolean reportsTaskOffsets(String memberId) {
         return members.offsets().containsKey(memberId);
     }

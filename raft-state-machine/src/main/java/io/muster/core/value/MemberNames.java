@@ -35,6 +35,14 @@ public final class MemberNames {
         return clientId.isEmpty() ? member.memberId() : ofClient(clientId);
     }
 
+    /** The name, and what tells the member from its namesakes, as in {@code billing-1 (7Kq at 10.0.0.7)}. */
+    public static String label(MemberOrigin member) {
+        String name = of(member);
+        String id = name.equals(member.memberId()) ? "" : member.memberId();
+        String more = (id + (hostOf(member).isEmpty() ? "" : " at " + hostOf(member))).strip();
+        return more.isEmpty() ? name : name + " (" + more + ")";
+    }
+
     /** The client id. A stream thread's is shortened, as in {@code wordcount-153f6f58-StreamThread-2}. */
     public static String ofClient(String clientId) {
         return clientId.endsWith("-consumer") ? STREAM_THREAD.matcher(clientId).replaceFirst("$1$2") : clientId;
