@@ -1,12 +1,16 @@
 package io.muster.admin;
 
 import com.google.rpc.ResourceInfo;
+import io.muster.core.group.MemberSelection;
 import io.muster.core.message.Command;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.GroupCommand.MemberKey;
 import io.muster.core.message.GroupInspection;
 import io.muster.core.message.Response;
 import io.muster.core.message.StreamsCommand;
+import io.muster.core.value.MemberNames;
+import io.muster.core.value.MemberOrigin;
+import io.muster.core.value.MemberSelector;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
@@ -17,10 +21,12 @@ import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.ErrorDetails;
 import io.muster.runtime.query.GroupObservation;
 import io.muster.runtime.query.GroupQueries;
+import io.muster.runtime.query.LeaderSnapshot;
 import io.muster.session.LocalShards;
 import io.muster.wire.AdminGroupCodec;
 import io.muster.wire.InspectionCodec;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -92,8 +98,33 @@ record GroupCalls(String nodeId, LocalShards shards, LocalNode node, LeaderCalls
     }
 
     private CompletableFuture<GroupResponse> removeMember(AdminWire.RemoveMemberRequest request) {
-        MemberKey member = new MemberKey(request.getMemberId(), request.getInstanceId());
-        return change(new GroupCommand.RemoveMembers(request.getGroupId(), List.of(member), true));
+        return queries(request.getGroupId())
+                .snapshot(request.getGroupId())
+                .thenComposeAsync(
+                        leader -> change(
+                                new GroupCommand.RemoveMembers(request.getGroupId(), named(request, leader), true)),
+                        encoder);
+    }
+
+    /** A name that finds nobody goes to the decision as it is, which answers with the right error. */
+    private static List<MemberKey> named(AdminWire.RemoveMemberRequest request, Optional<LeaderSnapshot> leader) {
+        List<MemberKey> asGiven = List.of(new MemberKey(request.getMemberId(), request.getInstanceId()));
+        if (leader.isEmpty()
+                || request.getMemberId().isEmpty()
+                || !request.getInstanceId().isEmpty()) {
+            return asGiven;
+        }
+        List<MemberOrigin> found =
+                MemberSelection.find(leader.get().snapshot().group(), new MemberSelector(request.getMemberId(), ""));
+        if (found.isEmpty()) {
+            return asGiven;
+        }
+        if (!MemberNames.isOneProcess(found)) {
+            throw AdminErrors.invalid("member_id", MemberNames.ambiguous(request.getMemberId(), found));
+        }
+        return found.stream()
+                .map(member -> new MemberKey(member.memberId(), ""))
+                .toList();
     }
 
     private CompletableFuture<GroupResponse> freeze(AdminWire.FreezeGroupRequest request) {

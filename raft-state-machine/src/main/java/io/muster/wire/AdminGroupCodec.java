@@ -6,6 +6,8 @@ import io.muster.core.message.GroupDescription;
 import io.muster.core.message.GroupInspection;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.HistoryEntry;
+import io.muster.core.value.MemberNames;
+import io.muster.core.value.MemberOrigin;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.Topology;
 import io.muster.rpc.proto.AdminWire;
@@ -14,6 +16,7 @@ import io.muster.runtime.query.GroupObservation;
 import io.muster.runtime.query.GroupSummary;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -145,6 +148,8 @@ public final class AdminGroupCodec {
     private static GroupDetails.Member.Builder member(GroupDescription.DescribedMember member) {
         GroupDetails.Member.Builder message = GroupDetails.Member.newBuilder()
                 .setMemberId(member.memberId())
+                .setName(MemberNames.of(new MemberOrigin(
+                        member.memberId(), Objects.requireNonNullElse(member.instanceId(), ""), "", member.client())))
                 .setClientId(member.client().clientId())
                 .setClientHost(member.client().clientHost())
                 .setMemberEpoch(member.memberEpoch());

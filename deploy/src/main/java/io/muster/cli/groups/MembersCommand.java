@@ -22,7 +22,11 @@ public final class MembersCommand {
     int remove(
             @Mixin AdminOptions options,
             @Parameters(paramLabel = "GROUP") String groupId,
-            @Parameters(paramLabel = "MEMBER", defaultValue = "", description = "Member id.") String memberId,
+            @Parameters(
+                            paramLabel = "MEMBER",
+                            defaultValue = "",
+                            description = "Member id, instance id, client id, CLIENT@HOST or Streams process id.")
+                    String memberId,
             @Option(names = "--instance", defaultValue = "", description = "Instance id of a static member.")
                     String instanceId) {
         if (memberId.isEmpty() && instanceId.isEmpty()) {

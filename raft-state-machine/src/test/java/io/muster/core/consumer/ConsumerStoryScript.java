@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Plays stories of consumer groups. {@code join|beat|leave|away MEMBER [topics=foo,bar] [owns=foo:0,1;bar:0] [i=INSTANCE]
  * [name=value ...]} is a heartbeat, with the epoch that the member was told last.
  */
-final class ConsumerStoryScript extends StoryScript {
-    ConsumerStoryScript() {
+public final class ConsumerStoryScript extends StoryScript {
+    public ConsumerStoryScript() {
         super(GroupType.CONSUMER, new ConsumerStoryFormat());
     }
 
@@ -77,7 +77,7 @@ final class ConsumerStoryScript extends StoryScript {
                         options.get("i"),
                         options.get("rack"),
                         timeout(words, options),
-                        new ClientInfo("client", "/10.0.0.1"),
+                        new ClientInfo(options.getOrDefault("client", "client"), "/10.0.0.1"),
                         options.containsKey("version") ? Integer.parseInt(options.get("version")) : 1),
                 topics == null ? null : topics.equals("none") ? List.of() : List.of(topics.split(",")),
                 options.get("regex"),
