@@ -36,7 +36,7 @@ record ExplainCalls(
         TopicDriftCalls drifts,
         Executor explainThread,
         Executor assignorThread) {
-    private static final long LAG_TIMEOUT_MILLIS = 3_000;
+    private static final long MIN_LAG_TIMEOUT_MILLIS = 3_000;
 
     void addTo(MethodTable methods) {
         methods.add(AdminServiceGrpc.getExplainGroupMethod(), this::explain)
@@ -72,7 +72,7 @@ record ExplainCalls(
         GroupExplanation explanation = Explanations.withRefusals(ofLeader, refusalsOf(request.getGroupId()));
         if (explanation.getType() != AdminWire.GroupType.GROUP_TYPE_UNSPECIFIED) {
             return health.lag(request)
-                    .orTimeout(CallDeadlines.partMillis(LAG_TIMEOUT_MILLIS), TimeUnit.MILLISECONDS)
+                    .orTimeout(lagTimeoutMillis(), TimeUnit.MILLISECONDS)
                     .handle((lag, failure) ->
                             lag != null ? Explanations.withLag(explanation, lag) : withoutLag(explanation, failure));
         }
@@ -82,6 +82,11 @@ record ExplainCalls(
             throw notFound(request.getGroupId());
         }
         return CompletableFuture.completedFuture(explanation);
+    }
+
+    /** A caller with more time gives the brokers more. */
+    private static long lagTimeoutMillis() {
+        return CallDeadlines.partMillis(Math.max(MIN_LAG_TIMEOUT_MILLIS, CallDeadlines.remainingMillis(0) / 6));
     }
 
     private static GroupExplanation withoutLag(GroupExplanation explanation, Throwable failure) {

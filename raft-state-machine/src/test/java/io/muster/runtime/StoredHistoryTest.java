@@ -55,7 +55,8 @@ final class StoredHistoryTest {
                 .singleElement()
                 .satisfies(rebalance -> {
                     assertThat(rebalance.getStartedAtMillis()).isEqualTo(first.atMillis());
-                    assertThat(rebalance.getCause()).isEqualTo("member m2 joined, followed by 118 more changes");
+                    assertThat(rebalance.getCause())
+                            .isEqualTo("member bench (m2 at 127.0.0.1) joined, followed by 118 more changes");
                 });
     }
 

@@ -126,7 +126,7 @@ class ExplainTest {
             awaitOutput(
                     asked,
                     "groups explain orders",
-                    "stable, with 3 partitions on 1 member",
+                    "frozen, and nobody processes 3 of its 6 partitions",
                     "frozen for another",
                     "the freeze keeps its place",
                     "group.protocol=classic");

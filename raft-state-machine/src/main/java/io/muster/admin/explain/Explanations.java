@@ -29,19 +29,22 @@ public final class Explanations {
     /** Explains a group, which need not exist. Costs O(members + partitions), so it does not belong on a shard's thread. */
     public static GroupExplanation of(LeaderSnapshot leader) {
         List<HistoryEntry> history = leader.snapshot().history();
-        List<Rebalance> rebalances = Rebalances.of(history, leader.atMillis());
+        KnownMembers members = new KnownMembers(leader.snapshot().group().typed(), history);
+        Rebalances divider = new Rebalances(members, leader.atMillis());
+        List<Rebalance> past = divider.of(history);
+        Optional<GroupFacts> found = GroupFacts.of(leader);
+        List<Rebalance> rebalances =
+                found.map(facts -> divider.withPresentHoldUp(past, facts)).orElse(past);
         GroupExplanation.Builder explanation = GroupExplanation.newBuilder()
                 .setGroupId(leader.snapshot().group().id())
                 .setObservedAtMillis(leader.atMillis())
                 .addAllRebalances(rebalances);
-        Optional<GroupFacts> found = GroupFacts.of(leader);
         Optional<Finding.Builder> classicWait = ClassicFindings.waitOf(leader);
         classicWait.ifPresent(explanation::addWaits);
         if (found.isEmpty()) {
             return explanation
                     .setState(GroupState.DEAD.name())
-                    .setSummary(
-                            classicWait.isPresent() ? ClassicFindings.SUMMARY : ofAbsent(history, leader.atMillis()))
+                    .setSummary(classicWait.isPresent() ? ClassicFindings.SUMMARY : ofAbsent(history, divider))
                     .build();
         }
         GroupFacts facts = found.get();
@@ -64,18 +67,27 @@ public final class Explanations {
         new WaitFindings(facts).all().forEach(explanation::addWaits);
         classicMembers(facts).ifPresent(explanation::addFindings);
         new ConstraintReport(facts).addTo(explanation);
-        return with(with(explanation.build(), new MemberFindings(facts).all()), HistoryFindings.of(facts, rebalances));
+        return with(
+                with(explanation.build(), new MemberFindings(facts).all()),
+                HistoryFindings.of(facts, members, rebalances));
     }
 
     /** Adds the group's refusals, the latest first, and what they suggest. */
     public static GroupExplanation withRefusals(GroupExplanation explanation, List<Refusal> refusals) {
-        return with(
-                explanation.toBuilder().addAllRefusals(refusals).build(), RefusalFindings.of(explanation, refusals));
+        GroupExplanation refused =
+                explanation.toBuilder().addAllRefusals(refusals).build();
+        GroupExplanation.Builder revised = refused.toBuilder().clearFindings();
+        refused.getFindingsList()
+                .forEach(finding -> revised.addFindings(FlappingCauses.withRefusals(finding, refused)));
+        GroupExplanation known = revised.build();
+        return with(known, RefusalFindings.of(known));
     }
 
     /** Adds what the group's lag suggests. */
     public static GroupExplanation withLag(GroupExplanation explanation, GroupLagResponse lag) {
-        GroupExplanation found = with(explanation, LagFindings.of(explanation.getGroupId(), lag));
+        GroupExplanation found = with(
+                with(explanation, new StallFindings(explanation, lag).all()),
+                LagFindings.of(explanation.getGroupId(), lag));
         return lag.getTrouble().isEmpty()
                 ? found
                 : found.toBuilder()
@@ -110,13 +122,13 @@ public final class Explanations {
                 .addAllMemberIds(FindingKind.ids(classic)));
     }
 
-    private static String ofAbsent(List<HistoryEntry> history, long nowMillis) {
+    private static String ofAbsent(List<HistoryEntry> history, Rebalances rebalances) {
         if (history.isEmpty()) {
             return "Muster has no such group. No member has joined it through Muster, or it uses the classic protocol, which the brokers coordinate.";
         }
         HistoryEntry last = history.get(history.size() - 1);
-        return "Muster no longer has this group. " + capitalize(Rebalances.cause(last)) + " "
-                + Phrases.ago(nowMillis - last.atMillis()) + ".";
+        return "Muster no longer has this group. " + capitalize(rebalances.cause(last)) + " "
+                + Phrases.ago(rebalances.nowMillis() - last.atMillis()) + ".";
     }
 
     private static String activity(GroupFacts facts) {
@@ -132,6 +144,11 @@ public final class Explanations {
                         ? member.target().active().size()
                         : member.awaited().size())
                 .sum();
+        int vacant = new UnreadFindings(facts).vacant();
+        if (facts.state() == GroupState.STABLE && vacant > 0) {
+            return "The group is frozen, and nobody processes " + vacant + " of its "
+                    + count(shares + vacant, Phrases.unit(facts.type())) + ". It has " + work + " on " + members + ".";
+        }
         if (facts.state() == GroupState.RECONCILING && onlyWaitsForStaticMembers(facts)) {
             return "The group has " + members + ", and waits for "
                     + count(facts.origins(GroupFacts.MemberFacts::isAway).size(), "static member") + " to come back.";

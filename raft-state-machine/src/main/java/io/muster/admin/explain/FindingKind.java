@@ -3,6 +3,7 @@ package io.muster.admin.explain;
 import io.muster.core.value.MemberOrigin;
 import io.muster.rpc.proto.AdminWire.Finding;
 import io.muster.rpc.proto.AdminWire.FindingOrBuilder;
+import java.util.Collection;
 import java.util.List;
 
 /** What a finding is about. The names are part of the admin API, and docs/groups.md lists them. */
@@ -69,13 +70,14 @@ enum FindingKind {
 
     /** The member ids that a finding lists. */
     static List<String> ids(List<MemberOrigin> members) {
-        return members.stream()
-                .map(MemberOrigin::memberId)
-                .limit(MAX_MEMBER_IDS)
-                .toList();
+        return limited(members.stream().map(MemberOrigin::memberId).toList());
     }
 
-    private Finding.Builder of(Finding.Severity severity, String text) {
+    static List<String> limited(Collection<String> memberIds) {
+        return memberIds.stream().limit(MAX_MEMBER_IDS).toList();
+    }
+
+    Finding.Builder of(Finding.Severity severity, String text) {
         return Finding.newBuilder().setKind(name()).setSeverity(severity).setText(Phrases.capitalize(text));
     }
 }

@@ -2,6 +2,7 @@ package io.muster.admin.explain;
 
 import io.muster.core.GroupSnapshot;
 import io.muster.core.collection.Partitions;
+import io.muster.core.limit.ClientText;
 import io.muster.core.message.GroupDescription;
 import io.muster.core.message.GroupInspection;
 import io.muster.core.message.MemberHeartbeat;
@@ -15,6 +16,7 @@ import io.muster.core.value.FreezeState;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.MemberAssignments;
+import io.muster.core.value.MemberNames;
 import io.muster.core.value.MemberOrigin;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.TimerKey;
@@ -121,6 +123,28 @@ record GroupFacts(LeaderSnapshot leader, GroupInspection inspection, GroupType t
         long intervalMillis =
                 member.member().isClassic() ? sessionTimeoutMillis(member) / 3 : heartbeatIntervalMillis();
         return !member.isAway() && silentMillis(member) > 2 * intervalMillis + 1_000;
+    }
+
+    /** How long ago the member was asked to give something up. A new leader counts from its own start. */
+    long askedMillis(MemberFacts member) {
+        return remainingMillis(TimerKey.Kind.REBALANCE, member.id())
+                .map(left -> Math.max(0, member.member().profile().rebalanceTimeoutMillis() - left))
+                .orElse(0L);
+    }
+
+    /** The group's id as a word of a shell command. */
+    String groupArgument() {
+        return ClientText.shellWord(group().id());
+    }
+
+    /** The command that removes this member. Costs O(members). */
+    String removal(MemberFacts member) {
+        return "muster members remove " + groupArgument() + " " + argument(member);
+    }
+
+    /** The member's most readable name that no other has, as a word of a shell command. Costs O(members). */
+    String argument(MemberFacts member) {
+        return ClientText.shellWord(MemberNames.argument(origins(any -> true), member.origin()));
     }
 
     /** As in {@code in 12 s}, or {@code soon} if the timer is not armed yet. */

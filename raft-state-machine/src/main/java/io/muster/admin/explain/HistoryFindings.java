@@ -2,14 +2,13 @@ package io.muster.admin.explain;
 
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.HistoryMessages;
-import io.muster.core.value.Durations;
-import io.muster.core.value.GroupType;
 import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.HistoryEntry.Ending;
 import io.muster.core.value.HistoryEntry.Reason;
 import io.muster.rpc.proto.AdminWire.Finding;
 import io.muster.rpc.proto.AdminWire.Rebalance;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -20,82 +19,76 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds patterns in the last hour of a group's history. A client keeps its member id for as long as it lives (KIP-1082), so the id
+ * Finds patterns in the last day of a group's history. A client keeps its member id for as long as it lives (KIP-1082), so the id
  * distinguishes a client that left and came back from one that was restarted.
  *
  * @param recent oldest first
  */
-record HistoryFindings(GroupType type, List<HistoryEntry> recent, long nowMillis) {
-    private static final long WINDOW_MILLIS = 3_600_000;
-    private static final int MANY_RESTARTS = 3;
+record HistoryFindings(GroupFacts facts, KnownMembers members, List<HistoryEntry> recent) {
     private static final int MANY_REBALANCES = 20;
     private static final Set<Reason> REMOVALS = EnumSet.of(Reason.LEFT, Reason.SESSION_EXPIRED);
 
-    static List<Finding.Builder> of(GroupFacts facts, List<Rebalance> rebalances) {
-        long sinceMillis = facts.nowMillis() - WINDOW_MILLIS;
+    static List<Finding.Builder> of(GroupFacts facts, KnownMembers members, List<Rebalance> rebalances) {
         HistoryFindings history = new HistoryFindings(
-                facts.type(),
+                facts,
+                members,
                 facts.inspection().history().stream()
-                        .filter(entry -> entry.atMillis() >= sinceMillis)
-                        .toList(),
-                facts.nowMillis());
+                        .filter(entry -> entry.atMillis() >= facts.nowMillis() - Episode.DAY_MILLIS)
+                        .toList());
+        List<Finding.Builder> removed = history.notAcknowledging().toList();
         List<Finding.Builder> found = Stream.of(
                         history.shutdown().stream(),
                         history.flapping(),
                         history.timeouts(),
-                        history.notAcknowledging(),
+                        removed.stream(),
                         history.restarting())
                 .flatMap(some -> some)
-                .toList();
-        return found.isEmpty()
-                ? frequent(rebalances.stream()
-                                .filter(each -> each.getStartedAtMillis() >= sinceMillis)
-                                .toList())
-                        .stream()
-                        .toList()
-                : found;
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (found.stream().allMatch(finding -> finding.getSeverity() == Finding.Severity.SEVERITY_INFO)) {
+            frequent(rebalances.stream()
+                            .filter(each -> each.getStartedAtMillis() >= facts.nowMillis() - Episode.HOUR_MILLIS)
+                            .toList())
+                    .ifPresent(found::add);
+        }
+        new HoldUpFindings(facts, members)
+                .except(removed.stream().map(finding -> finding.getMemberIds(0)).collect(Collectors.toSet()))
+                .forEach(found::add);
+        return found;
     }
 
     private Stream<Finding.Builder> flapping() {
-        String slow = type == GroupType.STREAMS
-                ? "a stream thread takes longer than max.poll.interval.ms for one batch of records"
-                : "the application takes longer than max.poll.interval.ms between two calls of poll(), or unsubscribes and subscribes again";
-        return perMember(
-                returnsAfter(Reason.LEFT),
-                entries -> FindingKind.FLAPPING
-                        .warning(Rebalances.memberName(last(entries)) + " left and came back " + howOften(entries)
-                                + ". It kept its member id, so the process did not restart. Most likely " + slow + ".")
-                        .setAdvice(
-                                "Look for \"poll timeout has expired\" in the client's log. Lower max.poll.records, make the processing faster, or raise max.poll.interval.ms."));
+        return perMember(returnsAfter(Reason.LEFT))
+                .map(returns -> FlappingCauses.finding(facts, members.name(returns.memberId()), returns));
     }
 
     private Stream<Finding.Builder> timeouts() {
-        return perMember(
-                returnsAfter(Reason.SESSION_EXPIRED),
-                entries -> FindingKind.SESSION_TIMEOUTS
-                        .warning(Rebalances.memberName(last(entries)) + " timed out and came back " + howOften(entries)
-                                + ". The process lived on, but its heartbeats did not arrive.")
+        return perMember(returnsAfter(Reason.SESSION_EXPIRED))
+                .map(returns -> returns.finding(
+                                FindingKind.SESSION_TIMEOUTS,
+                                members.name(returns.memberId()) + " timed out and came back " + returns.howOften()
+                                        + ". The process lived on, but its heartbeats did not arrive.")
                         .setAdvice(
                                 "Look for long garbage collections, a throttled or suspended container, or a broken network path. If such pauses are normal, raise the group config "
-                                        + GroupConfigs.sessionTimeout(type) + "."));
+                                        + GroupConfigs.sessionTimeout(facts.type()) + "."));
     }
 
     private Stream<Finding.Builder> notAcknowledging() {
-        return perMember(
-                recent.stream()
+        return perMember(recent.stream()
                         .filter(entry -> entry.reason() == Reason.REVOCATION_TIMED_OUT)
-                        .toList(),
-                entries -> FindingKind.NOT_ACKNOWLEDGING
-                        .warning(Rebalances.memberName(last(entries)) + " was removed " + howOften(entries)
-                                + ", because it did not confirm in time that it had given up " + Phrases.unit(type)
-                                + "s. The rebalance waited for it until then.")
-                        .setAdvice(
-                                "A client confirms from within poll(). Look for processing or a rebalance listener that blocks for longer than max.poll.interval.ms."));
+                        .toList())
+                .map(
+                        removals -> removals.finding(
+                                        FindingKind.NOT_ACKNOWLEDGING,
+                                        members.name(removals.memberId()) + " was removed " + removals.howOften()
+                                                + ", because it did not confirm in time that it had given up "
+                                                + facts.units()
+                                                + ". The rebalance waited for it until then.")
+                                .setAdvice(
+                                        "A client confirms from within poll(). Look for processing or a rebalance listener that blocks for longer than max.poll.interval.ms."));
     }
 
     /** The joins of members that had been removed for this reason. A static member's return counts as one after a leave. */
@@ -128,18 +121,24 @@ record HistoryFindings(GroupType type, List<HistoryEntry> recent, long nowMillis
                 restarts.computeIfAbsent(client, unused -> new ArrayList<>()).add(entry);
             }
         }
-        return restarts.entrySet().stream()
-                .filter(each -> each.getValue().size() >= MANY_RESTARTS)
-                .limit(GroupFacts.MAX_NAMED)
-                .map(
-                        each -> about(
-                                each.getValue(),
-                                FindingKind.RESTARTING
-                                        .warning(Phrases.plain(each.getKey()) + " came back under a new member id "
-                                                + howOften(each.getValue())
-                                                + ". The process keeps restarting, or keeps creating new clients.")
-                                        .setAdvice(
-                                                "See its log for why it stops. For planned restarts, set group.instance.id or use muster groups freeze.")));
+        return episodes(restarts.values(), Episode.OFTEN).map(this::restarts);
+    }
+
+    /** In a rolling restart of clients with one name, the new members stay. */
+    private Finding.Builder restarts(Episode joins) {
+        Finding.Builder finding = joins.finding(
+                        FindingKind.RESTARTING,
+                        Phrases.plain(HistoryMessages.memberIn(joins.last().detail()))
+                                + " came back under a new member id " + joins.howOften()
+                                + ". The process keeps restarting, or keeps creating new clients.")
+                .setAdvice(
+                        "See its log for why it stops. For planned restarts, set group.instance.id or use muster groups freeze.");
+        long goneAgain = joins.entries().stream()
+                .filter(join -> facts.typed().find(join.memberId()).isEmpty())
+                .count();
+        return goneAgain < Episode.OFTEN - 1 && finding.getSeverity() == Finding.Severity.SEVERITY_PROBLEM
+                ? finding.setSeverity(Finding.Severity.SEVERITY_WARNING)
+                : finding;
     }
 
     /** The request stays in force until the members that were there have gone. */
@@ -156,16 +155,15 @@ record HistoryFindings(GroupType type, List<HistoryEntry> recent, long nowMillis
                 request = Optional.empty();
             }
         }
-        return request.map(
-                entry -> about(
-                        List.of(entry),
-                        FindingKind.SHUTDOWN
-                                .problem(
-                                        "Member " + entry.memberId() + " had a fatal error "
-                                                + Phrases.ago(nowMillis - entry.atMillis())
-                                                + " and asked the whole application to shut down. Every member of that time is told so until it has gone.")
-                                .setAdvice(
-                                        "See that instance's log for the exception. Then start the instances again; below feature level 7, only once the group is empty.")));
+        return request.map(entry -> FindingKind.SHUTDOWN
+                .problem(
+                        members.name(entry.memberId()) + " had a fatal error "
+                                + Phrases.ago(facts.nowMillis() - entry.atMillis())
+                                + " and asked the whole application to shut down. Every member of that time is told so until it has gone.")
+                .setAdvice(
+                        "See that instance's log for the exception. Then start the instances again; below feature level 7, only once the group is empty.")
+                .addMemberIds(entry.memberId())
+                .setSinceMillis(entry.atMillis()));
     }
 
     private static Optional<Finding.Builder> frequent(List<Rebalance> rebalances) {
@@ -186,32 +184,21 @@ record HistoryFindings(GroupType type, List<HistoryEntry> recent, long nowMillis
                 .setSinceMillis(rebalances.get(0).getStartedAtMillis()));
     }
 
-    /** One finding for each of the members with the most entries. */
-    private static Stream<Finding.Builder> perMember(
-            List<HistoryEntry> entries, Function<List<HistoryEntry>, Finding.Builder> finding) {
-        return entries.stream()
-                .collect(Collectors.groupingBy(HistoryEntry::memberId, TreeMap::new, Collectors.toList()))
-                .values()
-                .stream()
-                .sorted(Comparator.comparingInt(some -> -some.size()))
-                .limit(GroupFacts.MAX_NAMED)
-                .map(some -> about(some, finding.apply(some)));
+    private Stream<Episode> perMember(List<HistoryEntry> entries) {
+        return episodes(
+                entries.stream()
+                        .collect(Collectors.groupingBy(HistoryEntry::memberId, TreeMap::new, Collectors.toList()))
+                        .values(),
+                1);
     }
 
-    private static Finding.Builder about(List<HistoryEntry> entries, Finding.Builder finding) {
-        return finding.addMemberIds(last(entries).memberId())
-                .setSinceMillis(entries.get(0).atMillis());
-    }
-
-    private String howOften(List<HistoryEntry> entries) {
-        String ago = Phrases.ago(nowMillis - last(entries).atMillis());
-        return entries.size() == 1
-                ? ago
-                : Phrases.times(entries.size()) + " in "
-                        + Durations.text(nowMillis - entries.get(0).atMillis()) + ", most recently " + ago;
-    }
-
-    private static HistoryEntry last(List<HistoryEntry> entries) {
-        return entries.get(entries.size() - 1);
+    /** The most severe ones, and among those the longest. */
+    private Stream<Episode> episodes(Collection<List<HistoryEntry>> byClient, int least) {
+        return byClient.stream()
+                .flatMap(entries -> Episode.latest(entries, least, facts.nowMillis()).stream())
+                .sorted(Comparator.comparing(Episode::severity)
+                        .thenComparingInt(episode -> episode.entries().size())
+                        .reversed())
+                .limit(GroupFacts.MAX_NAMED);
     }
 }

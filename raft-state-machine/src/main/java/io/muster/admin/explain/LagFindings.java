@@ -2,16 +2,18 @@ package io.muster.admin.explain;
 
 import static io.muster.admin.explain.Phrases.count;
 
+import io.muster.core.limit.ClientText;
 import io.muster.rpc.proto.AdminWire.Finding;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
 import io.muster.rpc.proto.AdminWire.PartitionLag;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Finds members that are further behind than the others. It has one reading, so it cannot tell whether a lag grows. */
+/** Finds members that are further behind than the others. Those that have stopped are left to {@link StallFindings}. */
 final class LagFindings {
     private static final long NOTABLE_RECORDS = 1_000;
     private static final int TIMES_THE_MEDIAN = 5;
@@ -29,6 +31,10 @@ final class LagFindings {
     }
 
     static List<Finding.Builder> of(String groupId, GroupLagResponse lag) {
+        Set<String> stuck = lag.getPartitionsList().stream()
+                .filter(PartitionLag::getStuck)
+                .map(PartitionLag::getMemberId)
+                .collect(Collectors.toSet());
         List<MemberLag> members = lag.getPartitionsList().stream()
                 .filter(each -> each.hasLag() && !each.getMemberId().isEmpty())
                 .collect(Collectors.groupingBy(PartitionLag::getMemberId, TreeMap::new, Collectors.toList()))
@@ -40,10 +46,11 @@ final class LagFindings {
         long median = members.isEmpty() ? 0 : members.get(members.size() / 2).total();
         List<Finding.Builder> laggards = members.stream()
                 .filter(member -> member.total() >= NOTABLE_RECORDS && member.total() > TIMES_THE_MEDIAN * median)
+                .filter(member -> !stuck.contains(member.worst().getMemberId()))
                 .limit(GroupFacts.MAX_NAMED)
                 .map(member -> lagging(member, median))
                 .toList();
-        if (!laggards.isEmpty() || lag.getTotalLag() < NOTABLE_RECORDS) {
+        if (!laggards.isEmpty() || !stuck.isEmpty() || lag.getTotalLag() < NOTABLE_RECORDS) {
             return laggards;
         }
         return List.of(FindingKind.GROUP_LAG
@@ -51,16 +58,16 @@ final class LagFindings {
                         + (members.size() > 1 ? ", and no member stands out." : "."))
                 .setAdvice(
                         "A busy group is always behind by what it reads between two commits. To see whether the lag grows: muster groups lag "
-                                + groupId + " --watch"));
+                                + ClientText.shellWord(groupId) + " --watch"));
     }
 
     private static Finding.Builder lagging(MemberLag member, long median) {
         PartitionLag worst = member.worst();
         boolean oneStandsOut = member.partitions().size() > 1 && worst.getLag() > member.total() / 5 * 4;
         String where = (member.partitions().size() == 1 ? " on " : oneStandsOut ? ", mostly on " : ", the most on ")
-                + worst.getTopic() + "-" + worst.getPartition();
+                + Phrases.partition(worst);
         return FindingKind.LAGGING
-                .warning("Member " + worst.getMemberId() + " (" + worst.getClientId() + ") is "
+                .warning(Phrases.owner(worst) + " is "
                         + count(member.total(), "record") + " behind" + where + ". A typical member is "
                         + count(median, "record") + " behind.")
                 .setAdvice(

@@ -27,6 +27,7 @@ record MemberFindings(GroupFacts facts) {
         return Stream.of(
                         silent(),
                         missingTopics().stream(),
+                        new UnreadFindings(facts).finding().stream(),
                         idle().stream(),
                         VersionFindings.of(facts).stream(),
                         UnevenSourceFindings.of(facts).stream(),
@@ -53,9 +54,8 @@ record MemberFindings(GroupFacts facts) {
                             + Durations.text(facts.silentMillis(member)) + "."
                             + (held.isEmpty() ? "" : " It holds " + facts.share(held) + ".") + " Muster removes it "
                             + facts.when(TimerKey.Kind.SESSION, member) + ".")
-                    .setAdvice(
-                            "The process has died, is paused or cannot reach a gateway. If it is gone, do not wait: muster members remove "
-                                    + facts.group().id() + " " + member.id())
+                    .setAdvice("The process has died, is paused or cannot reach a gateway. If it is gone, do not wait: "
+                            + facts.removal(member))
                     .addMemberIds(member.id())
                     .setSinceMillis(facts.nowMillis() - facts.silentMillis(member));
         });
@@ -80,7 +80,7 @@ record MemberFindings(GroupFacts facts) {
         return facts.group().topicBasis().isEmpty()
                 ? Optional.of(
                         FindingKind.MISSING_TOPICS
-                                .warning("No topic matches the members' subscriptions.")
+                                .problem("No topic matches the members' subscriptions.")
                                 .setAdvice(
                                         "A pattern must match a topic's whole name, in RE2 syntax, and the client must be allowed to DESCRIBE the topic."))
                 : Optional.empty();

@@ -1,10 +1,13 @@
 package io.muster.admin.explain;
 
 import io.muster.core.state.HistoryMessages;
+import io.muster.core.value.ClientInfo;
 import io.muster.core.value.Durations;
 import io.muster.core.value.GroupType;
+import io.muster.core.value.MemberNames;
 import io.muster.core.value.MemberOrigin;
 import io.muster.core.value.TaskAssignment;
+import io.muster.rpc.proto.AdminWire.PartitionLag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -43,10 +46,18 @@ final class Phrases {
         return plain((clientId.isEmpty() ? "a client" : clientId) + " at " + host);
     }
 
-    /** As in {@code member 7Kq (billing-1 at 10.0.0.7)}. A static member goes by its instance id. */
+    /** As in {@code member billing-1 (7Kq at 10.0.0.7)}. A static member goes by its instance id. */
     static String name(MemberOrigin member) {
-        return (member.instanceId().isEmpty() ? "member " : "instance ") + member.stableId() + " ("
-                + client(member.client().clientId(), member.client().clientHost()) + ")";
+        return (member.instanceId().isEmpty() ? "member " : "instance ") + MemberNames.label(member);
+    }
+
+    /** As in {@code member billing-1 (7Kq)}. */
+    static String owner(PartitionLag lag) {
+        return name(new MemberOrigin(lag.getMemberId(), "", "", new ClientInfo(lag.getClientId(), "")));
+    }
+
+    static String partition(PartitionLag lag) {
+        return lag.getTopic() + "-" + lag.getPartition();
     }
 
     /** The member's name if there is only one, otherwise their number. */

@@ -2,28 +2,32 @@ package io.muster.admin.explain;
 
 import static io.muster.admin.explain.Phrases.count;
 
+import io.muster.admin.explain.GroupFacts.MemberFacts;
+import io.muster.core.group.HoldUps;
 import io.muster.core.state.HistoryMessages;
+import io.muster.core.value.Durations;
 import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.HistoryEntry.Ending;
 import io.muster.core.value.HistoryEntry.Reason;
+import io.muster.core.value.MemberNames;
 import io.muster.rpc.proto.AdminWire.Rebalance;
 import io.muster.wire.AdminGroupCodec;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Divides a group's history into rebalances. */
-final class Rebalances {
+record Rebalances(KnownMembers members, long nowMillis) {
     private static final Set<Reason> NOTES =
             EnumSet.of(Reason.FROZEN, Reason.RETURNED, Reason.TASKS_ORPHANED, Reason.DELETED);
     private static final int MAX_CAUSES = 3;
 
-    private Rebalances() {}
-
     /** Both lists are oldest first. */
-    static List<Rebalance> of(List<HistoryEntry> history, long nowMillis) {
+    List<Rebalance> of(List<HistoryEntry> history) {
         List<Rebalance> rebalances = new ArrayList<>();
         List<HistoryEntry> open = new ArrayList<>();
         int epoch = -1;
@@ -36,14 +40,43 @@ final class Rebalances {
                 open.add(entry);
             }
             if (!open.isEmpty() && (!entry.ending().equals(Ending.OPEN) || entry.reason() == Reason.DELETED)) {
-                rebalances.add(rebalance(firstOf(open, history), open, nowMillis));
+                rebalances.add(rebalance(firstOf(open, history), open));
                 open = new ArrayList<>();
             }
         }
         if (!open.isEmpty()) {
-            rebalances.add(rebalance(firstOf(open, history), open, nowMillis));
+            rebalances.add(rebalance(firstOf(open, history), open));
         }
         return rebalances;
+    }
+
+    /** Names the member that holds the last rebalance up now, if one does. */
+    List<Rebalance> withPresentHoldUp(List<Rebalance> rebalances, GroupFacts facts) {
+        int last = rebalances.size() - 1;
+        Optional<MemberFacts> slowest = facts.members().stream()
+                .filter(member -> member.member().current().isRevoking())
+                .max(Comparator.comparingLong(facts::askedMillis))
+                .filter(member -> facts.askedMillis(member) > HoldUps.LONG_MILLIS);
+        if (slowest.isEmpty() || last < 0 || rebalances.get(last).getOutcome() != Rebalance.Outcome.OUTCOME_UNDER_WAY) {
+            return rebalances;
+        }
+        List<Rebalance> all = new ArrayList<>(rebalances);
+        Rebalance.Builder open = all.get(last).toBuilder();
+        blame(open, slowest.get().id(), " has held", facts.askedMillis(slowest.get()));
+        all.set(last, open.build());
+        return all;
+    }
+
+    private void blame(Rebalance.Builder rebalance, String memberId, String verb, long millis) {
+        rebalance.setCause(rebalance.getCause() + "; " + members.name(memberId) + verb + " the rebalance up for "
+                + Durations.text(millis));
+        if (millis > rebalance.getHeldUp().getWaitedMillis()) {
+            rebalance
+                    .getHeldUpBuilder()
+                    .setMemberId(memberId)
+                    .setMemberName(MemberNames.of(members.origin(memberId)))
+                    .setWaitedMillis(millis);
+        }
     }
 
     /** A rebalance's first entry. If the history has dropped it, it is rebuilt without its detail. */
@@ -56,7 +89,7 @@ final class Rebalances {
                 .orElse(kept);
     }
 
-    private static Rebalance rebalance(HistoryEntry first, List<HistoryEntry> entries, long nowMillis) {
+    private Rebalance rebalance(HistoryEntry first, List<HistoryEntry> entries) {
         HistoryEntry last = entries.get(entries.size() - 1);
         Ending ending =
                 last.reason() == Reason.DELETED ? new Ending(Ending.Kind.EMPTY, last.atMillis()) : last.ending();
@@ -65,8 +98,13 @@ final class Rebalances {
                 .setGroupEpoch(last.groupEpoch())
                 .setReason(first.reason().name())
                 .setMemberId(first.memberId())
+                .setMemberName(MemberNames.of(members.origin(first.memberId())))
                 .setCause(causes(first, entries))
                 .addAllEntries(AdminGroupCodec.encode(entries));
+        entries.stream()
+                .flatMap(entry -> HoldUps.in(entry).stream())
+                .max(Comparator.comparingLong(HoldUps.HoldUp::millis))
+                .ifPresent(longest -> blame(rebalance, longest.entry().memberId(), " held", longest.millis()));
         if (ending.kind() != Ending.Kind.NOT_RECORDED) {
             long endMillis = ending.equals(Ending.OPEN) ? nowMillis : ending.atMillis();
             rebalance.setDurationMillis(Math.max(0, endMillis - first.atMillis()));
@@ -83,17 +121,24 @@ final class Rebalances {
         };
     }
 
-    private static String causes(HistoryEntry first, List<HistoryEntry> entries) {
+    private String causes(HistoryEntry first, List<HistoryEntry> entries) {
         long later = entries.get(entries.size() - 1).sequence() - first.sequence();
         return later < MAX_CAUSES && first.equals(entries.get(0))
-                ? entries.stream().map(Rebalances::cause).collect(Collectors.joining(", then "))
+                ? entries.stream()
+                        .filter(entry -> entry.equals(first) || !isNoteOfHoldUp(entry))
+                        .map(this::cause)
+                        .collect(Collectors.joining(", then "))
                 : cause(first) + ", followed by " + count(later, "more change");
     }
 
+    private static boolean isNoteOfHoldUp(HistoryEntry entry) {
+        return entry.reason() == Reason.MEMBER_CHANGED && HoldUps.in(entry).isPresent();
+    }
+
     /** A clause that can follow "because". */
-    static String cause(HistoryEntry entry) {
+    String cause(HistoryEntry entry) {
         String detail = entry.detail();
-        String member = "member " + entry.memberId();
+        String member = members.name(entry.memberId());
         return switch (entry.reason()) {
             case JOINED -> ofJoin(entry);
             case LEFT -> ofMember(entry, "left");
@@ -126,26 +171,19 @@ final class Rebalances {
         };
     }
 
-    /** The member of an entry about a join or removal, as in {@code member 7Kq (client billing-1 at 10.0.0.7)}. */
-    static String memberName(HistoryEntry entry) {
-        return with(
-                "member " + entry.memberId(),
-                Phrases.plain(HistoryMessages.memberIn(entry.detail())).replaceFirst("(^|, )client ", "$1"));
-    }
-
-    private static String ofJoin(HistoryEntry entry) {
+    private String ofJoin(HistoryEntry entry) {
         if (entry.detail().endsWith(HistoryMessages.ofFirst(true, true))) {
-            return memberName(entry) + " founded the group";
+            return members.name(entry.memberId()) + " founded the group";
         }
         return entry.detail().endsWith(HistoryMessages.ofFirst(false, true))
-                ? memberName(entry) + " joined the empty group"
+                ? members.name(entry.memberId()) + " joined the empty group"
                 : ofMember(entry, "joined");
     }
 
-    private static String ofMember(HistoryEntry entry, String verb) {
-        String rest = entry.detail()
-                .substring(HistoryMessages.memberIn(entry.detail()).length());
-        return with(memberName(entry) + " " + verb, rest.replaceFirst("^: ", ""));
+    private String ofMember(HistoryEntry entry, String verb) {
+        return with(
+                members.name(entry.memberId()) + " " + verb,
+                HoldUps.without(HistoryMessages.afterMember(entry.detail())));
     }
 
     private static String with(String clause, String detail) {

@@ -4,18 +4,50 @@ import static java.util.Map.entry;
 
 import io.muster.core.assignor.partition.PartitionAssignors;
 import io.muster.core.value.Durations;
+import io.muster.core.value.GroupState;
 import io.muster.core.value.HistoryEntry.Reason;
+import io.muster.core.value.MemberNames;
+import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.Finding;
 import io.muster.rpc.proto.AdminWire.GroupExplanation;
+import io.muster.rpc.proto.AdminWire.GroupHistoryEntry;
 import io.muster.rpc.proto.AdminWire.Refusal;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/** Explains the refusals of the last quarter of an hour. Errors that clients recover from by themselves count only if they are frequent. */
+/**
+ * Explains the refusals of the last quarter of an hour, and of the last day if they left the group without members. Errors that clients
+ * recover from by themselves count only if they are frequent.
+ */
 final class RefusalFindings {
     private static final long WINDOW_MILLIS = 900_000;
     private static final int FREQUENT = 100;
     private static final String CHANGED_TOPOLOGY = "STREAMS_INVALID_TOPOLOGY_EPOCH";
+
+    /** The requests with which a client enters a group and stays in it. */
+    private static final Set<String> MEMBERSHIP =
+            Set.of("FindCoordinator", "ConsumerGroupHeartbeat", "StreamsGroupHeartbeat", "JoinGroup");
+
+    /** The errors of those requests on which a client gives up. */
+    private static final Set<String> FATAL = Set.of(
+            "GROUP_ID_NOT_FOUND",
+            "GROUP_MAX_SIZE_REACHED",
+            "INCONSISTENT_GROUP_PROTOCOL",
+            "INVALID_REGULAR_EXPRESSION",
+            "INVALID_REQUEST",
+            "INVALID_SESSION_TIMEOUT",
+            "STREAMS_INVALID_TOPOLOGY",
+            CHANGED_TOPOLOGY,
+            "STREAMS_TOPOLOGY_FENCED",
+            "UNSUPPORTED_ASSIGNOR",
+            "UNSUPPORTED_VERSION");
+
+    /** As fatal. But beside live members they may have hit a stranger, or a process that has been replaced since. */
+    private static final Set<String> FATAL_IF_ALONE =
+            Set.of("GROUP_AUTHORIZATION_FAILED", "UNRELEASED_INSTANCE_ID", "FENCED_INSTANCE_ID");
 
     private static final String NO_COORDINATOR =
             "Clients retry these. They come while a shard has no leader or the brokers do not answer; see muster cluster status.";
@@ -44,6 +76,8 @@ final class RefusalFindings {
                     "UNKNOWN_MEMBER_ID",
                     REMOVED + " A commit without a member, such as an offset reset, needs an empty group."),
             entry("FENCED_MEMBER_EPOCH", REMOVED),
+            entry("INVALID_PRODUCER_EPOCH", FlappingCauses.FENCED_ADVICE),
+            entry("PRODUCER_FENCED", FlappingCauses.FENCED_ADVICE),
             entry("ILLEGAL_GENERATION", REMOVED),
             entry("UNRELEASED_INSTANCE_ID", SAME_INSTANCE),
             entry("FENCED_INSTANCE_ID", SAME_INSTANCE),
@@ -70,26 +104,51 @@ final class RefusalFindings {
 
     private RefusalFindings() {}
 
-    static List<Finding.Builder> of(GroupExplanation explanation, List<Refusal> refusals) {
+    /** The problems first, and then the latest. */
+    static List<Finding.Builder> of(GroupExplanation explanation) {
         long nowMillis = explanation.getObservedAtMillis();
-        return refusals.stream()
-                .filter(refusal ->
-                        refusal.getLastAtMillis() >= nowMillis - WINDOW_MILLIS && refusal.getClientsCount() > 0)
+        boolean fenceIsNamed = explanation.getFindingsList().stream().anyMatch(FindingKind.TRANSACTION_FENCED::is);
+        return explanation.getRefusalsList().stream()
+                .filter(refusal -> refusal.getClientsCount() > 0)
+                .filter(refusal -> refusal.getLastAtMillis() >= nowMillis - WINDOW_MILLIS
+                        || (hasNoMembers(explanation) && hasStoppedClient(refusal, explanation)))
                 .filter(refusal -> !ROUTINE.containsKey(refusal.getError()) || refusal.getCount() >= FREQUENT)
                 .filter(refusal -> !isOvertaken(refusal, explanation))
+                .filter(refusal -> !(fenceIsNamed && FlappingCauses.isFence(refusal)))
+                .map(refusal -> finding(refusal, explanation))
+                .sorted(Comparator.comparing(finding -> finding.getSeverity() != Finding.Severity.SEVERITY_PROBLEM))
                 .limit(GroupFacts.MAX_NAMED)
-                .map(refusal -> finding(refusal, nowMillis))
                 .toList();
+    }
+
+    static boolean hasNoMembers(GroupExplanation explanation) {
+        return explanation.getState().equals(GroupState.EMPTY.name())
+                || explanation.getState().equals(GroupState.DEAD.name());
+    }
+
+    /** Whether a client gave up and nobody has joined since. Muster does not see the joins of a classic group. */
+    private static boolean hasStoppedClient(Refusal refusal, GroupExplanation explanation) {
+        boolean fatal = FATAL.contains(refusal.getError())
+                || (FATAL_IF_ALONE.contains(refusal.getError()) && hasNoMembers(explanation));
+        return fatal
+                && MEMBERSHIP.contains(refusal.getRequest())
+                && explanation.getType() != AdminWire.GroupType.GROUP_TYPE_CLASSIC
+                && entriesAfter(refusal, explanation)
+                        .noneMatch(entry -> entry.getReason().equals(Reason.JOINED.name()));
+    }
+
+    private static Stream<GroupHistoryEntry> entriesAfter(Refusal refusal, GroupExplanation explanation) {
+        return explanation.getRebalancesList().stream()
+                .flatMap(rebalance -> rebalance.getEntriesList().stream())
+                .filter(entry -> entry.getAtMillis() > refusal.getLastAtMillis());
     }
 
     /** Whether a topology was refused before a member brought a new one. An instance that is still refused tries again. */
     private static boolean isOvertaken(Refusal refusal, GroupExplanation explanation) {
         return refusal.getError().equals(CHANGED_TOPOLOGY)
-                && explanation.getRebalancesList().stream()
-                        .flatMap(rebalance -> rebalance.getEntriesList().stream())
+                && entriesAfter(refusal, explanation)
                         .anyMatch(entry -> entry.getReason().equals(Reason.TOPOLOGY_CHANGED.name())
-                                && !entry.getMemberId().isEmpty()
-                                && entry.getAtMillis() > refusal.getLastAtMillis());
+                                && !entry.getMemberId().isEmpty());
     }
 
     /** A tally keeps only the start of a message, so a list of a topology's differences would break off. */
@@ -99,9 +158,11 @@ final class RefusalFindings {
                 differences < 0 ? client.getMessage() : client.getMessage().substring(0, differences));
     }
 
-    private static Finding.Builder finding(Refusal refusal, long nowMillis) {
+    private static Finding.Builder finding(Refusal refusal, GroupExplanation explanation) {
+        long nowMillis = explanation.getObservedAtMillis();
         Refusal.Client last = refusal.getClients(0);
-        String text = Phrases.client(last.getClientId(), last.getClientHost()) + " got " + refusal.getError() + " for "
+        String text = Phrases.client(MemberNames.ofClient(last.getClientId()), last.getClientHost()) + " got "
+                + refusal.getError() + " for "
                 + refusal.getRequest() + " " + Phrases.ago(nowMillis - refusal.getLastAtMillis()) + "."
                 + (last.getMessage().isEmpty() ? "" : " " + reason(last))
                 + (refusal.getCount() == 1
@@ -113,6 +174,10 @@ final class RefusalFindings {
         Finding.Builder finding = routine == null
                 ? FindingKind.REFUSED.warning(start + text).setAdvice(ADVICE.getOrDefault(refusal.getError(), ""))
                 : FindingKind.REFUSED.info(start + text).setAdvice(routine);
+        if (hasStoppedClient(refusal, explanation)) {
+            finding.setSeverity(Finding.Severity.SEVERITY_PROBLEM)
+                    .setText(finding.getText() + " A client stops on this error, and no member has joined since.");
+        }
         refusal.getClientsList().stream()
                 .map(Refusal.Client::getMemberId)
                 .filter(id -> !id.isEmpty())

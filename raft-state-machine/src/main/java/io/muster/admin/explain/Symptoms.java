@@ -45,14 +45,9 @@ public record Symptoms(
                         FindingKind.SESSION_TIMEOUTS,
                         FindingKind.RESTARTING,
                         FindingKind.TRANSACTION_FENCED,
-                        FindingKind.NOT_ACKNOWLEDGING,
-                        FindingKind.FREQUENT_REBALANCES),
-                has(
-                        problems,
-                        FindingKind.MISSING_TOPICS,
-                        FindingKind.TOPOLOGY,
-                        FindingKind.UNREAD,
-                        FindingKind.REFUSED),
+                        FindingKind.NOT_ACKNOWLEDGING),
+                has(problems, FindingKind.MISSING_TOPICS, FindingKind.TOPOLOGY, FindingKind.UNREAD)
+                        || (has(problems, FindingKind.REFUSED) && RefusalFindings.hasNoMembers(explanation)),
                 standing > 0 ? standing : partitions(problems, FindingKind.REVOCATION));
     }
 

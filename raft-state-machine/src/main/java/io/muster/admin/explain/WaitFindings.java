@@ -5,6 +5,7 @@ import static io.muster.admin.explain.Phrases.count;
 
 import io.muster.admin.explain.GroupFacts.MemberFacts;
 import io.muster.core.collection.Partitions;
+import io.muster.core.group.HoldUps;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.GroupDescription.DescribedStreamsMember;
@@ -15,7 +16,6 @@ import io.muster.core.streams.TaskFootprints;
 import io.muster.core.value.Durations;
 import io.muster.core.value.FreezeState;
 import io.muster.core.value.GroupState;
-import io.muster.core.value.GroupType;
 import io.muster.core.value.MemberOrigin;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.TaskOffset;
@@ -35,8 +35,6 @@ import java.util.stream.Stream;
 
 /** Finds what a group waits for now. */
 record WaitFindings(GroupFacts facts) {
-    private static final long STUCK_MILLIS = 60_000;
-
     /** Causes come before their effects. */
     List<Finding.Builder> all() {
         if (facts.typed().migration().isUnderWay()) {
@@ -144,7 +142,7 @@ record WaitFindings(GroupFacts facts) {
     private Stream<Finding.Builder> revocations() {
         List<MemberFacts> revoking = facts.members().stream()
                 .filter(member -> member.member().current().isRevoking())
-                .sorted(Comparator.comparingLong(this::askedMillis).reversed())
+                .sorted(Comparator.comparingLong(facts::askedMillis).reversed())
                 .toList();
         List<MemberOrigin> others = revoking.stream()
                 .skip(GroupFacts.MAX_NAMED)
@@ -159,15 +157,8 @@ record WaitFindings(GroupFacts facts) {
                                 .addAllMemberIds(FindingKind.ids(others))));
     }
 
-    /** How long ago the member was asked to give something up. A new leader counts from its own start. */
-    private long askedMillis(MemberFacts member) {
-        return facts.remainingMillis(TimerKey.Kind.REBALANCE, member.id())
-                .map(left -> Math.max(0, member.member().profile().rebalanceTimeoutMillis() - left))
-                .orElse(0L);
-    }
-
     private Finding.Builder revocation(MemberFacts member) {
-        long askedMillis = askedMillis(member);
+        long askedMillis = facts.askedMillis(member);
         TaskAssignment kept = member.shares().pendingRevocation();
         TaskFootprints footprints = facts.footprints();
         Set<TaskId> held = new HashSet<>(footprints.of(member.id(), kept.active()));
@@ -183,6 +174,7 @@ record WaitFindings(GroupFacts facts) {
                 : FindingKind.REVOCATION.info(text);
         return finding.setText(finding.getText() + blocked)
                 .addMemberIds(member.id())
+                .setPartitionCount(kept.active().size())
                 .setSinceMillis(facts.nowMillis() - askedMillis);
     }
 
@@ -193,15 +185,11 @@ record WaitFindings(GroupFacts facts) {
         String text = start
                 + " Its heartbeats still arrive, so the process is alive but has not finished a poll(). Muster removes it "
                 + facts.when(TimerKey.Kind.REBALANCE, member) + ".";
-        String causes = facts.type() == GroupType.STREAMS
-                ? "a slow processor, a long commit or a state store that is being flushed"
-                : "slow processing between polls, or an onPartitionsRevoked that blocks";
-        return (askedMillis > STUCK_MILLIS
+        return (askedMillis > HoldUps.LONG_MILLIS
                         ? FindingKind.REVOCATION.problem(text)
                         : FindingKind.REVOCATION.warning(text))
-                .setAdvice("Take a thread dump of that client and look for " + causes
-                        + ". To go on without it: muster members remove "
-                        + facts.group().id() + " " + member.id());
+                .setAdvice("Take a thread dump of that client and look for " + HoldUpFindings.causes(facts.type())
+                        + ". To go on without it: " + facts.removal(member));
     }
 
     private Stream<Finding.Builder> away() {
@@ -215,10 +203,8 @@ record WaitFindings(GroupFacts facts) {
                         .warning(Phrases.name(member.origin()) + " has left for a while."
                                 + unattended(member.shares().assigned()) + " Its session ends "
                                 + facts.when(TimerKey.Kind.SESSION, member) + ". " + then)
-                        .setAdvice(
-                                "Start it again with the same group.instance.id. If it is gone for good: muster members remove "
-                                        + facts.group().id() + " "
-                                        + member.id())
+                        .setAdvice("Start it again with the same group.instance.id. If it is gone for good: "
+                                + facts.removal(member))
                         .addMemberIds(member.id()));
     }
 
@@ -316,7 +302,7 @@ record WaitFindings(GroupFacts facts) {
                                         + Durations.text(facts.nowMillis() - vacancy.sinceMillis())
                                         + ", and the freeze keeps its place." + unattended(vacancy.share()))
                                 .setAdvice("Start its successor, or let the others take over: muster groups thaw "
-                                        + facts.group().id())
+                                        + facts.groupArgument())
                                 .addMemberIds(vacancy.origin().memberId())
                                 .setSinceMillis(vacancy.sinceMillis())),
                 others > 0

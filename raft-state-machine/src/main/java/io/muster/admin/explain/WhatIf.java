@@ -6,12 +6,15 @@ import io.muster.admin.explain.GroupFacts.MemberFacts;
 import io.muster.core.assignor.partition.PartitionAssignors;
 import io.muster.core.assignor.task.TaskAssignors;
 import io.muster.core.collection.Partitions;
+import io.muster.core.group.MemberSelection;
 import io.muster.core.message.GroupDescription;
 import io.muster.core.streams.TaskFootprints;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.HypotheticalChange;
+import io.muster.core.value.MemberNames;
 import io.muster.core.value.MemberOrigin;
+import io.muster.core.value.MemberSelector;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.Topology.TaskId;
 import io.muster.rpc.proto.AdminWire.WhatIfRequest;
@@ -32,7 +35,6 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Answers WhatIf: runs an assignor on a changed copy of a group, and counts the moves. */
@@ -136,23 +138,22 @@ public final class WhatIf {
     }
 
     private Set<String> removed() throws InvalidWhatIfException {
-        Set<String> names = new LinkedHashSet<>(request.getRemoveList());
-        Set<String> unknown = new LinkedHashSet<>(names);
         Set<String> removed = new HashSet<>();
-        for (MemberFacts member : facts.members()) {
-            MemberOrigin origin = member.origin();
-            Stream.of(origin.memberId(), origin.instanceId(), origin.processId())
-                    .filter(name -> !name.isEmpty() && names.contains(name))
-                    .forEach(name -> {
-                        removed.add(origin.memberId());
-                        unknown.remove(name);
-                    });
-        }
-        if (!unknown.isEmpty()) {
-            throw new InvalidWhatIfException(
-                    "remove",
-                    "the group has no member, instance or process '"
-                            + unknown.iterator().next() + "'");
+        for (String name : new LinkedHashSet<>(request.getRemoveList())) {
+            List<MemberOrigin> found = facts.typed()
+                    .find(name)
+                    .map(member -> List.of(member.origin()))
+                    .orElseGet(() -> name.isEmpty()
+                            ? List.of()
+                            : MemberSelection.find(facts.group(), new MemberSelector(name, "")));
+            if (!MemberNames.isOneProcess(found)) {
+                throw new InvalidWhatIfException(
+                        "remove",
+                        found.isEmpty()
+                                ? "the group has no member, instance or process '" + name + "'"
+                                : MemberNames.ambiguous(name, found));
+            }
+            found.forEach(member -> removed.add(member.memberId()));
         }
         return removed;
     }
@@ -252,8 +253,8 @@ public final class WhatIf {
             notes.add(
                     facts.type() == GroupType.STREAMS
                             ? "Added instances are assumed to join together, without local state or client tags."
-                            : "Added members are assumed to join together, without a rack, and to subscribe as member "
-                                    + facts.members().get(0).id() + " does.");
+                            : "Added members are assumed to join together, without a rack, and to subscribe as "
+                                    + Phrases.name(facts.members().get(0).origin()) + " does.");
             notes.add("Their real member ids are random, so other " + facts.units() + " may move than those shown.");
         }
         if (facts.freeze().isFrozen()) {

@@ -2,6 +2,8 @@ package io.muster.admin.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.state.NoGroup;
+import io.muster.core.streams.StreamsStoryScript;
 import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.HistoryEntry.Reason;
 import io.muster.rpc.proto.AdminWire;
@@ -28,7 +30,7 @@ final class ExplanationsTest {
         assertThat(findingsOf(50_000, 10, 20, 30, 0, 40))
                 .extracting(Finding::getText)
                 .containsExactly(
-                        "Member m0 (c) is 50,010 records behind, mostly on t-0. A typical member is 50 records behind.");
+                        "Member c (m0) is 50,010 records behind, mostly on t-0. A typical member is 50 records behind.");
     }
 
     @Test
@@ -37,6 +39,101 @@ final class ExplanationsTest {
                 .extracting(Finding::getKind)
                 .containsExactly("GROUP_LAG");
         assertThat(findingsOf(500, 0, 0, 0)).isEmpty();
+    }
+
+    @Test
+    void member_thatHasStoppedCommitting_isStuck_andNotLagging() {
+        AdminWire.GroupLagResponse.Builder lag = lagOf(50_000, 10, 20, 30, 0, 40);
+        lag.getPartitionsBuilder(0).setCommittedOffset(7).setStuck(true).setStalledSinceMillis(NOW_MILLIS - 240_000);
+
+        GroupExplanation explanation = Explanations.withLag(PLAIN, lag.build());
+
+        assertThat(explanation.getFindingsList()).singleElement().satisfies(finding -> {
+            assertThat(finding.getText())
+                    .isEqualTo(
+                            "Member c (m0) has stopped committing on t-0. 50,000 records wait there, for at least 4 min.");
+            assertThat(finding.getAdvice()).contains("offset 7 of t-0").endsWith("seek g --topic t:0 --shift-by 1");
+        });
+        assertThat(Symptoms.of(explanation))
+                .isEqualTo(new Symptoms(Optional.of(explanation.getFindings(0)), true, false, false, 1));
+    }
+
+    @Test
+    void manyStuckMembers_shareOneFinding_thatCountsAllPartitions() {
+        AdminWire.GroupLagResponse.Builder lag = lagOf(new long[14]);
+        lag.getPartitionsBuilderList()
+                .forEach(each ->
+                        each.setCommittedOffset(0).setLag(5).setStuck(true).setStalledSinceMillis(1));
+
+        GroupExplanation explanation = Explanations.withLag(PLAIN, lag.build());
+
+        assertThat(explanation.getFindingsList())
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.getText()).startsWith("7 members have stopped committing"));
+        assertThat(Symptoms.of(explanation).stuckPartitions()).isEqualTo(14);
+    }
+
+    @Test
+    void group_thatHasNeverCommitted_getsAWarningAfterTwoMinutes() {
+        AdminWire.GroupLagResponse.Builder lag = lagOf(0);
+
+        lag.getPartitionsBuilder(0).clearLag().setStalledSinceMillis(NOW_MILLIS - 100_000);
+        assertThat(Explanations.withLag(PLAIN, lag.build()).getFindingsList()).isEmpty();
+
+        lag.getPartitionsBuilder(0).setStalledSinceMillis(NOW_MILLIS - 130_000);
+        assertThat(kinds(Explanations.withLag(PLAIN, lag.build()))).containsExactly("NO_COMMITS SEVERITY_WARNING");
+    }
+
+    @Test
+    void refusal_thatStoppedTheApplication_isAProblemHoursLater_untilAMemberJoins() {
+        List<AdminWire.Refusal> refusals = List.of(refusal("UNSUPPORTED_ASSIGNOR", 9_000_000).toBuilder()
+                .setRequest("ConsumerGroupHeartbeat")
+                .build());
+        GroupExplanation.Builder group = PLAIN.toBuilder().setState("EMPTY");
+
+        GroupExplanation stopped = Explanations.withRefusals(group.build(), refusals);
+        assertThat(kinds(stopped)).containsExactly("REFUSED SEVERITY_PROBLEM");
+        assertThat(Symptoms.of(stopped).readsNothing()).isTrue();
+
+        group.addRebalancesBuilder().addEntriesBuilder().setReason("JOINED").setAtMillis(NOW_MILLIS - 1_000);
+        assertThat(kinds(Explanations.withRefusals(group.build(), refusals))).isEmpty();
+    }
+
+    @Test
+    void refusal_besideLiveMembers_isAProblemOnlyIfItIsNoStrangers() {
+        List<AdminWire.Refusal> refusals = Stream.of("GROUP_AUTHORIZATION_FAILED", "GROUP_MAX_SIZE_REACHED")
+                .map(error -> refusal(error, 2_000).toBuilder()
+                        .setRequest("ConsumerGroupHeartbeat")
+                        .build())
+                .toList();
+
+        GroupExplanation explanation =
+                Explanations.withRefusals(PLAIN.toBuilder().setState("STABLE").build(), refusals);
+
+        assertThat(kinds(explanation)).containsExactly("REFUSED SEVERITY_PROBLEM", "REFUSED SEVERITY_WARNING");
+        assertThat(explanation.getFindings(0).getText()).contains("GROUP_MAX_SIZE_REACHED");
+        assertThat(Symptoms.of(explanation).readsNothing()).isFalse();
+    }
+
+    @Test
+    void thread_thatLeftAfterItsTransactionWasFenced_isNotBlamedOnItsPollTimeout() {
+        GroupExplanation flapped = threadThatLeft20SecondsAgo();
+
+        GroupExplanation explanation = Explanations.withRefusals(flapped, List.of(fence(flapped, "m1", 21_000)));
+
+        assertThat(kinds(explanation)).containsExactly("TRANSACTION_FENCED SEVERITY_WARNING");
+        assertThat(explanation.getFindings(0).getText()).endsWith("fenced its transaction (INVALID_PRODUCER_EPOCH).");
+        assertThat(explanation.getFindings(0).toString()).doesNotContain("poll");
+    }
+
+    @Test
+    void fence_ofAnotherThread_orAfterTheLeave_explainsNoFlapping() {
+        GroupExplanation flapped = threadThatLeft20SecondsAgo();
+
+        for (AdminWire.Refusal fence : List.of(fence(flapped, "m2", 21_000), fence(flapped, "m1", 1_000))) {
+            assertThat(kinds(Explanations.withRefusals(flapped, List.of(fence))))
+                    .containsExactly("FLAPPING SEVERITY_WARNING", "REFUSED SEVERITY_WARNING");
+        }
     }
 
     @Test
@@ -83,7 +180,7 @@ final class ExplanationsTest {
                 new HistoryEntry(2, 200, 3, Reason.JOINED, "b", ""),
                 new HistoryEntry(3, 300, 4, Reason.LEFT, "a", "", HistoryEntry.Ending.OPEN, Optional.empty()));
 
-        assertThat(Rebalances.of(history, 1_000))
+        assertThat(new Rebalances(new KnownMembers(new NoGroup(), history), 1_000).of(history))
                 .extracting(each -> each.getOutcome() + " " + each.getDurationMillis())
                 .containsExactly("OUTCOME_NOT_RECORDED 0", "OUTCOME_NOT_RECORDED 0", "OUTCOME_UNDER_WAY 700");
     }
@@ -96,9 +193,45 @@ final class ExplanationsTest {
                         .toList());
     }
 
-    /** Each member has two partitions. */
+    private static GroupExplanation threadThatLeft20SecondsAgo() {
+        StreamsStoryScript script = new StreamsStoryScript();
+        var unused = script.play("""
+            topology T 0 0(foo)
+            > topics foo=2
+            > config streams.initial.rebalance.delay.ms=0
+            > join m1 T p
+            > time 30000
+            > leave m1
+            > time 20000
+            > join m1 T p
+            """);
+        return Explanations.of(script.story().snapshot());
+    }
+
+    private static AdminWire.Refusal fence(GroupExplanation group, String memberId, long agoMillis) {
+        long atMillis = group.getObservedAtMillis() - agoMillis;
+        AdminWire.Refusal.Builder fence = refusal("INVALID_PRODUCER_EPOCH", 0).toBuilder()
+                .setRequest("TxnOffsetCommit")
+                .setFirstAtMillis(atMillis)
+                .setLastAtMillis(atMillis);
+        fence.getClientsBuilder(0).setMemberId(memberId).setAtMillis(atMillis);
+        return fence.build();
+    }
+
+    private static List<String> kinds(GroupExplanation explanation) {
+        return explanation.getFindingsList().stream()
+                .map(finding -> finding.getKind() + " " + finding.getSeverity())
+                .toList();
+    }
+
     private static List<Finding> findingsOf(long... lags) {
-        AdminWire.GroupLagResponse.Builder lag = AdminWire.GroupLagResponse.newBuilder();
+        return Explanations.withLag(PLAIN, lagOf(lags).build()).getFindingsList();
+    }
+
+    /** Each member has two partitions. */
+    private static AdminWire.GroupLagResponse.Builder lagOf(long... lags) {
+        AdminWire.GroupLagResponse.Builder lag =
+                AdminWire.GroupLagResponse.newBuilder().setSampledAtMillis(NOW_MILLIS);
         for (int partition = 0; partition < lags.length; partition++) {
             lag.addPartitionsBuilder()
                     .setTopic("t")
@@ -108,7 +241,7 @@ final class ExplanationsTest {
                     .setClientId("c");
             lag.setTotalLag(lag.getTotalLag() + lags[partition]);
         }
-        return Explanations.withLag(PLAIN, lag.build()).getFindingsList();
+        return lag;
     }
 
     private static AdminWire.Refusal refusal(String error, long agoMillis) {

@@ -1,0 +1,61 @@
+package io.muster.admin.explain;
+
+import io.muster.core.group.HoldUps;
+import io.muster.core.group.HoldUps.HoldUp;
+import io.muster.core.value.Durations;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.HistoryEntry;
+import io.muster.core.value.HistoryEntry.Reason;
+import io.muster.rpc.proto.AdminWire.Finding;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Names the members that held a rebalance up in the last day. One that does so now is a wait. */
+record HoldUpFindings(GroupFacts facts, KnownMembers members) {
+    /** The latest for each member, the latest first. */
+    Stream<Finding.Builder> except(Set<String> memberIds) {
+        List<HistoryEntry> history = facts.inspection().history();
+        Set<String> named = new HashSet<>(memberIds);
+        Stream.Builder<HoldUp> found = Stream.builder();
+        for (int at = history.size() - 1; at >= 0; at--) {
+            HoldUps.in(history.get(at))
+                    .filter(holdUp -> agoMillis(holdUp) < Episode.DAY_MILLIS
+                            && named.add(holdUp.entry().memberId()))
+                    .ifPresent(found);
+        }
+        return found.build().limit(GroupFacts.MAX_NAMED).map(this::finding);
+    }
+
+    /** What to look for in a client that does not confirm a revocation. */
+    static String causes(GroupType type) {
+        return type == GroupType.STREAMS
+                ? "a slow processor, a long commit or a state store that is being flushed"
+                : "slow processing between polls, or an onPartitionsRevoked that blocks";
+    }
+
+    private Finding.Builder finding(HoldUp holdUp) {
+        HistoryEntry entry = holdUp.entry();
+        String text = members.name(entry.memberId()) + " held a rebalance up for " + Durations.text(holdUp.millis())
+                + ", because it did not give up " + (holdUp.kept().isEmpty() ? facts.units() : holdUp.kept())
+                + ". That ended " + Phrases.ago(agoMillis(holdUp)) + end(entry.reason()) + ".";
+        return (agoMillis(holdUp) < Episode.HOUR_MILLIS
+                        ? FindingKind.HELD_UP.warning(text)
+                        : FindingKind.HELD_UP.info(text))
+                .setAdvice("Look in that client's log of the time for " + causes(facts.type()) + ".")
+                .addMemberIds(entry.memberId())
+                .setSinceMillis(entry.atMillis() - holdUp.millis());
+    }
+
+    private static String end(Reason reason) {
+        if (reason == Reason.MEMBER_CHANGED) {
+            return "";
+        }
+        return reason == Reason.LEFT ? ", when it left" : ", when it was removed";
+    }
+
+    private long agoMillis(HoldUp holdUp) {
+        return facts.nowMillis() - holdUp.entry().atMillis();
+    }
+}
