@@ -3,6 +3,7 @@ package io.muster.cli.client;
 import io.muster.support.Printable;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -17,6 +18,17 @@ public final class Table {
 
     public Table row(Object... cells) {
         rows.add(Arrays.stream(cells).map(String::valueOf).map(Printable::line).toList());
+        return this;
+    }
+
+    /** Adds a row whose last two cells have several lines each. */
+    public Table tallRow(List<Object> cells, List<String> left, List<String> right) {
+        for (int line = 0; line < Math.max(left.size(), right.size()); line++) {
+            List<Object> row = new ArrayList<>(line == 0 ? cells : Collections.nCopies(cells.size(), ""));
+            row.add(line < left.size() ? left.get(line) : "");
+            row.add(line < right.size() ? right.get(line) : "");
+            row(row.toArray());
+        }
         return this;
     }
 

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 final class ExplainOutput {
     private static final int PROBLEM_FOUND = 3;
     private static final int WIDTH = 100;
+    private static final int CAUSE_WIDTH = 70;
     private static final int MAX_REBALANCES = 5;
     private static final String NL = System.lineSeparator();
 
@@ -34,7 +35,8 @@ final class ExplainOutput {
         List<String> parts = new ArrayList<>();
         String kind = exists(explanation)
                 ? " (" + GroupText.type(explanation.getType()) + ", "
-                        + Printable.line(GroupText.state(explanation.getState())) + ")"
+                        + Printable.line(GroupText.state(explanation.getState()))
+                        + (explanation.hasFreeze() ? ", frozen)" : ")")
                 : "";
         parts.add("Group " + Printable.line(explanation.getGroupId()) + kind + NL + wrap("", explanation.getSummary()));
         addSection(parts, "Waiting for", explanation.getWaitsList().stream().map(ExplainOutput::text));
@@ -87,24 +89,32 @@ final class ExplainOutput {
                 case OUTCOME_EMPTY -> "(empty)";
                 case OUTCOME_NOT_RECORDED, OUTCOME_UNSPECIFIED, UNRECOGNIZED -> "-";
             };
-            table.row(RefusalOutput.toSeconds(each.getStartedAtMillis()), each.getGroupEpoch(), took, each.getCause());
+            table.tallRow(
+                    List.of(RefusalOutput.toSeconds(each.getStartedAtMillis()), each.getGroupEpoch()),
+                    List.of(took),
+                    lines(each.getCause(), CAUSE_WIDTH));
         }
         return table.toString();
     }
 
     /** Breaks text at spaces, and indents the later lines as far as the label is long. */
     static String wrap(String label, String text) {
+        return label + String.join(NL + " ".repeat(label.length()), lines(text, WIDTH - label.length()));
+    }
+
+    /** Breaks text at spaces. Only a single word makes a line wider than asked. */
+    static List<String> lines(String text, int width) {
         List<String> lines = new ArrayList<>();
         StringBuilder line = new StringBuilder();
         for (String word : Printable.line(text).split(" ", -1)) {
-            if (!line.isEmpty() && label.length() + line.length() + 1 + word.length() > WIDTH) {
+            if (!line.isEmpty() && line.length() + 1 + word.length() > width) {
                 lines.add(line.toString());
                 line.setLength(0);
             }
             line.append(line.isEmpty() ? "" : " ").append(word);
         }
         lines.add(line.toString());
-        return label + String.join(NL + " ".repeat(label.length()), lines);
+        return lines;
     }
 
     private static String indent(String text) {
@@ -138,6 +148,7 @@ final class ExplainOutput {
                 .put("text", finding.getText())
                 .put("advice", finding.getAdvice())
                 .put("memberIds", finding.getMemberIdsList())
+                .put("partitionCount", finding.getPartitionCount())
                 .put("since", finding.hasSinceMillis() ? Json.time(finding.getSinceMillis()) : null);
     }
 
@@ -147,9 +158,18 @@ final class ExplainOutput {
                 .put("groupEpoch", rebalance.getGroupEpoch())
                 .put("reason", rebalance.getReason())
                 .put("memberId", rebalance.getMemberId())
+                .put("memberName", rebalance.getMemberName())
                 .put("cause", rebalance.getCause())
+                .put("heldUp", rebalance.hasHeldUp() ? json(rebalance.getHeldUp()) : null)
                 .put("outcome", rebalance.getOutcome().name().replace("OUTCOME_", ""))
                 .put("durationMillis", rebalance.hasDurationMillis() ? rebalance.getDurationMillis() : null);
+    }
+
+    private static Json json(Rebalance.HeldUp heldUp) {
+        return new Json()
+                .put("memberId", heldUp.getMemberId())
+                .put("memberName", heldUp.getMemberName())
+                .put("waitedMillis", heldUp.getWaitedMillis());
     }
 
     private static Json json(AdminWire.GroupFreeze freeze) {

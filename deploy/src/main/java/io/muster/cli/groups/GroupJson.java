@@ -63,6 +63,7 @@ public final class GroupJson {
     private static Json json(GroupDetails.Member member, AdminWire.GroupType type) {
         Json json = new Json()
                 .put("memberId", member.getMemberId())
+                .put("name", member.getName().isEmpty() ? null : member.getName())
                 .put("instanceId", member.hasInstanceId() ? member.getInstanceId() : null)
                 .put("rackId", member.hasRackId() ? member.getRackId() : null)
                 .put("clientId", member.getClientId())

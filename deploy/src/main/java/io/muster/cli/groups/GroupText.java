@@ -3,7 +3,10 @@ package io.muster.cli.groups;
 import static io.muster.cli.client.Table.orDash;
 
 import io.muster.cli.client.Table;
+import io.muster.core.state.HistoryMessages;
 import io.muster.core.value.GroupState;
+import io.muster.core.value.MemberNames;
+import io.muster.core.value.MemberOrigin;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupHistoryEntry;
@@ -13,12 +16,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Groups as text and tables. */
 final class GroupText {
     private static final String NL = System.lineSeparator();
+    private static final int ASSIGNMENT_WIDTH = 40;
 
     private GroupText() {}
 
@@ -91,8 +96,11 @@ final class GroupText {
     }
 
     private static String sentence(GroupHistoryEntry entry) {
-        String member = entry.getMemberId().isEmpty() ? "" : " (member " + entry.getMemberId() + ")";
-        String detail = entry.getDetail().isEmpty() ? "" : ": " + entry.getDetail();
+        Optional<MemberOrigin> origin = HistoryMessages.originIn(entry.getMemberId(), entry.getDetail());
+        String member = origin.map(known -> ", member " + MemberNames.label(known))
+                .orElse(entry.getMemberId().isEmpty() ? "" : " (member " + entry.getMemberId() + ")");
+        String rest = origin.isPresent() ? HistoryMessages.afterMember(entry.getDetail()) : entry.getDetail();
+        String detail = rest.isEmpty() ? "" : ": " + rest;
         return "at " + Instant.ofEpochMilli(entry.getAtMillis()) + " to epoch " + entry.getGroupEpoch() + ", because: "
                 + reason(entry) + member + detail;
     }
@@ -122,13 +130,14 @@ final class GroupText {
         Table table = new Table("MEMBER", "INSTANCE", "CLIENT", "HOST", "EPOCH", "HEARTBEAT", "CURRENT", "TARGET");
         for (GroupDetails.Member member : group.getMembersList()) {
             long silentSeconds = (group.getObservedAtMillis() - member.getLastHeartbeatAtMillis()) / 1_000;
-            table.row(
-                    member.getMemberId() + mark(group, member),
-                    orDash(member.getInstanceId()),
-                    orDash(member.getClientId()),
-                    member.getClientHost(),
-                    member.getMemberEpoch(),
-                    member.hasLastHeartbeatAtMillis() ? silentSeconds + " s ago" : "-",
+            table.tallRow(
+                    List.of(
+                            member.getMemberId() + mark(group, member),
+                            orDash(member.getInstanceId()),
+                            orDash(MemberNames.ofClient(member.getClientId())),
+                            member.getClientHost(),
+                            member.getMemberEpoch(),
+                            member.hasLastHeartbeatAtMillis() ? silentSeconds + " s ago" : "-"),
                     assignment(member.getCurrent()),
                     assignment(member.getTarget()));
         }
@@ -143,19 +152,26 @@ final class GroupText {
         return member.getClassic() ? " (classic)" : "";
     }
 
-    static String assignment(GroupDetails.Assignment assignment) {
+    /** As in {@code orders[0-49, 52]} or {@code 0_[0-3] 1_2(standby)}, in lines that fit a column. */
+    static List<String> assignment(GroupDetails.Assignment assignment) {
         List<String> parts = new ArrayList<>();
-        assignment.getPartitionsList().forEach(topic -> parts.add(topic.getTopic() + topic.getPartitionsList()));
+        assignment
+                .getPartitionsList()
+                .forEach(topic -> parts.add(topic.getTopic() + "[" + Ranges.of(topic.getPartitionsList()) + "]"));
         parts.addAll(tasks(assignment.getActiveList(), ""));
         parts.addAll(tasks(assignment.getStandbyList(), "(standby)"));
         parts.addAll(tasks(assignment.getWarmupList(), "(warmup)"));
-        return orDash(String.join(" ", parts));
+        return ExplainOutput.lines(orDash(String.join(" ", parts)), ASSIGNMENT_WIDTH);
     }
 
     private static List<String> tasks(List<GroupDetails.Tasks> tasks, String suffix) {
         return tasks.stream()
-                .flatMap(some -> some.getPartitionsList().stream()
-                        .map(number -> some.getSubtopologyId() + "_" + number + suffix))
+                .filter(some -> some.getPartitionsCount() > 0)
+                .map(some -> {
+                    String numbers = Ranges.of(some.getPartitionsList());
+                    return some.getSubtopologyId() + "_"
+                            + (some.getPartitionsCount() == 1 ? numbers : "[" + numbers + "]") + suffix;
+                })
                 .toList();
     }
 }

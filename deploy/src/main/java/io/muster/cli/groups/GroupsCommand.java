@@ -135,7 +135,7 @@ public final class GroupsCommand {
                             names = "--remove",
                             split = ",",
                             paramLabel = "MEMBER",
-                            description = "Removes members by member id, instance id or Streams process id.")
+                            description = "Removes members by member id, instance id, client id or Streams process id.")
                     @Nullable
                     List<String> remove,
             @Option(

@@ -3,8 +3,10 @@ package io.muster.cli.groups;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
+import io.muster.core.value.MemberNames;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.WhatIfResponse;
+import java.util.List;
 
 /** What {@code muster groups what-if} prints. */
 final class WhatIfOutput {
@@ -15,13 +17,14 @@ final class WhatIfOutput {
     static Output of(WhatIfResponse answer) {
         Table table = new Table("MEMBER", "CLIENT", "GAINS", "LOSES", "NOW", "THEN");
         answer.getMembersList()
-                .forEach(each -> table.row(
-                        each.getMemberId(),
-                        each.getAdded() ? "(added)" : each.getClientId(),
-                        each.getGains(),
-                        each.getLoses(),
+                .forEach(each -> table.tallRow(
+                        List.of(
+                                each.getMemberId(),
+                                each.getAdded() ? "(added)" : MemberNames.ofClient(each.getClientId()),
+                                each.getGains(),
+                                each.getLoses()),
                         GroupText.assignment(each.getBefore()),
-                        each.getRemoved() ? "(removed)" : GroupText.assignment(each.getAfter())));
+                        each.getRemoved() ? List.of("(removed)") : GroupText.assignment(each.getAfter())));
         Json json = new Json()
                 .put("assignor", answer.getAssignor())
                 .put("total", answer.getTotal())

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class GroupTextTest {
@@ -63,6 +64,35 @@ class GroupTextTest {
                         "Waits for:        t-1: a fence",
                         "MEMBER  INSTANCE  CLIENT  HOST       EPOCH  HEARTBEAT  CURRENT  TARGET",
                         "m1      -         app     /10.0.0.1  2      2 s ago    t[0, 1]  t[0]");
+    }
+
+    @Test
+    void assignment_hasRanges_andScatteredPartitionsGoOnInTheNextLines() {
+        AdminWire.GroupDetails.Builder details = AdminWire.GroupDetails.newBuilder();
+        AdminWire.GroupDetails.Member.Builder member =
+                details.addMembersBuilder().setMemberId("m");
+        member.getCurrentBuilder()
+                .addPartitionsBuilder()
+                .setTopic("t")
+                .addAllPartitions(
+                        IntStream.range(0, 100).map(i -> 2 * i).boxed().toList());
+        member.getTargetBuilder()
+                .addActiveBuilder()
+                .setSubtopologyId("0")
+                .addAllPartitions(List.of(0, 1, 2, 3, 5, 6, 9));
+
+        String text = GroupText.describe(details.build());
+
+        assertThat(text).contains("0_[0-3, 5, 6, 9]", "t[0, 2, 4,", "198]");
+        assertThat(text.lines()).allMatch(line -> line.length() < 120);
+    }
+
+    @Test
+    void history_namesTheMemberByItsClientIdFirst() {
+        HistoryEntry left = new HistoryEntry(1, 0, 2, Reason.LEFT, "m1", "client billing at /10.0.0.7: with 2 more");
+
+        assertThat(GroupText.history("orders", AdminGroupCodec.encode(List.of(left))))
+                .contains("because: left, member billing (m1 at 10.0.0.7): with 2 more");
     }
 
     @Test
