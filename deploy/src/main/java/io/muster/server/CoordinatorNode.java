@@ -11,6 +11,7 @@ import io.muster.capacity.MemoryPlan;
 import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.claim.ClassicGroupReader;
 import io.muster.gateway.broker.metadata.BatchedOffsetReader;
+import io.muster.gateway.broker.metadata.BrokerListReader;
 import io.muster.gateway.broker.metadata.BrokerRefresh;
 import io.muster.gateway.broker.metadata.GroupOffsetReader;
 import io.muster.gateway.broker.metadata.TopicSettingsReader;
@@ -113,6 +114,7 @@ final class CoordinatorNode implements AutoCloseable {
                 this::certificateExpiries,
                 host.brokers().map(GroupOffsetReader::new),
                 host.brokers().map(TopicSettingsReader::new),
+                host.brokers().map(BrokerListReader::new),
                 new SamplerSetup(
                         config.upstream().sampler(),
                         host.brokers().map(BatchedOffsetReader::new),

@@ -100,6 +100,8 @@ class MutualTlsTest {
                             "ClusterStatus",
                             "NodeStatus",
                             "ListNodes",
+                            "ListBrokers",
+                            "DescribeGroupConfigs",
                             "Diagnose",
                             "NodeFacts",
                             "ListGroups",

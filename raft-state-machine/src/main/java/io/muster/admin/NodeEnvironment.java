@@ -3,6 +3,7 @@ package io.muster.admin;
 import io.muster.admin.health.SamplerSetup;
 import io.muster.core.collection.SafeCopies;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse.Certificate;
+import io.muster.session.BrokerListing;
 import io.muster.session.BrokerOffsets;
 import io.muster.session.BrokerTopicSettings;
 import java.time.Instant;
@@ -17,12 +18,14 @@ import java.util.function.Supplier;
  * @param certificates when those in use at the moment expire; must not block
  * @param offsets empty if the node knows no brokers
  * @param topicSettings empty if the node knows no brokers
+ * @param brokers empty if the node knows none
  */
 public record NodeEnvironment(
         Map<String, String> settings,
         Supplier<Map<Certificate.Kind, Instant>> certificates,
         Optional<BrokerOffsets> offsets,
         Optional<BrokerTopicSettings> topicSettings,
+        Optional<BrokerListing> brokers,
         SamplerSetup sampler) {
 
     public NodeEnvironment {

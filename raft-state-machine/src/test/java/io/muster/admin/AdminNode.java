@@ -84,7 +84,8 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
                 this,
                 new AdminPeers(List.of(peers), null),
                 new ConnectedGateways(this, timer),
-                new NodeEnvironment(Map.of(), Map::of, Optional.empty(), Optional.empty(), SamplerSetup.OFF));
+                new NodeEnvironment(
+                        Map.of(), Map::of, Optional.empty(), Optional.empty(), Optional.empty(), SamplerSetup.OFF));
         this.server = new RpcServer(0, List.of(service));
         this.channel = Grpc.newChannelBuilderForAddress("127.0.0.1", server.port(), InsecureChannelCredentials.create())
                 .build();

@@ -101,7 +101,8 @@ final class LeaderCallsTest {
                 new NoNode(),
                 new AdminPeers(peers, null),
                 new ConnectedGateways(shards, timer),
-                new NodeEnvironment(Map.of(), Map::of, Optional.empty(), Optional.empty(), SamplerSetup.OFF));
+                new NodeEnvironment(
+                        Map.of(), Map::of, Optional.empty(), Optional.empty(), Optional.empty(), SamplerSetup.OFF));
         RpcServer server = new RpcServer(0, List.of(service));
         opened.add(server);
         opened.add(service);

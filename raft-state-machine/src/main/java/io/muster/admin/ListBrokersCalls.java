@@ -1,0 +1,49 @@
+package io.muster.admin;
+
+import io.grpc.Status;
+import io.muster.rpc.proto.AdminServiceGrpc;
+import io.muster.rpc.proto.AdminWire.ListBrokersResponse;
+import io.muster.rpc.transport.ErrorDetails;
+import io.muster.session.BrokerListing;
+import io.muster.support.Futures;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Answers ListBrokers. The node that was called asks the brokers, so this needs no quorum.
+ *
+ * @param listing empty if this node knows no brokers
+ */
+record ListBrokersCalls(Optional<BrokerListing> listing) {
+    void addTo(MethodTable methods) {
+        methods.add(AdminServiceGrpc.getListBrokersMethod(), request -> list());
+    }
+
+    CompletableFuture<ListBrokersResponse> list() {
+        return listing.orElseThrow(() -> failure(
+                        "NO_UPSTREAM",
+                        "this node knows no brokers; set its upstream.bootstrapServers, or ask another node"))
+                .read()
+                .exceptionally(cause -> {
+                    throw failure(
+                            "UPSTREAM_FAILED",
+                            "no broker answers: " + Futures.unwrap(cause).getMessage());
+                })
+                .thenApply(ListBrokersCalls::encode);
+    }
+
+    private static ListBrokersResponse encode(BrokerListing.Brokers upstream) {
+        ListBrokersResponse.Builder response = ListBrokersResponse.newBuilder().setClusterId(upstream.clusterId());
+        upstream.brokers()
+                .forEach(broker -> response.addBrokersBuilder()
+                        .setId(broker.id())
+                        .setAddress(broker.address())
+                        .setRack(broker.rack())
+                        .setLive(broker.live()));
+        return response.build();
+    }
+
+    private static RuntimeException failure(String reason, String message) {
+        return ErrorDetails.error(Status.FAILED_PRECONDITION.withDescription(message), reason);
+    }
+}
