@@ -163,11 +163,13 @@ final class Browser implements AutoCloseable {
         return errors;
     }
 
-    /** Leaves a picture in target/console. */
+    /** Leaves a picture of the whole page in target/console. */
     void screenshot(String name) throws IOException {
+        JsonNode page = run("return {x: 0, y: 0, scale: 1, width: innerWidth, height: document.body.scrollHeight}");
+        JsonNode picture = devTools("Page.captureScreenshot", Map.of("captureBeyondViewport", true, "clip", page));
         Files.write(
                 OUTPUT.resolve(name + ".png"),
-                Base64.getDecoder().decode(get("/screenshot").asText()));
+                Base64.getDecoder().decode(picture.path("data").asText()));
     }
 
     @Override

@@ -70,8 +70,10 @@ class ConsoleTest {
             consolePorts.put(node.id(), TestPorts.findOne());
             node.editConfig(file -> file + """
                     console: {port: %d}
+                    health: {interval: 1s, stuckAfter: 2s}
                     coordinator:
                       consumer: {sessionTimeout: 10m, maxSessionTimeout: 10m}
+                      streams: {sessionTimeout: 10m, maxSessionTimeout: 10m, initialRebalanceDelay: 0ms}
                     """.formatted(consolePorts.get(node.id())));
         });
         shown = muster.follower();
@@ -97,7 +99,7 @@ class ConsoleTest {
         try (NumberedTopic topic = new NumberedTopic(KAFKA.brokers().bootstrap(), "console-orders", 6)) {
             // Given a page that is open before its group exists
             topic.write(100);
-            commitFirstRecords("billing", topic.name(), 6);
+            commitOffsets("billing", topic.name(), 6, 1);
             openGroup("billing");
             awaitText("main", "Muster has no such group");
             SteppedMember first = new SteppedMember(gateway, "billing", "billing-1", topic.name());
@@ -140,9 +142,10 @@ class ConsoleTest {
             awaitText("#state", "Stable");
             await(() -> assertThat(browser.text("#timeline tbody tr:first-child"))
                     .contains("billing-2")
-                    .containsPattern("\\d (ms|s|min) Stable$"));
+                    .containsPattern("\\d (ms|s|min) – Stable$"));
             awaitText(".tiles", "Lag 144");
-            await(() -> assertThat(browser.texts("#lag .scroll td:last-child")).containsOnly("billing-1", "billing-2"));
+            await(() -> assertThat(browser.texts("[aria-label='Lag by partition'] td:last-child"))
+                    .containsOnly("billing-1", "billing-2"));
             assertThat(command("groups lag billing")).contains("billing-2", "Total lag: 144");
             assertThat(command("groups lag billing -o json")).contains("\"committedOffset\" : 1", "\"totalLag\" : 144");
         }
@@ -186,12 +189,12 @@ class ConsoleTest {
         awaitText("h1", "Groups");
         browser.press(Browser.TAB + "paged-");
         await(() -> assertThat(browser.run("return location.hash").asText()).endsWith("contains=paged-"));
+        sortBy("group");
 
         await(() -> assertThat(browser.texts("#groups a"))
                 .hasSize(50)
                 .startsWith("paged-00")
                 .endsWith("paged-49"));
-        browser.screenshot("groups");
         browser.focus("[aria-label='Next groups']");
         browser.press(Browser.ENTER);
         await(() -> assertThat(browser.texts("#groups a")).hasSize(10).startsWith("paged-50"));
@@ -244,13 +247,15 @@ class ConsoleTest {
         open("#/");
         awaitText(".tiles", "Nodes up 3 of 3");
         awaitText("#nodes", "Voting");
+        awaitText("#brokers tbody", "Up " + KAFKA.brokers().bootstrap());
+        awaitText("#bootstrap", "bootstrap.servers=127.0.0.1:");
         awaitLeaderShown(muster.nodes());
 
         leader.kill();
 
         awaitText("#problems", "Node " + leader.id() + " is down.");
         awaitLeaderShown(muster.others(leader));
-        await(() -> assertThat(browser.text("#unsettled")).doesNotContain("missing"));
+        await(() -> assertThat(browser.text("#ill")).isNotEmpty().doesNotContain("are missing", "cannot be listed"));
         browser.screenshot("cluster");
 
         shown.kill();
@@ -262,6 +267,13 @@ class ConsoleTest {
     private void awaitLeaderShown(List<MusterNode> among) {
         await(() -> assertThat(browser.text("#shards td:nth-of-type(1)"))
                 .isEqualTo(muster.awaitLeader(among).id()));
+    }
+
+    private void sortBy(String column) {
+        String button = "[aria-label='Sort by " + column + "']";
+        await(() -> assertThat(browser.texts(button)).hasSize(1));
+        browser.focus(button);
+        browser.press(Browser.ENTER);
     }
 
     private boolean isDark() {
@@ -310,10 +322,10 @@ class ConsoleTest {
         }
     }
 
-    private static void commitFirstRecords(String groupId, String topic, int partitions) throws Exception {
+    private static void commitOffsets(String groupId, String topic, int partitions, long offset) throws Exception {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         IntStream.range(0, partitions)
-                .forEach(n -> offsets.put(new TopicPartition(topic, n), new OffsetAndMetadata(1)));
+                .forEach(n -> offsets.put(new TopicPartition(topic, n), new OffsetAndMetadata(offset)));
         try (Admin admin =
                 Admin.create(Map.of("bootstrap.servers", KAFKA.brokers().bootstrap()))) {
             admin.alterConsumerGroupOffsets(groupId, offsets).all().get();

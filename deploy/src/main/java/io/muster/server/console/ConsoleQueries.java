@@ -8,9 +8,12 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
+import io.muster.rpc.proto.AdminWire.DescribeTopologyRequest;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
 import io.muster.rpc.proto.AdminWire.GroupType;
+import io.muster.rpc.proto.AdminWire.ListBrokersRequest;
 import io.muster.rpc.proto.AdminWire.ListGroupsRequest;
+import io.muster.rpc.proto.AdminWire.ListGroupsRequest.Order;
 import io.muster.rpc.proto.AdminWire.ListNodesRequest;
 import io.muster.server.monitoring.TextResponse;
 import io.muster.support.Printable;
@@ -37,8 +40,16 @@ record ConsoleQueries(Channel node) {
     private static final Map<String, BiFunction<AdminServiceBlockingStub, Map<String, String>, Message>> CALLS = Map.of(
             "/api/nodes",
             (admin, query) -> admin.listNodes(ListNodesRequest.getDefaultInstance()),
+            "/api/brokers",
+            (admin, query) -> admin.listBrokers(ListBrokersRequest.getDefaultInstance()),
             "/api/groups",
             (admin, query) -> admin.listGroups(page(query)),
+            "/api/group",
+            (admin, query) -> admin.describeGroup(group(query)),
+            "/api/configs",
+            (admin, query) -> admin.describeGroupConfigs(group(query)),
+            "/api/topology",
+            (admin, query) -> admin.describeTopology(versions(query)),
             "/api/lag",
             (admin, query) -> admin.groupLag(group(query)),
             "/api/explanation",
@@ -83,17 +94,50 @@ record ConsoleQueries(Channel node) {
     static GroupRequest group(Map<String, String> query) {
         return GroupRequest.newBuilder()
                 .setGroupId(query.getOrDefault("group", ""))
+                .setIncludeClassic(isTrue(query, "classic"))
                 .build();
+    }
+
+    private static DescribeTopologyRequest versions(Map<String, String> query) {
+        DescribeTopologyRequest.Builder request =
+                DescribeTopologyRequest.newBuilder().setGroupId(query.getOrDefault("group", ""));
+        Optional.ofNullable(query.get("from")).ifPresent(from -> request.setFromVersion(version(from)));
+        Optional.ofNullable(query.get("to")).ifPresent(to -> request.setToVersion(version(to)));
+        return request.build();
+    }
+
+    private static int version(String text) {
+        try {
+            return Integer.parseInt(text);
+        } catch (NumberFormatException e) {
+            throw invalid("a version is a number");
+        }
     }
 
     private static ListGroupsRequest page(Map<String, String> query) {
         ListGroupsRequest.Builder request = ListGroupsRequest.newBuilder()
                 .setPageSize(PAGE_SIZE)
                 .setPageToken(query.getOrDefault("page", ""))
-                .setIdContains(query.getOrDefault("contains", ""));
+                .setIdContains(query.getOrDefault("contains", ""))
+                .setIncludeHealth(isTrue(query, "health"))
+                .setIncludeClassic(isTrue(query, "classic"))
+                .setIllOnly(isTrue(query, "ill"))
+                .setOrder(order(query.getOrDefault("order", "id")));
         Optional.ofNullable(query.get("states")).ifPresent(states -> request.addAllStates(List.of(states.split(","))));
         Optional.ofNullable(query.get("type")).ifPresent(type -> request.addTypes(type(type)));
         return request.build();
+    }
+
+    private static Order order(String name) {
+        return switch (name) {
+            case "id" -> Order.ORDER_UNSPECIFIED;
+            case "health" -> Order.ORDER_HEALTH;
+            case "lag" -> Order.ORDER_LAG;
+            case "lag_time" -> Order.ORDER_LAG_TIME;
+            case "last_rebalance" -> Order.ORDER_LAST_REBALANCE;
+            case "members" -> Order.ORDER_MEMBERS;
+            default -> throw invalid("the order is id, health, lag, lag_time, last_rebalance or members");
+        };
     }
 
     /** The admin service refuses the unspecified type. */
@@ -101,8 +145,17 @@ record ConsoleQueries(Channel node) {
         return switch (name) {
             case "consumer" -> GroupType.GROUP_TYPE_CONSUMER;
             case "streams" -> GroupType.GROUP_TYPE_STREAMS;
+            case "classic" -> GroupType.GROUP_TYPE_CLASSIC;
             default -> GroupType.GROUP_TYPE_UNSPECIFIED;
         };
+    }
+
+    private static boolean isTrue(Map<String, String> query, String name) {
+        return Boolean.parseBoolean(query.get(name));
+    }
+
+    private static StatusRuntimeException invalid(String message) {
+        return Status.INVALID_ARGUMENT.withDescription(message).asRuntimeException();
     }
 
     private static int httpStatus(Status.Code code) {

@@ -1,11 +1,13 @@
-// The first page: nodes, shards, claims, and the groups that are not at rest.
+// The first page: the groups that are ill, nodes, shards, claims, brokers and gateways.
 import {html, nothing} from './lib/lit-html/lit-html.js';
+import {brokers} from './brokers.js';
 import {NONE, bytes, count, number, printable, sum, words} from './format.js';
-import {UNSETTLED, groupTable} from './groups.js';
+import {WITH_HEALTH, groupTable} from './groups.js';
 import {Query} from './live.js';
 import {badge, bar, card, note, table, tile, warning} from './parts.js';
 
-const UNSETTLED_SHOWN = 10;
+const ILL_SHOWN = 10;
+const BROKERS_EVERY_MILLIS = 5_000;
 const DISK_BADGES = {
   STATE_LOW: ['Low', 'warn'], STATE_REFUSING_NEW_GROUPS: ['Refusing new groups', 'bad'], STATE_STOPPING: ['Stopping', 'bad'],
 };
@@ -14,12 +16,14 @@ export class ClusterPage {
   title = 'Cluster';
   #status;
   #directory;
-  #unsettled;
+  #groups;
+  #brokers;
 
   constructor(draw) {
-    this.#unsettled = new Query('api/groups', {states: UNSETTLED}, draw);
+    this.#groups = new Query('api/groups', WITH_HEALTH, draw);
     this.#directory = new Query('api/nodes', {}, draw);
-    this.queries = [this.#directory, this.#unsettled];
+    this.#brokers = new Query('api/brokers', {}, draw, BROKERS_EVERY_MILLIS);
+    this.queries = [this.#directory, this.#groups, this.#brokers];
   }
 
   receive(event, data) {
@@ -29,32 +33,53 @@ export class ClusterPage {
   }
 
   announcement() {
-    return this.#status ? problems(this.#status).join(' ') || 'The cluster is healthy.' : '';
+    return this.#status ? problems(this.#status, this.#counts()).join(' ') || `${this.#verdict()[0]}.` : '';
   }
 
   template() {
     const status = this.#status;
     if (!status) return html`<h1>Cluster</h1>${note('Asking the nodes…')}`;
-    const found = problems(status);
+    const found = problems(status, this.#counts());
     return html`
-      <div class="title"><h1>Cluster</h1>${found.length ? badge('Needs attention', 'bad') : badge('Healthy', 'good')}</div>
+      <div class="title"><h1>Cluster</h1><span id="verdict">${badge(...this.#verdict())}</span></div>
       ${found.length ? html`<ul id="problems" class="problems">${found.map(each => html`<li>${printable(each)}</li>`)}</ul>` : nothing}
-      ${tiles(status)}
+      ${tiles(status, this.#counts())}
+      ${card('ill', 'Groups that need attention', this.#illGroups(), html`<a href="#/groups">All groups</a>`)}
       ${card('nodes', 'Nodes', nodes(status, this.#directory.value?.nodes ?? []))}
       ${card('shards', 'Shards', shards(status))}
-      ${card('unsettled', 'Rebalancing or not ready', this.#unsettledGroups(), html`<a href="#/groups">All groups</a>`)}`;
+      ${brokers(status, this.#brokers)}`;
   }
 
-  #unsettledGroups() {
-    const {value, error} = this.#unsettled;
+  #counts() {
+    return this.#groups.error ? undefined : this.#groups.value?.counts;
+  }
+
+  /** Says Healthy only if the groups have been checked, and none is ill. */
+  #verdict() {
+    const counts = this.#counts();
+    if (problems(this.#status, counts).length) return ['Needs attention', 'bad'];
+    if (counts?.warnings) return [`${count(counts.warnings, 'group')} with a warning`, 'warn'];
+    if (counts?.unknownLag) return [`The lag of ${count(counts.unknownLag, 'group')} is not known`, 'warn'];
+    return this.#groupsAreChecked() ? ['Healthy', 'good'] : ['Nodes are up, groups are not checked'];
+  }
+
+  /** A new group that waits for its first sample does not change the verdict. */
+  #groupsAreChecked() {
+    const {value, error} = this.#groups;
+    return !error && value?.missingShards.length === 0 && (value.counts?.sampled > 0 || value.groups.length === 0);
+  }
+
+  #illGroups() {
+    const {value, error} = this.#groups;
     if (error) return warning(`The groups cannot be listed: ${error}`);
     if (!value) return note('Looking…');
-    const complete = value.missingShards.length === 0;
+    const ill = value.groups.filter(group => group.health?.worst);
+    const none = this.#groupsAreChecked() ? 'No group has a problem or a warning.' : 'The groups have not been checked yet.';
     return html`
-      ${complete ? nothing : warning(`The groups of shard ${value.missingShards.join(', ')} are missing.`)}
-      ${value.groups.length ? groupTable(value.groups.slice(0, UNSETTLED_SHOWN)) : nothing}
-      ${complete && !value.groups.length ? note('Every group is stable or empty.') : nothing}
-      ${value.groups.length > UNSETTLED_SHOWN ? note(html`<a href="#/groups?states=${UNSETTLED}">There are more.</a>`) : nothing}`;
+      ${value.missingShards.length ? warning(`The groups of shard ${value.missingShards.join(', ')} are missing.`) : nothing}
+      ${value.counts?.unknownLag ? warning(`The lag of ${count(value.counts.unknownLag, 'group')} is not known: ${value.counts.lagTrouble}`) : nothing}
+      ${ill.length ? groupTable(ill.slice(0, ILL_SHOWN)) : note(none)}
+      ${ill.length > ILL_SHOWN ? note(html`<a href="#/groups?ill=true">There are more.</a>`) : nothing}`;
   }
 }
 
@@ -65,37 +90,57 @@ function leaders(status) {
     .sort((a, b) => b.state.term - a.state.term)[0]);
 }
 
-function problems(status) {
+/** The slow node that the shard's followers name as their leader, if there is one. */
+const silentLeader = (status, shard) => status.nodes.find(node => node.slow
+  && status.nodes.some(other => other.shards.some(each => each.shard === shard && each.leaderId === node.nodeId)));
+
+/** What is known of a node that did not answer. Slow is not down. */
+function silence(node) {
+  if (node.slow) return {label: 'Slow', tone: 'warn', sentence: 'runs, but is slow to answer'};
+  return node.timedOut ? {label: 'No answer', tone: 'bad', sentence: 'does not answer in time'} : {label: 'Down', tone: 'bad', sentence: 'is down'};
+}
+
+function problems(status, counts) {
   const led = leaders(status);
   const failingClaims = sum(led, leader => leader?.state.claims?.inTrouble);
   return [
-    ...status.nodes.filter(node => !node.reachable).map(node => `Node ${node.nodeId} is down.`),
+    ...status.nodes.filter(node => !node.reachable).map(node => `Node ${node.nodeId} ${silence(node).sentence}.`),
     ...status.nodes.filter(node => node.disk?.state in DISK_BADGES)
       .map(node => `Node ${node.nodeId} has only ${bytes(node.disk.freeBytes)} of free disk.`),
-    ...led.flatMap((leader, shard) => leader ? [] : [`Shard ${shard} has no leader.`]),
-    ...status.nodes.some(node => node.gateways > 0) ? [] : ['No gateway is connected.'],
+    ...led.flatMap((leader, shard) => leader || silentLeader(status, shard) ? [] : [`Shard ${shard} has no leader.`]),
+    ...status.nodes.some(node => node.gateways > 0 || node.slow) ? [] : ['No gateway is connected.'],
     ...failingClaims ? [`Claims in trouble: ${number(failingClaims)}.`] : [],
     ...new Set(status.nodes.flatMap(node => node.gatewayTroubles)),
+    ...counts?.problems ? [`${count(counts.problems, 'group')} ${counts.problems === 1 ? 'has' : 'have'} a problem.`] : [],
   ];
 }
 
-function tiles(status) {
-  const up = status.nodes.filter(node => node.reachable).length;
+function tiles(status, counts) {
+  const up = status.nodes.filter(node => node.reachable || node.slow).length;
+  const leading = leaders(status).map((leader, shard) => leader?.node ?? silentLeader(status, shard)).filter(Boolean);
   const led = leaders(status).filter(Boolean);
   const counted = led.length === status.shards && led.every(leader => leader.state.claims);
   const claims = kind => counted ? sum(led, leader => leader.state.claims[kind]) : undefined;
   const levels = led.map(leader => leader.state.featureLevel);
-  const readable = Math.min(...status.nodes.filter(node => node.reachable).map(node => node.supportedFeatureLevel));
+  const supported = status.nodes.filter(node => node.reachable).map(node => node.supportedFeatureLevel);
   return html`
     <dl class="tiles">
+      ${illTile(counts)}
       ${tile('Nodes up', `${up} of ${status.nodes.length}`, count(Math.max(...status.nodes.map(node => node.gateways)), 'gateway'),
         up < status.nodes.length ? 'bad' : '')}
-      ${tile('Shards with a leader', `${led.length} of ${status.shards}`, `on ${count(new Set(led.map(each => each.node)).size, 'node')}`,
-        led.length < status.shards ? 'bad' : '')}
+      ${tile('Shards with a leader', `${leading.length} of ${status.shards}`, `on ${count(new Set(leading).size, 'node')}`,
+        leading.length < status.shards ? 'bad' : '')}
       ${tile('Claims held', number(claims('held')), `${number(claims('waiting'))} waiting, ${number(claims('inTrouble'))} in trouble`,
         claims('inTrouble') ? 'bad' : '')}
-      ${tile('Feature level', levels.length ? Math.min(...levels) : NONE, `the nodes support ${readable}`)}
+      ${tile('Feature level', levels.length ? Math.min(...levels) : NONE, supported.length ? `the nodes support ${Math.min(...supported)}` : 'no node answered')}
     </dl>`;
+}
+
+function illTile(counts) {
+  if (!counts?.sampled) return tile('Ill groups', NONE, 'none is checked');
+  const {sampled, problems: bad, warnings} = counts;
+  return tile('Ill groups', `${number(bad + warnings)} of ${number(sampled)}`, `${count(bad, 'problem')}, ${count(warnings, 'warning')}`,
+    bad ? 'bad' : warnings ? 'warn' : '');
 }
 
 function nodes(status, listed) {
@@ -104,7 +149,7 @@ function nodes(status, listed) {
   return table('Nodes', titles, status.nodes.map(node => html`
     <tr>
       <th scope="row">${node.nodeId}</th>
-      <td title=${node.trouble ? printable(node.trouble) : nothing}>${node.reachable ? badge('Up', 'good') : badge('Down', 'bad')}</td>
+      <td title=${node.trouble ? printable(node.trouble) : nothing}>${node.reachable ? badge('Up', 'good') : badge(silence(node).label, silence(node).tone)}</td>
       <td>${membership(listed.filter(each => each.nodeId === node.nodeId))}</td>
       <td class="id">${node.rpcAddress}</td>
       <td class="number">${led.filter(leader => leader?.node === node).length}</td>
@@ -133,7 +178,7 @@ function shards(status) {
   return table('Shards', titles, leaders(status).map((leader, shard) => html`
     <tr>
       <th scope="row">${shard}</th>
-      <td>${leader?.node.nodeId ?? badge('No leader', 'bad')}</td>
+      <td>${(leader?.node ?? silentLeader(status, shard))?.nodeId ?? badge('No leader', 'bad')}</td>
       <td class="number">${number(leader?.state.term)}</td>
       <td class="number">${number(leader?.state.commitIndex)}</td>
       <td class="number">${leader?.state.snapshotIndex >= 0 ? number(leader.state.snapshotIndex) : NONE}</td>
@@ -144,7 +189,8 @@ function shards(status) {
 
 function replica(node, shard, leader) {
   const state = node.shards.find(each => each.shard === shard);
-  if (!state) return badge(`${node.nodeId}: ${node.reachable ? 'no copy' : 'down'}`, 'bad');
+  if (!node.reachable) return badge(`${node.nodeId}: ${silence(node).label.toLowerCase()}`, silence(node).tone);
+  if (!state) return badge(`${node.nodeId}: no copy`, 'bad');
   if (state.role !== 'FOLLOWER' || !leader) return badge(`${node.nodeId}: ${words(state.role).toLowerCase()}, term ${state.term}`, 'warn');
   const entries = behind(state, leader);
   return entries ? badge(`${node.nodeId}: ${number(entries)} behind`, 'info') : badge(`${node.nodeId}: in sync`, 'good');

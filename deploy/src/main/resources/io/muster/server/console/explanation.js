@@ -1,9 +1,11 @@
 // What ExplainGroup says in words: the same as muster groups explain.
 import {html, nothing} from './lib/lit-html/lit-html.js';
 import {duration, host, name, number, printable, prose, time} from './format.js';
-import {badge, card, note, table, warning} from './parts.js';
+import {card, note, severityBadge, table, warning} from './parts.js';
 
-const SEVERITIES = {SEVERITY_INFO: ['Note', 'info'], SEVERITY_WARNING: ['Warning', 'warn'], SEVERITY_PROBLEM: ['Problem', 'bad']};
+/** Undefined unless a wait or finding is a problem or a warning. */
+export const worstSeverity = explained => ['SEVERITY_PROBLEM', 'SEVERITY_WARNING']
+  .find(severity => [...explained.waits, ...explained.findings].some(each => each.severity === severity));
 
 /** @param group from the watch; its own words stand in while there is no explanation */
 export function explanation(query, group) {
@@ -17,16 +19,15 @@ export function explanation(query, group) {
         ${explained.findings.map(each => finding(each))}
       </ul>` : nothing}
     ${explained?.gaps.map(gap => note(printable(gap)))}
-    ${group?.claim.state === 'STATE_IN_TROUBLE' ? warning(`${group.claim.summary} ${group.claim.detail}`) : nothing}`);
+    ${group?.claim?.state === 'STATE_IN_TROUBLE' ? warning(`${group.claim.summary} ${group.claim.detail}`) : nothing}`);
 }
 
 const waited = (wait, explained) => wait.sinceMillis ? `Waits ${duration(explained.observedAtMillis - wait.sinceMillis)}` : 'Waits';
 
 function finding(each, label) {
-  const [severity, tone] = SEVERITIES[each.severity] ?? SEVERITIES.SEVERITY_INFO;
   return html`
     <li>
-      <div>${badge(label ?? severity, tone)}</div>
+      <div>${severityBadge(each.severity, label)}</div>
       <div>
         <p>${prose(each.text)}</p>
         ${each.advice ? html`<p class="muted"><strong>What to try:</strong> ${printable(each.advice)}</p>` : nothing}

@@ -2,12 +2,16 @@
 import {html, nothing} from './lib/lit-html/lit-html.js';
 
 const NUMBERS = new Intl.NumberFormat('en');
+const COMPACT = new Intl.NumberFormat('en', {notation: 'compact', maximumSignificantDigits: 3});
 const CLOCK = new Intl.DateTimeFormat('en-GB', {timeStyle: 'medium'});
 const DAY = new Intl.DateTimeFormat('en-GB', {day: 'numeric', month: 'short'});
 
 export const NONE = '–';
 
 export const number = value => value === undefined ? NONE : NUMBERS.format(value);
+
+/** 12,345 becomes 12.3K. */
+export const compact = value => COMPACT.format(value);
 
 export const count = (value, noun) => `${number(value)} ${noun}${Number(value) === 1 ? '' : 's'}`;
 
@@ -48,6 +52,12 @@ export function duration(value) {
   if (seconds < 120) return `${seconds} s`;
   if (seconds < 7_200) return `${Math.floor(seconds / 60)} min`;
   return seconds < 172_800 ? `${Math.floor(seconds / 3_600)} h` : `${Math.floor(seconds / 86_400)} days`;
+}
+
+/** The lag in time of a group or a partition. */
+export function behind({lagMillis, lagMillisIsLowerBound}) {
+  if (lagMillis === undefined) return NONE;
+  return `${lagMillisIsLowerBound ? '≥ ' : ''}${lagMillis < 1_000 ? '0 s' : duration(lagMillis)}`;
 }
 
 export function bytes(value) {

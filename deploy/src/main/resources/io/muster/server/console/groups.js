@@ -1,17 +1,22 @@
-// The list of groups. The shards' leaders filter and page it, so the browser never holds more than one page.
+// The list of groups. The shards' leaders filter, sort and page it, so the browser never holds more than one page.
 import {html, nothing} from './lib/lit-html/lit-html.js';
 import {repeat} from './lib/lit-html/directives/repeat.js';
-import {groupType, groupUrl, name, number} from './format.js';
+import {NONE, ago, behind, count, duration, groupType, groupUrl, name, number, printable, prose, words} from './format.js';
 import {Query} from './live.js';
-import {card, note, stateBadge, step, table, warning} from './parts.js';
+import {badge, card, checkbox, migrationBadge, note, severityBadge, sortable, stateBadge, step, table, warning} from './parts.js';
 
-export const UNSETTLED = 'ASSIGNING,RECONCILING,NOT_READY';
+const UNSETTLED = 'ASSIGNING,RECONCILING,NOT_READY';
 
 const STATES = {
   '': 'Any state', [UNSETTLED]: 'Rebalancing or not ready', STABLE: 'Stable', ASSIGNING: 'Assigning', RECONCILING: 'Reconciling',
   NOT_READY: 'Not ready', EMPTY: 'Empty',
 };
-const TYPES = {'': 'Any type', consumer: 'Consumer', streams: 'Streams'};
+const TYPES = {'': 'Any type', consumer: 'Consumer', streams: 'Streams', classic: 'Classic'};
+/** The titles of the columns, each with the order that it stands for. */
+const COLUMNS = [
+  ['Group', 'id'], ['Health', 'health'], ['State'], ['Type'], ['#Members', 'members'], ['#Lag', 'lag'], ['#Behind', 'lag_time'],
+  ['Last rebalance', 'last_rebalance'],
+];
 const TYPING_MILLIS = 150;
 
 export class GroupsPage {
@@ -23,12 +28,12 @@ export class GroupsPage {
   #typing;
 
   constructor(parameters, draw) {
-    this.#filters = Object.fromEntries(['contains', 'states', 'type'].map(key => [key, parameters.get(key) ?? '']));
-    this.#list = new Query('api/groups', this.#filters, draw);
+    this.#filters = Object.fromEntries(['contains', 'states', 'type', 'ill', 'order'].map(key => [key, parameters.get(key) ?? '']));
+    this.#list = new Query('api/groups', this.#request(), draw);
     this.queries = [this.#list];
   }
 
-  /** Every change of a group moves its shard's log, and so the cluster's status. */
+  /** Every change of a group moves its shard's log, and so the cluster's status. That also comes every 5 s, which brings new samples. */
   receive(event) {
     if (event === 'cluster') this.#list.refresh();
   }
@@ -48,24 +53,25 @@ export class GroupsPage {
         ${Object.entries(options).map(([value, text]) => html`<option value=${value} ?selected=${value === this.#filters[key]}>${text}</option>`)}
       </select>`;
     return html`
-      <div class="title"><h1>Groups</h1></div>
-      ${card('groups', 'Coordinated by Muster', this.#results(), html`
+      <div class="title"><h1>Groups</h1>${healthBadges(this.#list.value?.counts)}</div>
+      ${card('groups', "Muster's groups, and classic ones behind its gateways", this.#results(), html`
         <input type="search" aria-label="The group id contains" placeholder="Group id contains…" .defaultValue=${this.#filters.contains}
           @input=${event => this.#type(event.target.value)}>
-        ${select('states', 'State', STATES)} ${select('type', 'Type', TYPES)}`)}`;
+        ${select('states', 'State', STATES)} ${select('type', 'Type', TYPES)}
+        ${checkbox('Only ill ones', this.#filters.ill !== '', checked => this.#filter('ill', checked ? 'true' : ''))}`)}`;
   }
 
   #results() {
     const {value: page, error} = this.#list;
     if (error) return warning(`The groups cannot be listed: ${error}`);
     if (!page) return note('Looking…');
-    const none = Object.values(this.#filters).some(Boolean) || this.#tokens.length > 1
+    const none = Object.values({...this.#filters, order: ''}).some(Boolean) || this.#tokens.length > 1
       ? 'No group matches.'
-      : 'There is no group yet. One appears when a client with group.protocol=consumer or streams joins.';
+      : 'There is no group yet. One appears when a consumer joins through a gateway.';
     const more = page.nextPageToken !== '' && page.nextPageToken !== this.#tokens.at(-1);
     return html`
       ${page.missingShards.length ? warning(`The groups of shard ${page.missingShards.join(', ')} are missing.`) : nothing}
-      ${page.groups.length ? groupTable(page.groups) : note(none)}
+      ${page.groups.length ? groupTable(page.groups, this.#request().order, order => this.#filter('order', order)) : note(none)}
       ${page.nextPageToken || this.#tokens.length > 1 ? html`
         <div class="pager">
           <span class="muted">Page ${number(this.#tokens.length)}</span>
@@ -88,17 +94,60 @@ export class GroupsPage {
 
   #show(tokens) {
     this.#tokens = tokens;
-    this.#list.restart({...this.#filters, page: tokens.at(-1)});
+    this.#list.restart(this.#request());
+  }
+
+  #request() {
+    return {...this.#filters, ...WITH_HEALTH, order: this.#filters.order || WITH_HEALTH.order, page: this.#tokens.at(-1)};
   }
 }
 
-export const groupTable = groups =>
-  table('Groups', ['Group', 'State', 'Type', '#Members', '#Group epoch', '#Shard'], repeat(groups, group => group.groupId, group => html`
+/** The parameters for all groups with their health, the ill ones first. */
+export const WITH_HEALTH = {health: true, classic: true, order: 'health'};
+
+/** How many of all groups are ill, whatever the filters. */
+function healthBadges(counts) {
+  if (!counts?.sampled) return nothing;
+  return html`
+    ${counts.problems ? badge(`${number(counts.problems)} with a problem`, 'bad') : nothing}
+    ${counts.warnings ? badge(`${number(counts.warnings)} with a warning`, 'warn') : nothing}
+    <span class="muted">${count(counts.sampled, 'group')} checked${counts.classic ? `, ${number(counts.classic)} classic` : ''}</span>`;
+}
+
+/** @param sort takes the order that was asked for; without it the columns cannot be sorted */
+export function groupTable(groups, order, sort) {
+  const direction = order === 'id' ? 'ascending' : 'descending';
+  const titles = COLUMNS.map(([title, key]) => key && sort ? sortable(title, key === order ? direction : undefined, () => sort(key)) : title);
+  const rows = repeat(groups, group => group.groupId, group => html`
     <tr>
       <th scope="row" class="wrap"><a href=${groupUrl(group.groupId)}>${name(group.groupId)}</a></th>
+      <td class="wrap wide health">${health(group.health)}</td>
       <td>${stateBadge(group.state)}</td>
-      <td>${groupType(group.type)}</td>
+      <td title=${group.migration ? printable(group.migration.text) : nothing}>${groupType(group.type)}
+        ${group.migration ? html`<div>${migrationBadge(group.migration)}</div>` : nothing}</td>
       <td class="number">${number(group.members)}</td>
-      <td class="number">${number(group.groupEpoch)}</td>
-      <td class="number">${group.shard}</td>
-    </tr>`));
+      <td class="number" title=${group.health?.lagTrouble ? printable(group.health.lagTrouble) : nothing}>${number(group.health?.lag)}</td>
+      <td class="number">${behind(group.health ?? {})}</td>
+      <td>${lastRebalance(group.health)}</td>
+    </tr>`);
+  return html`<div class="listing">${table('Groups', titles, rows)}</div>`;
+}
+
+function health(sample) {
+  if (!sample) return html`<span class="muted">Not checked yet</span>`;
+  if (!sample.worst) return sample.lagTrouble ? badge('Lag not known') : badge('OK', 'good');
+  return html`
+    ${severityBadge(sample.worst.severity)} <strong>${[...new Set(sample.kinds)].map(words).join(', ')}</strong>
+    <div class="clamp muted small" title=${prose(sample.worst.text)}>${prose(sample.worst.text)}</div>`;
+}
+
+function lastRebalance(sample) {
+  const last = sample?.lastRebalance;
+  if (!last) return NONE;
+  const took = last.durationMillis >= 1_000 ? `took ${duration(last.durationMillis)}` : '';
+  const remarks = [
+    last.outcome === 'OUTCOME_UNDER_WAY' ? 'under way' : took,
+    sample.rebalancesLastHour > 2 && `${number(sample.rebalancesLastHour)} in an hour`,
+  ];
+  return html`${ago(last.startedAtMillis, sample.sampledAtMillis)}<div class="muted small">${remarks.filter(Boolean).join(', ')}</div>`;
+}

@@ -1,40 +1,45 @@
-// The lag of a group by partition, and its total since the page was opened. The brokers announce nothing, so the page asks.
+// The lag of a group over time, and by topic, member and partition. The brokers announce nothing, so the page asks.
 import {html, nothing} from './lib/lit-html/lit-html.js';
-import uPlot from './lib/uplot/dist/uPlot.esm.js';
-import {NONE, count, name, number} from './format.js';
+import {NONE, behind, count, name, number, sum} from './format.js';
+import {LagPlot} from './lag-plot.js';
 import {Query} from './live.js';
-import {Pager, bar, card, checkbox, note, table, tile, warning} from './parts.js';
+import {Pager, badge, bar, card, checkbox, note, swatch, table, tile, warning} from './parts.js';
 
 const EVERY_MILLIS = 2_000;
-const MAX_POINTS = 900;
-const LEAST_SPAN_SECONDS = 60;
-const PLOT_HEIGHT = 150;
-const COMPACT = new Intl.NumberFormat('en', {notation: 'compact', maximumSignificantDigits: 3});
 
 export class Lag {
-  #pager;
+  #plot = new LagPlot();
+  #pagers;
   #worstFirst = true;
-  #points = [[], []];
-  #holder = Object.assign(document.createElement('div'), {className: 'plot', ariaHidden: 'true'});
-  #plot;
 
   constructor(groupId, draw) {
-    this.#pager = new Pager('partitions', 12, draw);
-    this.query = new Query('api/lag', {group: groupId}, () => {
-      this.#record();
+    this.#pagers = {topics: new Pager('topics', 8, draw), owners: new Pager('owners', 8, draw), partitions: new Pager('partitions', 8, draw)};
+    this.query = new Query('api/lag', {group: groupId, classic: true}, () => {
+      this.#plot.record(this.#known().length ? this.query.value : undefined);
       draw();
     }, EVERY_MILLIS);
   }
 
   close() {
-    this.#plot?.destroy();
+    this.#plot.close();
+  }
+
+  /** Empty while the lag cannot be read. */
+  partitions() {
+    return this.query.error ? [] : this.query.value?.partitions ?? [];
+  }
+
+  /** Has only the topics whose lag is known. */
+  byTopic() {
+    return new Map(totals(this.#known(), each => each.topic).map(total => [total.key, total.lag]));
   }
 
   tile() {
-    const total = this.#total();
-    if (total === null) return tile('Lag', NONE, 'not known');
-    const known = this.query.value.partitions.filter(each => each.lag !== undefined).length;
-    return tile('Lag', number(total), `records in ${count(known, 'partition')}`);
+    const known = this.#known();
+    if (!known.length) return tile('Lag', NONE, 'not known');
+    const {value: lag} = this.query;
+    const time = lag.lagMillis > 0 ? html`<br>${behind(lag)} behind` : '';
+    return tile('Lag', number(lag.totalLag), html`records in ${count(known.length, 'partition')}${time}`, known.some(each => each.stuck) ? 'bad' : '');
   }
 
   template(members) {
@@ -42,69 +47,63 @@ export class Lag {
     if (error) return card('lag', 'Lag', warning(`The lag is not known: ${error}`));
     if (!lag) return card('lag', 'Lag', note('Asking the brokers…'));
     if (!lag.partitions.length) return card('lag', 'Lag', note('The group has neither partitions nor committed offsets.'));
-    const byLag = lag.partitions.toSorted((a, b) => (b.lag ?? 0) - (a.lag ?? 0));
-    const shown = this.#pager.slice(this.#worstFirst ? byLag : lag.partitions);
-    queueMicrotask(() => this.#drawPlot());
+    const owner = memberId => memberId ? html`${swatch(members.find(memberId))}${name(members.label(memberId), 40)}` : 'No owner';
     return card('lag', 'Lag', html`
       ${lag.trouble ? warning(`End offsets are missing: ${lag.trouble}`) : nothing}
-      ${this.#holder}
-      ${table('Lag by partition', ['Topic', '#Partition', '#Committed', '#End', '#Lag', 'Owner'], shown.map(each => html`
-        <tr>
-          <th scope="row" class="wrap">${name(each.topic)}</th>
-          <td class="number">${each.partition}</td>
-          <td class="number">${number(each.committedOffset)}</td>
-          <td class="number">${number(each.endOffset)}</td>
-          <td class="number">${number(each.lag)}${bar(each.lag / byLag[0].lag, 'info')}</td>
-          <td>${name(members.label(each.memberId), 40)}</td>
-        </tr>`))}
-      ${this.#pager.controls(lag.partitions.length)}`, checkbox('Most lag first', this.#worstFirst, value => {
-      this.#worstFirst = value;
-      this.#pager.rewind();
-    }));
+      ${this.#known().length ? this.#plot.template() : note('The lag is not known until the group commits.')}
+      <div class="halves">
+        ${sums('Topic', totals(lag.partitions, each => each.topic), topic => name(topic), this.#pagers.topics)}
+        ${sums('Member', totals(lag.partitions, each => each.memberId), owner, this.#pagers.owners)}
+      </div>
+      ${this.#byPartition(lag.partitions, owner)}`, html`
+      ${checkbox('Most lag first', this.#worstFirst, value => {
+        this.#worstFirst = value;
+        this.#pagers.partitions.rewind();
+      })}
+      ${this.#plot.controls()}`);
   }
 
-  /** Null, not 0, if no partition's lag is known. */
-  #total() {
-    const {value: lag, error} = this.query;
-    return !error && lag?.partitions.some(each => each.lag !== undefined) ? Number(lag.totalLag) : null;
+  #byPartition(partitions, owner) {
+    const byLag = partitions.toSorted(mostFirst);
+    const pager = this.#pagers.partitions;
+    const rows = pager.slice(this.#worstFirst ? byLag : partitions).map(each => html`
+      <tr>
+        <th scope="row" class="wrap">${name(each.topic)} ${each.stuck ? badge('Stuck', 'bad') : nothing}</th>
+        <td class="number">${each.partition}</td>
+        <td class="number">${number(each.committedOffset)}</td>
+        <td class="number">${number(each.endOffset)}</td>
+        <td class="number">${number(each.lag)}${bar(each.lag / byLag[0].lag, 'info')}</td>
+        <td class="number">${behind(each)}</td>
+        <td>${owner(each.memberId)}</td>
+      </tr>`);
+    return html`
+      ${table('Lag by partition', ['Topic', '#Partition', '#Committed', '#End', '#Lag', '#Behind', 'Owner'], rows)}
+      ${pager.controls(partitions.length)}`;
   }
 
-  #record() {
-    const point = [Date.now() / 1_000, this.#total()];
-    this.#points = this.#points.map((series, i) => [...series.slice(1 - MAX_POINTS), point[i]]);
-  }
-
-  #drawPlot() {
-    if (!this.#holder.isConnected) return;
-    const size = {width: this.#holder.clientWidth, height: PLOT_HEIGHT};
-    this.#plot ??= new uPlot({...size, ...this.#options()}, this.#points, this.#holder);
-    this.#plot.setSize(size);
-    this.#plot.setData(this.#points);
-  }
-
-  /** A canvas knows no CSS, so the colours are read from the holder's style each time. */
-  #options() {
-    const colour = property => () => getComputedStyle(this.#holder)[property];
-    const axis = {stroke: colour('color'), grid: {stroke: colour('outlineColor'), width: 1}, ticks: {show: false}};
-    const clock = seconds => new Date(1_000 * seconds).toLocaleTimeString('en-GB');
-    return {
-      padding: [12, 32, 0, 0],
-      cursor: {y: false, drag: {x: false}},
-      scales: {
-        x: {range: () => [Math.min(this.#points[0][0], this.#points[0].at(-1) - LEAST_SPAN_SECONDS), this.#points[0].at(-1)]},
-        y: {range: (plot, least, most) => [0, Math.max(5, 1.1 * most)]},
-      },
-      axes: [
-        {...axis, space: 110, size: 28, values: (plot, ticks) => ticks.map(clock)},
-        {...axis, values: (plot, ticks) => ticks.map(COMPACT.format)},
-      ],
-      series: [
-        {label: 'Time', value: (plot, seconds) => seconds ? clock(seconds) : NONE},
-        {
-          label: 'Total lag since this page was opened', value: (plot, lag) => number(lag ?? undefined), width: 2,
-          stroke: colour('stroke'), fill: colour('fill'), points: {size: 4, fill: colour('stroke')},
-        },
-      ],
-    };
+  #known() {
+    return this.partitions().filter(each => each.lag !== undefined);
   }
 }
+
+const mostFirst = (a, b) => (b.lag ?? -1) - (a.lag ?? -1);
+
+/** Sums the records and takes the longest time, with the most records first. A sum of which no part is known is undefined. */
+function totals(partitions, keyOf) {
+  return [...Map.groupBy(partitions, keyOf)].map(([key, some]) => {
+    const oldest = some.reduce((a, b) => Number(b.lagMillis ?? -1) > Number(a.lagMillis ?? -1) ? b : a);
+    return {key, partitions: some.length, oldest, lag: some.some(each => each.lag !== undefined) ? sum(some, each => each.lag) : undefined};
+  }).sort(mostFirst);
+}
+
+const sums = (title, all, label, pager) => html`
+  <div>
+    ${table(`Lag by ${title.toLowerCase()}`, [title, '#Partitions', '#Lag', '#Behind'], pager.slice(all).map(total => html`
+      <tr>
+        <th scope="row" class="wrap">${label(total.key)}</th>
+        <td class="number">${number(total.partitions)}</td>
+        <td class="number">${number(total.lag)}${bar(total.lag / all[0].lag, 'info')}</td>
+        <td class="number">${behind(total.oldest)}</td>
+      </tr>`))}
+    ${pager.controls(all.length)}
+  </div>`;

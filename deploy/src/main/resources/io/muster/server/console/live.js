@@ -62,7 +62,8 @@ export class Query {
   value;
   /** Why the last request failed; empty if it did not. */
   error = '';
-  #url;
+  #path;
+  #parameters;
   #changed;
   #everyMillis;
   #abort;
@@ -70,9 +71,13 @@ export class Query {
   #busy = false;
   #wanted = false;
 
-  /** @param everyMillis for what no event announces; without it, only refresh() repeats the request */
+  /**
+   * @param parameters without them, nothing is asked until refresh() or restart() gives some
+   * @param everyMillis for what no event announces; without it, only refresh() repeats the request
+   */
   constructor(path, parameters, changed, everyMillis) {
-    this.#url = `${path}?${new URLSearchParams(parameters)}`;
+    this.#path = path;
+    this.#parameters = parameters;
     this.#changed = changed;
     this.#everyMillis = everyMillis;
   }
@@ -92,13 +97,14 @@ export class Query {
 
   /** Asks again with other parameters. The old answer stays until the new one is there. */
   restart(parameters) {
-    this.#url = `${this.#url.split('?')[0]}?${new URLSearchParams(parameters)}`;
+    this.#parameters = parameters;
     this.start();
   }
 
-  refresh() {
+  refresh(parameters = this.#parameters) {
+    this.#parameters = parameters;
     this.#wanted = true;
-    if (this.#abort && !this.#busy) this.#run(this.#abort.signal);
+    if (parameters && this.#abort && !this.#busy) this.#run(this.#abort.signal);
   }
 
   async #run(stopped) {
@@ -117,7 +123,8 @@ export class Query {
 
   async #fetch(stopped) {
     try {
-      const response = await fetch(this.#url, {signal: AbortSignal.any([stopped, AbortSignal.timeout(QUERY_TIMEOUT_MILLIS)])});
+      const url = `${this.#path}?${new URLSearchParams(this.#parameters)}`;
+      const response = await fetch(url, {signal: AbortSignal.any([stopped, AbortSignal.timeout(QUERY_TIMEOUT_MILLIS)])});
       if (response.ok) return {value: await response.json(), error: ''};
       if (response.status === 404) return {value: null, error: ''};
       return {error: (await response.text()).trim()};

@@ -21,15 +21,23 @@ export class Matrix {
     this.#pager = new Pager('columns', COLUMNS, draw);
   }
 
-  /** Has columns only for what these members have or will have, so a page of a large group is not mostly empty. */
+  /**
+   * Has columns only for what these members have or will have. If those do not fit, it shows the ones that move, and only the members that
+   * they concern: an empty row would look like an idle member.
+   */
   template(members, streams) {
     const byKey = new Map();
-    const rows = members.map(member => ({member, current: roles(member.current, byKey), target: roles(member.target, byKey)}));
-    const all = [...byKey.values()].sort((a, b) => a.source === b.source ? a.partition - b.partition : NATURAL.compare(a.source, b.source));
-    if (!all.length) return note('These members have nothing assigned.');
+    const everyRow = members.map(member => ({member, current: roles(member.current, byKey), target: roles(member.target, byKey)}));
+    const whole = byKey.size <= COLUMNS;
+    const all = [...byKey.values()]
+      .filter(({key}) => whole || everyRow.some(row => row.current.get(key) !== row.target.get(key)))
+      .sort((a, b) => a.source === b.source ? a.partition - b.partition : NATURAL.compare(a.source, b.source));
+    if (!all.length) return whole ? note('These members have nothing assigned.') : nothing;
     const columns = this.#pager.slice(all);
+    const rows = everyRow.filter(row => whole || columns.some(({key}) => row.current.has(key) || row.target.has(key)));
     const sources = [...Map.groupBy(columns, column => column.source)];
     return html`
+      ${whole ? nothing : note(`Only the ${streams ? 'tasks' : 'partitions'} that move:`)}
       <div class="scroll" role="group" tabindex="0" aria-label="Assignment">
         <table id="matrix" class="matrix">
           <caption class="unseen">Current and target assignment</caption>

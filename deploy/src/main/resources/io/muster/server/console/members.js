@@ -2,16 +2,22 @@
 import {html, nothing} from './lib/lit-html/lit-html.js';
 import {NONE, ago, host, name, printable, ranges, withShortThreads} from './format.js';
 import {Matrix, holdings} from './matrix.js';
-import {Pager, badge, card, checkbox, note, table} from './parts.js';
+import {Pager, badge, card, checkbox, note, swatch, table} from './parts.js';
 
 /** The epoch of a static member that has left for a while. */
 const AWAY = -2;
 const NATURAL = new Intl.Collator('en', {numeric: true});
+const NOTHING_ASSIGNED = {partitions: [], active: [], standby: [], warmup: []};
+/** Neighbours differ most. All are light, so that dark text can stand on them in both themes. */
+const HUES = [250, 65, 150, 340, 195, 100, 300, 25];
+const SHADES = ['0.76 0.13', '0.89 0.07', '0.66 0.11'];
 
 export class Members {
   #group;
   #all = [];
   #byId = new Map();
+  /** The number of each member's colour, which it keeps while others come and go. */
+  #colours = new Map();
   #text = '';
   #onlyMoving = false;
   #pager;
@@ -28,6 +34,7 @@ export class Members {
     const namesakes = Map.groupBy(members, calledBy);
     this.#group = group;
     this.#all = members
+      .map(member => withAssignments(member, group))
       .map(member => ({
         ...member,
         label: calledBy(member) + (namesakes.get(calledBy(member)).length > 1 ? ` (${member.memberId.slice(0, 6)})` : ''),
@@ -35,6 +42,27 @@ export class Members {
       }))
       .sort((a, b) => NATURAL.compare(a.label, b.label));
     this.#byId = new Map(this.#all.map(member => [member.memberId, member]));
+    this.#paint();
+  }
+
+  #paint() {
+    this.#colours = new Map([...this.#colours].filter(([memberId]) => this.#byId.has(memberId)));
+    const taken = new Set(this.#colours.values());
+    let free = 0;
+    for (const member of this.#all) {
+      while (taken.has(free)) free++;
+      if (!this.#colours.has(member.memberId)) this.#colours.set(member.memberId, free++);
+      member.colour = colour(this.#colours.get(member.memberId));
+    }
+  }
+
+  /** Ordered by label. Each has a label and a colour. */
+  all() {
+    return this.#all;
+  }
+
+  find(memberId) {
+    return this.#byId.get(memberId);
   }
 
   /** What people know a member by; its id once it has gone. */
@@ -71,21 +99,35 @@ export class Members {
       && [member.label, member.memberId, member.clientId, member.clientHost].some(each => each.toLowerCase().includes(text));
   }
 
+  #epoch(member) {
+    if (this.#group.type === 'GROUP_TYPE_CLASSIC') return NONE;
+    return member.memberEpoch === AWAY ? badge('Away', 'warn') : member.memberEpoch;
+  }
+
   #row(member) {
     const lastHeartbeat = member.lastHeartbeatAtMillis;
     return html`
       <tr>
-        <th scope="row" class="wrap" title=${printable(member.clientId)}>${name(member.label)} ${member.instanceId === undefined ? nothing : badge('Static')}
+        <th scope="row" class="wrap" title=${printable(member.clientId)}>${swatch(member)}${name(member.label)}
+          ${member.instanceId === undefined ? nothing : badge('Static')}
           <div class="id muted small">${name(member.memberId)}</div></th>
         <td><span class="id">${host(member.clientHost)}</span>
           ${member.rackId ? html`<div class="muted small">rack ${name(member.rackId, 30)}</div>` : nothing}</td>
-        <td class="number">${member.memberEpoch === AWAY ? badge('Away', 'warn') : member.memberEpoch}</td>
+        <td class="number">${this.#epoch(member)}</td>
         <td class="number">${lastHeartbeat ? ago(lastHeartbeat, this.#group.observedAtMillis) : NONE}</td>
         <td class="wrap">${listed(member.current)}</td>
         <td class="wrap">${member.moving ? listed(member.target) : html`<span class="muted">the same</span>`}</td>
       </tr>`;
   }
 }
+
+/** The brokers do not say what a classic member will get. */
+function withAssignments(member, group) {
+  const current = member.current ?? NOTHING_ASSIGNED;
+  return {...member, current, target: group.type === 'GROUP_TYPE_CLASSIC' ? current : member.target ?? NOTHING_ASSIGNED};
+}
+
+const colour = index => `oklch(${SHADES[Math.floor(index / HUES.length) % SHADES.length]} ${HUES[index % HUES.length]})`;
 
 const calledBy = member => member.instanceId || withShortThreads(member.clientId) || member.memberId;
 

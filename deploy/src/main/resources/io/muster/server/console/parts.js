@@ -2,11 +2,24 @@
 import {html, nothing} from './lib/lit-html/lit-html.js';
 import {number, printable, words} from './format.js';
 
-const STATE_TONES = {STABLE: 'good', ASSIGNING: 'info', RECONCILING: 'warn', NOT_READY: 'bad'};
+/** Stable has no tone, because a stable group can be ill. */
+const STATE_TONES = {ASSIGNING: 'info', RECONCILING: 'warn', NOT_READY: 'bad'};
+const SEVERITIES = {SEVERITY_WARNING: ['Warning', 'warn'], SEVERITY_PROBLEM: ['Problem', 'bad']};
+const MIGRATIONS = {VERDICT_READY: ['Can migrate', 'info'], VERDICT_BLOCKED: ['Cannot migrate', 'warn']};
 
 export const badge = (text, tone = '') => html`<span class="badge ${tone}">${text}</span>`;
 
 export const stateBadge = state => badge(words(state), STATE_TONES[state]);
+
+export function severityBadge(severity, label) {
+  const [text, tone] = SEVERITIES[severity] ?? ['Note', 'info'];
+  return badge(label ?? text, tone);
+}
+
+export const migrationBadge = ({verdict}) => badge(...MIGRATIONS[verdict] ?? ['Not checked']);
+
+/** The colour that a member has everywhere on the page. */
+export const swatch = member => member ? html`<span class="swatch" .style=${`background: ${member.colour}`}></span>` : nothing;
 
 export const card = (id, title, body, controls = nothing) => html`
   <section id=${id} class="card" aria-labelledby="${id}-title">
@@ -21,16 +34,26 @@ export const note = text => html`<p class="note muted">${text}</p>`;
 
 export const warning = text => html`<p class="note warning">${printable(text)}</p>`;
 
-/** A table that scrolls sideways, also by keyboard. A title that begins with # is that of a column of numbers. */
+/** A table that scrolls sideways, also by keyboard. A title is a text, which begins with # for a column of numbers, or a sortable(). */
 export const table = (label, titles, rows) => html`
   <div class="scroll" role="group" tabindex="0" aria-label=${label}>
     <table>
       <caption class="unseen">${label}</caption>
-      <thead><tr>${titles.map(title => html`
-        <th scope="col" class=${title.startsWith('#') ? 'number' : nothing}>${title.replace(/^#/, '')}</th>`)}</tr></thead>
+      <thead><tr>${titles.map(title => heading(typeof title === 'string' ? {title} : title))}</tr></thead>
       <tbody>${rows}</tbody>
     </table>
   </div>`;
+
+/** @param direction ascending or descending if the table is sorted by this column */
+export const sortable = (title, direction, sort) => ({title, direction, sort});
+
+function heading({title, direction, sort}) {
+  const text = title.replace(/^#/, '');
+  return html`
+    <th scope="col" class=${title.startsWith('#') ? 'number' : nothing} aria-sort=${direction ?? nothing}>${sort
+      ? html`<button type="button" class="sort" aria-label="Sort by ${text.toLowerCase()}" @click=${sort}>${text}</button>`
+      : text}</th>`;
+}
 
 /** Sets the width through the style object, because the content security policy forbids style attributes. */
 export const bar = (share, tone = '') =>

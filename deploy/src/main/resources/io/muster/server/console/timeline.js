@@ -1,6 +1,6 @@
-// The rebalances of a group: when, why, by whom, how long until stable, and what the present one waits for.
+// The rebalances of a group: when, why, how long until stable, who held them up, and what the present one waits for.
 import {html, nothing} from './lib/lit-html/lit-html.js';
-import {NONE, ago, count, duration, name, printable, prose, time, words} from './format.js';
+import {NONE, ago, count, duration, name, printable, prose, time, withShortThreads, words} from './format.js';
 import {Pager, badge, bar, card, note, table} from './parts.js';
 
 const OUTCOMES = {
@@ -10,32 +10,39 @@ const OUTCOMES = {
 
 const outcome = rebalance => OUTCOMES[rebalance.outcome] ?? OUTCOMES.OUTCOME_NOT_RECORDED;
 
+const tone = rebalance => rebalance.heldUp ? 'warn' : outcome(rebalance)[1];
+
 export class Timeline {
   #pager;
 
   constructor(draw) {
-    this.#pager = new Pager('rebalances', 8, draw);
+    this.#pager = new Pager('rebalances', 6, draw);
   }
 
-  template(explained, members) {
+  template(explained) {
     const latestFirst = explained.rebalances.toReversed();
     if (!latestFirst.length) return card('timeline', 'Rebalances', note('The group has not rebalanced.'));
     const shown = this.#pager.slice(latestFirst);
     const longest = Math.max(...latestFirst.map(each => each.durationMillis ?? 0));
     return card('timeline', 'Rebalances', html`
       ${strip(explained)}
-      ${table('Rebalances, the latest first', ['When', 'Why', 'By', '#Epoch', '#Time to stable', 'Outcome'], shown.map(each => html`
+      ${table('Rebalances, the latest first', ['When', 'Why it began', '#Epoch', '#Time to stable', 'Held up by', 'Outcome'], shown.map(each => html`
         <tr>
           <th scope="row">${time(each.startedAtMillis)}<div class="muted small">${ago(each.startedAtMillis, explained.observedAtMillis)}</div></th>
           <td class="wrap wide">${why(each, explained)}</td>
-          <td class="id">${name(members.label(each.memberId), 28)}</td>
           <td class="number">${each.groupEpoch}</td>
-          <td class="number">${each.durationMillis ? duration(each.durationMillis) : NONE}${bar(each.durationMillis / longest, outcome(each)[1])}</td>
+          <td class="number">${each.durationMillis ? duration(each.durationMillis) : NONE}${bar(each.durationMillis / longest, tone(each))}</td>
+          <td class="held-up">${heldUp(each)}</td>
           <td>${badge(...outcome(each))}</td>
         </tr>`))}
       ${this.#pager.controls(latestFirst.length)}`);
   }
 }
+
+/** The member that caused a rebalance is rarely the one that made it long, so only the latter stands beside the duration. */
+const heldUp = ({heldUp: member}) => member
+  ? html`${name(withShortThreads(member.memberName || member.memberId), 28)}<div class="muted small">for ${duration(member.waitedMillis)}</div>`
+  : NONE;
 
 function why(rebalance, explained) {
   const wait = rebalance.outcome === 'OUTCOME_UNDER_WAY' && explained.waits[0];
@@ -58,7 +65,7 @@ function strip(explained) {
   return html`
     <div class="strip" aria-hidden="true">
       <div class="track">${explained.rebalances.map(each => html`
-        <span class=${outcome(each)[1]} title=${printable(each.cause, 300)}
+        <span class=${tone(each)} title=${printable(each.cause, 300)}
           .style=${`left: ${percent(each.startedAtMillis - begin)}; width: ${percent(each.durationMillis ?? 0)}`}></span>`)}</div>
       <div class="axis muted small">${time(begin)}<span>${count(explained.rebalances.length, 'rebalance')} in ${duration(span)}</span><span>now</span></div>
     </div>`;

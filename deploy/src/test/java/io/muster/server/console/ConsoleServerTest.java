@@ -22,15 +22,19 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 import javax.net.SocketFactory;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -46,12 +50,14 @@ import org.junit.jupiter.api.io.TempDir;
 class ConsoleServerTest {
     private static final String HOST = "127.0.0.1";
     private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Pattern REFERENCE = Pattern.compile("(?:from '|src=\"|href=\")([\\w./-]+\\.(?:js|css|svg))");
 
     @TempDir
     private Path directory;
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final Set<StreamObserver<AdminWire.WatchClusterResponse>> watches = ConcurrentHashMap.newKeySet();
+    private final List<AdminWire.ListGroupsRequest> listings = new CopyOnWriteArrayList<>();
     private SocketFactory sockets = SocketFactory.getDefault();
     private int port;
 
@@ -97,6 +103,52 @@ class ConsoleServerTest {
                 "/api/deleteGroup")) {
             assertThat(get(path)).as(path).contains(" 404 ");
         }
+    }
+
+    @Test
+    void everyFileThatThePageLoads_isServed() throws Exception {
+        start(null);
+        Set<URI> seen = new HashSet<>();
+        Deque<URI> wanted = new ArrayDeque<>(List.of(URI.create("/")));
+
+        while (!wanted.isEmpty()) {
+            URI file = wanted.pop();
+            String response = get(file.getPath());
+            assertThat(response).as(file.getPath()).startsWith("HTTP/1.1 200 ");
+            if (!file.getPath().startsWith("/lib/")) {
+                REFERENCE
+                        .matcher(response)
+                        .results()
+                        .map(reference -> file.resolve(reference.group(1)))
+                        .filter(seen::add)
+                        .forEach(wanted::add);
+            }
+        }
+
+        assertThat(seen).contains(URI.create("/lag-plot.js"), URI.create("/lib/uplot/dist/uPlot.esm.js"));
+    }
+
+    @Test
+    void parameters_reachTheAdminService_unlessTheyAreInvalid() throws Exception {
+        start(null);
+
+        get("/api/groups");
+        get("/api/groups?health=true&classic=true&ill=true&order=lag_time&type=classic");
+
+        AdminWire.ListGroupsRequest plain =
+                AdminWire.ListGroupsRequest.newBuilder().setPageSize(50).build();
+        assertThat(listings)
+                .containsExactly(
+                        plain,
+                        plain.toBuilder()
+                                .setIncludeHealth(true)
+                                .setIncludeClassic(true)
+                                .setIllOnly(true)
+                                .setOrder(AdminWire.ListGroupsRequest.Order.ORDER_LAG_TIME)
+                                .addTypes(AdminWire.GroupType.GROUP_TYPE_CLASSIC)
+                                .build());
+        assertThat(get("/api/groups?order=size")).contains(" 400 ", "the order is");
+        assertThat(get("/api/topology?group=orders&from=one&to=2")).contains(" 400 ", "a version is a number");
     }
 
     @Test
@@ -210,6 +262,7 @@ class ConsoleServerTest {
     private final class OneGroup extends AdminServiceGrpc.AdminServiceImplBase {
         @Override
         public void listGroups(AdminWire.ListGroupsRequest request, StreamObserver<AdminWire.ListGroupsResponse> out) {
+            listings.add(request);
             out.onNext(AdminWire.ListGroupsResponse.newBuilder()
                     .addGroups(AdminWire.GroupListing.newBuilder().setGroupId("orders"))
                     .build());

@@ -1,0 +1,131 @@
+// All partitions of a group, or all its active tasks, as one cell each in the colour of its owner.
+import {html, nothing} from './lib/lit-html/lit-html.js';
+import {count, name, number, printable} from './format.js';
+import {Pager, card, note, swatch} from './parts.js';
+
+/** With more cells than this, they are too small for their numbers. */
+const MAX_NUMBERED = 600;
+const MAX_CELLS = 5_000;
+const MAX_OWNERS_LISTED = 24;
+const NATURAL = new Intl.Collator('en', {numeric: true});
+
+export class PartitionMap {
+  #pager;
+  #draw;
+  /** The id of the member whose cells stand out. */
+  #chosen;
+
+  constructor(draw) {
+    this.#draw = draw;
+    this.#pager = new Pager('cells', MAX_CELLS, draw);
+  }
+
+  /**
+   * @param lags the lag by partition, which also names those that nobody owns
+   * @param paused whether an operator has paused a partition of a topic
+   */
+  template(group, members, lags, paused) {
+    const streams = group.type === 'GROUP_TYPE_STREAMS';
+    const [title, noun] = streams ? ['Tasks', 'task'] : ['Partitions', 'partition'];
+    const all = cells(group, members, lags, paused);
+    if (!all.length) return card('partitions', title, note(`The group has no ${noun}s.`));
+    if (!members.find(this.#chosen)) this.#chosen = undefined;
+    const shown = this.#pager.slice(all);
+    const rows = [...Map.groupBy(shown, cell => cell.source)];
+    const numbered = shown.length <= MAX_NUMBERED;
+    return card('partitions', title, html`
+      <div class="map ${numbered ? '' : 'dense'} ${rows.every(([, some]) => some.length <= 12) ? 'short' : ''}">${rows.map(([source, some]) => html`
+        <div class="row">
+          <div class="line">${streams ? 'Subtopology ' : ''}${name(source, 60)}</div>
+          <div class="cells" role="img" aria-label=${summary(some, noun)}>${some.map(cell => this.#cell(cell, numbered))}</div>
+        </div>`)}</div>
+      ${this.#legend(all, members)}`, html`<span class="muted">${summary(all, noun)}</span>${this.#pager.controls(all.length)}`);
+  }
+
+  #cell(cell, numbered) {
+    const {owner, next} = cell;
+    const colours = moves(cell) ? `linear-gradient(135deg, ${owner?.colour ?? 'var(--line)'} 50%, ${next?.colour ?? 'var(--line)'} 50%)` : owner?.colour;
+    const faint = this.#chosen !== undefined && owner?.memberId !== this.#chosen;
+    return html`<span class="cell ${state(cell)} ${cell.stuck ? 'stuck' : ''} ${faint ? 'faint' : ''}" title=${describe(cell)}
+      .style=${colours ? `background: ${colours}` : ''}>${numbered ? cell.partition : nothing}</span>`;
+  }
+
+  /** A large group's list has the members that hold most. */
+  #legend(all, members) {
+    const held = Map.groupBy(all, cell => cell.owner);
+    const size = member => held.get(member)?.length ?? 0;
+    const everyone = members.all();
+    const listed = everyone.length > MAX_OWNERS_LISTED ? everyone.toSorted((a, b) => size(b) - size(a)).slice(0, MAX_OWNERS_LISTED) : everyone;
+    const key = (className, text, applies) => all.some(applies) ? html`<span class="muted"><span class="cell ${className}"></span> ${text}</span>` : nothing;
+    return html`
+      <div class="legend owners small">
+        ${listed.map(member => html`
+          <button type="button" aria-pressed=${member.memberId === this.#chosen} @click=${() => this.#choose(member.memberId)}>
+            ${swatch(member)}${name(member.label, 40)} <span class="muted">(${number(size(member))})</span></button>`)}
+        ${everyone.length > listed.length ? html`<span class="muted">and ${number(everyone.length - listed.length)} more members</span>` : nothing}
+        ${key('moving sample', 'moving', moves)} ${key('paused', 'paused', cell => state(cell) === 'paused')}
+        ${key('unowned', 'no owner', cell => state(cell) === 'unowned')} ${key('stuck', 'stuck', cell => cell.stuck)}
+      </div>`;
+  }
+
+  #choose(memberId) {
+    this.#chosen = memberId === this.#chosen ? undefined : memberId;
+    this.#draw();
+  }
+}
+
+/** Ordered by source and number. The source is a topic or a subtopology. */
+function cells(group, members, lags, paused) {
+  const streams = group.type === 'GROUP_TYPE_STREAMS';
+  const byKey = new Map();
+  const at = (source, partition) => {
+    const key = `${partition} ${source}`;
+    if (!byKey.has(key)) byKey.set(key, {source, partition, id: streams ? `${source}_${partition}` : `${source}-${partition}`});
+    return byKey.get(key);
+  };
+  const held = assignment => [...assignment.partitions, ...assignment.active]
+    .flatMap(each => each.partitions.map(partition => at(each.topic ?? each.subtopologyId, partition)));
+  for (const member of members.all()) {
+    held(member.current).forEach(cell => cell.owner = member);
+    held(member.target).forEach(cell => cell.next = member);
+  }
+  const readers = new Map(group.subtopologies.flatMap(each => each.sourceTopics.map(topic => [topic, each.subtopologyId])));
+  for (const each of lags.filter(({topic}) => !streams || readers.has(topic))) {
+    const cell = at(streams ? readers.get(each.topic) : each.topic, each.partition);
+    if (each.lag !== undefined) cell.lag = (cell.lag ?? 0) + Number(each.lag);
+    cell.stuck ||= each.stuck;
+    cell.paused ||= paused(each.topic, each.partition);
+  }
+  return [...byKey.values()].sort((a, b) => a.source === b.source ? a.partition - b.partition : NATURAL.compare(a.source, b.source));
+}
+
+const moves = cell => cell.owner !== cell.next;
+
+function state(cell) {
+  if (moves(cell)) return 'moving';
+  if (cell.owner) return 'owned';
+  return cell.paused ? 'paused' : 'unowned';
+}
+
+function describe(cell) {
+  return printable([
+    `${cell.id}: ${cell.owner?.label ?? 'no owner'}`,
+    moves(cell) && (cell.next ? `moving to ${cell.next.label}` : 'being revoked'),
+    cell.paused && 'paused',
+    cell.stuck && 'stuck',
+    cell.lag !== undefined && `lag ${number(cell.lag)}`,
+  ].filter(Boolean).join(', '), 300);
+}
+
+function summary(some, noun) {
+  const byState = Map.groupBy(some, state);
+  const owners = new Set(some.map(cell => cell.owner).filter(Boolean));
+  const others = [
+    [byState.get('moving'), 'moving'], [byState.get('paused'), 'paused'], [byState.get('unowned'), 'without an owner'],
+    [some.filter(cell => cell.stuck), 'stuck'],
+  ];
+  return [
+    `${count(some.length, noun)} on ${count(owners.size, 'member')}`,
+    ...others.filter(([found]) => found?.length).map(([found, text]) => `${number(found.length)} ${text}`),
+  ].join(', ');
+}
