@@ -71,7 +71,7 @@ final class GroupMetrics implements MultiCollector {
                 gauge("muster_group_members", "Members of the group", groups, GroupListing::getMembers),
                 gauge(
                         "muster_group_stuck_partitions",
-                        "Partitions on which records wait, and the owner has stopped committing",
+                        "Partitions whose owner has stopped committing or does not give them up, or that have records and no reader",
                         groups,
                         group -> group.getHealth().getStuckPartitions()),
                 gauge(
@@ -97,7 +97,7 @@ final class GroupMetrics implements MultiCollector {
         return List.of(
                 gauge(
                         "muster_group_lag_records",
-                        "Records behind the committed offsets, over all partitions",
+                        "Records that wait behind the committed offsets, over all partitions",
                         withCompleteLag(groups, GroupHealth::hasLag),
                         group -> (double) group.getHealth().getLag()),
                 gauge(
