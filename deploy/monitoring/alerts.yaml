@@ -107,6 +107,13 @@ groups:
           summary: "A decision in shard {{ $labels.shard }} ended in an exception."
           description: "This is a defect. While it lasts, muster doctor names the group. Please report it with the log of {{ $labels.instance }}."
 
+      - alert: MusterAssignorFails
+        expr: sum without (reason) (increase(muster_coordinator_assignor_failures_total[5m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "A custom assignor fails in shard {{ $labels.shard }}, so a group cannot rebalance."
+          description: "The log of {{ $labels.instance }} names the group, and muster groups explain says why."
+
       - alert: MusterShardStuck
         expr: muster_coordinator_stuck == 1
         for: 1m

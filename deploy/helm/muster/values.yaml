@@ -61,7 +61,7 @@ extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []
 
-# For further jars, such as a login module: mount a volume at /opt/muster/plugins, and let one of these fill it.
+# For further jars, such as a login module or an assignor: mount a volume at /opt/muster/plugins, and let one of these fill it.
 extraInitContainers: []
 # An existing service account, for a login module that uses the pod's identity in a cloud.
 serviceAccountName: ""

@@ -62,6 +62,7 @@
         <include>org.apache.ratis:*</include>
         <include>org.rocksdb:*</include>
         <include>org.apache.kafka:kafka-clients</include>
+        <include>org.apache.kafka:kafka-group-coordinator-api</include>
         <include>org.bitbucket.b_c:jose4j</include>
         <include>com.github.luben:*</include>
         <include>at.yawk.lz4:*</include>
@@ -96,6 +97,7 @@
         <exclude>org.apache.ratis:*</exclude>
         <exclude>org.rocksdb:*</exclude>
         <exclude>org.apache.kafka:kafka-clients</exclude>
+        <exclude>org.apache.kafka:kafka-group-coordinator-api</exclude>
         <exclude>org.bitbucket.b_c:jose4j</exclude>
         <exclude>com.github.luben:*</exclude>
         <exclude>at.yawk.lz4:*</exclude>

@@ -104,6 +104,13 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'muster_coordinator_assignor_failures_total{job="muster",instance="a",shard="0",reason="timeout"}', values: 0x40 1+2x20}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterAssignorFails",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
       - {series: 'muster_coordinator_stuck{job="muster",instance="a",shard="0"}', values: 0x20 1x40}
     promql_expr_test:
       - *quiet

@@ -86,7 +86,7 @@ final class ArchitectureTest {
             "gateway.connection gateway.kafka.api",
             "gateway",
             // The process, and the commands.
-            "server.config.yaml",
+            "server.assignor server.config.yaml",
             "server.config server.monitoring",
             "server.console certs",
             "server",
@@ -134,7 +134,7 @@ final class ArchitectureTest {
     void libraries_areKnownInTheirPackagesOnly(JavaClasses classes) {
         checkUsers(classes, "org.rocksdb..", "storage");
         checkUsers(classes, "org.apache.ratis..", "raft..");
-        checkUsers(classes, "org.apache.kafka..", "gateway.. quickstart");
+        checkUsers(classes, "org.apache.kafka..", "gateway.. server.assignor quickstart");
         checkUsers(classes, "io.grpc..", "rpc.. admin gateway.coordinator server.. cli.. quickstart");
         checkUsers(classes, "io.micrometer..", "gateway gateway.metrics gateway.connection server.monitoring");
         checkUsers(

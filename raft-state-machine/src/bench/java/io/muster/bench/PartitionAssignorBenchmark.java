@@ -77,7 +77,7 @@ public class PartitionAssignorBenchmark {
 
     private final TreeMap<UUID, PartitionAssignor.Topic> musterTopics = new TreeMap<>();
     private SortedMap<String, PartitionAssignor.Member> musterMembers = new TreeMap<>();
-    private PartitionAssignor muster = PartitionAssignors.standard();
+    private PartitionAssignor muster = PartitionAssignors.BUILT_IN.standard();
     private ConsumerGroupPartitionAssignor kafka = new UniformAssignor();
     private GroupSpec kafkaSpec = new GroupSpecImpl(Map.of(), SubscriptionType.HOMOGENEOUS, Map.of());
     private SubscribedTopicDescriber kafkaTopics = new Counts(Map.of());
@@ -96,7 +96,7 @@ public class PartitionAssignorBenchmark {
 
     @Setup(Level.Trial)
     public void prepare() {
-        muster = PartitionAssignors.find(assignor).orElseThrow();
+        muster = PartitionAssignors.BUILT_IN.find(assignor).orElseThrow();
         kafka = assignor.equals("range") ? new RangeAssignor() : new UniformAssignor();
         Map<Uuid, Integer> counts = new HashMap<>();
         for (int topic = 0; topic < topics; topic++) {

@@ -74,9 +74,9 @@ public class TaskAssignorBenchmark {
     private Tasks musterTasks = new Tasks(new TreeMap<>(), List.of(), 0);
     private GroupSpec kafkaSpec = new GroupSpecImpl(Map.of(), AssignmentConfigsImpl.DEFAULT);
     private final TopologyDescriber kafkaTopology = new Described();
-    private final TaskAssignor sticky = TaskAssignors.find("sticky").orElseThrow();
+    private final TaskAssignor sticky = TaskAssignors.BUILT_IN.find("sticky").orElseThrow();
     private final TaskAssignor highlyAvailable =
-            TaskAssignors.find("highly_available").orElseThrow();
+            TaskAssignors.BUILT_IN.find("highly_available").orElseThrow();
 
     private final class Described implements TopologyDescriber {
         @Override

@@ -90,7 +90,7 @@ public final class Sizing {
                 "sizing",
                 defaults.consumer(),
                 defaults.streams(),
-                new CoordinatorConfig.StreamsDefaults(0, 0, 2, 60_000, 10_000, TopologyPolicy.COMPATIBLE),
+                new CoordinatorConfig.StreamsDefaults(0, 0, 2, 60_000, 10_000, TopologyPolicy.COMPATIBLE, List.of()),
                 new CoordinatorConfig.Retention(
                         1_800_000, 1_000, 600_000, defaults.retention().historyMillis()),
                 defaults.onlyConsumer(),

@@ -7,12 +7,23 @@ import io.muster.core.message.InternalCommand;
 import io.muster.core.message.InternalCommand.ClaimReported;
 import io.muster.core.message.InternalCommand.TargetComputed;
 import io.muster.core.message.TargetComputation.ComputedTarget;
+import io.muster.core.value.AssignorException;
+import io.muster.runtime.port.CustomAssignor;
 import io.muster.runtime.port.ShardPorts;
+import io.muster.support.LogThrottle;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Starts the effects of decisions, and returns their outcomes as commands to the leadership that started them. Any thread. */
 final class EffectRunner {
+    private static final Logger LOG = LoggerFactory.getLogger(EffectRunner.class);
+
+    private final LogThrottle assignorLines = new LogThrottle(10, Duration.ofMinutes(1), System::nanoTime);
     private final FailingGroups failing;
     private final ShardPorts ports;
     private final Consumer<InternalCommand> outcomes;
@@ -30,6 +41,12 @@ final class EffectRunner {
             ports.timers()
                     .executeInBackground(
                             () -> outcomes.accept(new TargetComputed(compute.groupId(), compute(compute))));
+        } else if (effect instanceof Effect.RunCustomAssignor run) {
+            var unused = begin(run)
+                    .whenComplete((target, failure) -> outcomes.accept(
+                            failure == null
+                                    ? new TargetComputed(run.groupId(), Optional.of(target))
+                                    : failed(run, failure)));
         } else {
             throw new IllegalArgumentException("unknown effect " + effect);
         }
@@ -43,6 +60,36 @@ final class EffectRunner {
             failing.add(groupId, e);
             report.accept(new ClaimOutcome.Unavailable(DecisionOutcomes.FAILED));
         }
+    }
+
+    /** An assignor that this node lacks has no threads. A frozen group's computation may succeed without it. */
+    private CompletableFuture<ComputedTarget> begin(Effect.RunCustomAssignor run) {
+        if (run.assignor() instanceof CustomAssignor custom) {
+            return custom.start(run.groupId(), run.timedOutBefore(), run.computation()::compute);
+        }
+        CompletableFuture<ComputedTarget> target = new CompletableFuture<>();
+        ports.timers().executeInBackground(() -> {
+            try {
+                target.complete(run.computation().compute());
+            } catch (RuntimeException | StackOverflowError e) {
+                target.completeExceptionally(e);
+            }
+        });
+        return target;
+    }
+
+    private TargetComputed failed(Effect.RunCustomAssignor run, Throwable cause) {
+        if (!(cause instanceof AssignorException failure)) {
+            failing.add(run.groupId(), cause);
+            return new TargetComputed(run.groupId(), Optional.empty());
+        }
+        assignorLines
+                .at(LOG, Level.ERROR)
+                .addKeyValue("groupId", run.groupId())
+                .addKeyValue("assignor", run.assignor().name())
+                .setCause(failure.getCause())
+                .log("the group keeps its last target, because its assignor {}", failure.getMessage());
+        return TargetComputed.failed(run.groupId(), failure.failure());
     }
 
     private Optional<ComputedTarget> compute(Effect.ComputeTarget effect) {

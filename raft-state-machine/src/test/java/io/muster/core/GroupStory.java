@@ -22,6 +22,7 @@ import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
 import io.muster.core.state.KnownConnections;
 import io.muster.core.state.LeaderMemory;
+import io.muster.core.value.AssignorException;
 import io.muster.core.value.ClaimIdentity;
 import io.muster.core.value.ClassicGroup;
 import io.muster.core.value.CoordinatorConfig;
@@ -69,6 +70,7 @@ public final class GroupStory {
     private final Deque<ClaimOperation> asked = new ArrayDeque<>();
     private final TreeMap<String, TopicCatalogue.Knowledge> topics = new TreeMap<>();
     private final Deque<TargetComputation> computations = new ArrayDeque<>();
+    private final StoryAssignor customAssignor = new StoryAssignor();
     private final TreeMap<Long, HistoryEntry> history = new TreeMap<>();
     private CoordinatorConfig config = CoordinatorConfig.defaults("blue");
     private Map<String, TopicCatalogue.Knowledge> catalogued = Map.of();
@@ -370,6 +372,18 @@ public final class GroupStory {
             asked.add(claim.operation());
         } else if (effect instanceof Effect.ComputeTarget compute) {
             computations.add(compute.computation());
+        } else if (effect instanceof Effect.RunCustomAssignor run) {
+            computations.add(run.computation());
+        }
+    }
+
+    /** The leader has a custom assignor that behaves as {@link StoryAssignor#behave} says, or with {@code missing} has none. */
+    public void customAssignor(String how) {
+        if (how.equals("missing")) {
+            config = config.withAssignors(List.of(), List.of());
+        } else {
+            customAssignor.behave(how);
+            config = customAssignor.addedTo(config);
         }
     }
 
@@ -380,8 +394,15 @@ public final class GroupStory {
 
     /** Computes the target that was asked for first, and reports it. */
     public List<Scene> compute() {
-        return decide(List.of(new InternalCommand.TargetComputed(
-                GROUP, Optional.of(computations.removeFirst().compute()))));
+        return decide(List.of(outcomeOf(computations.removeFirst())));
+    }
+
+    private static InternalCommand.TargetComputed outcomeOf(TargetComputation computation) {
+        try {
+            return new InternalCommand.TargetComputed(GROUP, Optional.of(computation.compute()));
+        } catch (AssignorException e) {
+            return InternalCommand.TargetComputed.failed(GROUP, e.failure());
+        }
     }
 
     private void checkFolds(Decision decision) {

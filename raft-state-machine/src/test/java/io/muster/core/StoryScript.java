@@ -93,6 +93,7 @@ public abstract class StoryScript {
             case "impatience" -> story.expireWaits();
             case "compute-aside" -> done(story::computeInBackground);
             case "computed" -> story.compute();
+            case "custom-assignor" -> done(() -> story.customAssignor(words.get(1)));
             case "upstream" -> story.upstream(words.get(1));
             case "topics" -> topics(words);
             default ->

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "doctor",
         description = "Checks versions, feature levels, quorum, lag, the shards' work, claims, upstream, groups, disks,"
-                + " certificates, clocks and configuration, and says what to do. Changes nothing. Run it before, during"
+                + " certificates, clocks, assignors and configuration, and says what to do. Changes nothing. Run it before, during"
                 + " and after an upgrade.",
         footer = {
             "%nExamples:",

@@ -74,7 +74,8 @@ public final class ConfigFile {
     private static MusterConfig config(ConfigSection root) {
         OwnNode node = node(root.section("node"));
         ConfiguredCluster cluster = cluster(root, node);
-        CoordinatorConfig coordinator = CoordinatorSection.read(root.section("coordinator"), cluster.name());
+        CoordinatorConfig coordinator =
+                CoordinatorSection.read(root.section("coordinator"), cluster.name(), node.has(Role.COORDINATOR));
         RaftConfig.Timing raft = raft(root.section("raft"));
         Upstream upstream = upstream(root.section("upstream"), node.roles(), sampler(root.section("health")));
         MonitoringConfig monitoring =

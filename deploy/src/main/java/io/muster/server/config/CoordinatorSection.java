@@ -1,20 +1,24 @@
 package io.muster.server.config;
 
+import io.muster.core.value.Assignor;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.CoordinatorConfig.Retention;
 import io.muster.core.value.CoordinatorConfig.StreamsDefaults;
 import io.muster.core.value.CoordinatorConfig.TypeDefaults;
+import io.muster.core.value.GroupType;
 import io.muster.core.value.MigrationPolicy;
 import io.muster.core.value.TopologyPolicy;
 import io.muster.server.config.yaml.ConfigSection;
+import java.util.List;
 
 /** Reads the defaults and limits of groups. They should be the same on all nodes. */
 final class CoordinatorSection {
     private CoordinatorSection() {}
 
-    static CoordinatorConfig read(ConfigSection section, String clusterName) {
+    static CoordinatorConfig read(ConfigSection section, String clusterName, boolean isCoordinator) {
         section.renamed("emptyGroupLook", "emptyGroupCheckInterval");
         section.renamed("patience", "brokerWaitTimeout");
+        AssignorSettings assignors = new AssignorSettings(section, isCoordinator);
         ConfigSection streams = section.section("streams");
         StreamsDefaults onlyStreams = new StreamsDefaults(
                 streams.millis("initialRebalanceDelay", "3s", "0ms", "10m"),
@@ -24,7 +28,8 @@ final class CoordinatorSection {
                 streams.integer("acceptableRecoveryLag", 10_000, 0, Integer.MAX_VALUE),
                 streams.choice("topologyUpdatePolicy", "compatible", TopologyPolicy.configValues())
                         .flatMap(TopologyPolicy::named)
-                        .orElseThrow());
+                        .orElseThrow(),
+                assignors.read(streams, GroupType.STREAMS));
         if (onlyStreams.numStandbyReplicas() > onlyStreams.maxStandbyReplicas()
                 && streams.isValid("maxStandbyReplicas")) {
             streams.refuse(
@@ -36,6 +41,7 @@ final class CoordinatorSection {
         MigrationPolicy policy = consumer.choice("migrationPolicy", "bidirectional", MigrationPolicy.configValues())
                 .flatMap(MigrationPolicy::named)
                 .orElseThrow();
+        List<Assignor> partitionAssignors = assignors.read(consumer, GroupType.CONSUMER);
         CoordinatorConfig config = new CoordinatorConfig(
                 clusterName,
                 type(consumer),
@@ -46,7 +52,8 @@ final class CoordinatorSection {
                         section.millis("emptyGroupRelease", "10m", "1s", "20d"),
                         section.millis("emptyGroupCheckInterval", "10m", "1s", "20d"),
                         section.millis("historyRetention", "7d", "1m", "20d")),
-                new CoordinatorConfig.ConsumerDefaults(section.millis("patternRefresh", "10s", "10s", "1h"), policy),
+                new CoordinatorConfig.ConsumerDefaults(
+                        section.millis("patternRefresh", "10s", "10s", "1h"), policy, partitionAssignors),
                 section.millis("brokerWaitTimeout", "3s", "100ms", "30s"),
                 section.integer("largeTargetSize", CoordinatorConfig.DEFAULT_LARGE_TARGET_SIZE, 0, Integer.MAX_VALUE));
         section.requireNothingElse();

@@ -6,6 +6,7 @@ import io.muster.capacity.DiskReading;
 import io.muster.capacity.DiskState;
 import io.muster.capacity.ShardSizes;
 import io.muster.core.claim.ClaimStatus;
+import io.muster.core.value.AssignorFailure;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.HistoryEntry;
@@ -111,6 +112,13 @@ public final class ShardMeters {
                 HistoryEntry.Reason.RETURNED))) {
             meters.with("reason", reason)
                     .counter("muster.coordinator.rebalances", "New group epochs", () -> counters.rebalances(reason));
+        }
+        for (AssignorFailure.Reason reason : AssignorFailure.Reason.values()) {
+            meters.with("reason", reason)
+                    .counter(
+                            "muster.coordinator.assignor.failures",
+                            "Runs of custom assignors that gave no target",
+                            () -> counters.assignorFailures(reason));
         }
         meters.counter(
                 "muster.coordinator.failures",

@@ -28,6 +28,7 @@ public final class Diagnosis {
             new Check("disk", true, MachineChecks::disk),
             new Check("certificates", true, MachineChecks::certificates),
             new Check("clocks", true, MachineChecks::clocks),
+            new Check("assignors", true, AssignorChecks::assignors),
             new Check("configuration", true, MachineChecks::configuration));
 
     private Diagnosis() {}

@@ -67,6 +67,7 @@ public final class Explanations {
         new WaitFindings(facts).all().forEach(explanation::addWaits);
         classicMembers(facts).ifPresent(explanation::addFindings);
         new ConstraintReport(facts).addTo(explanation);
+        new AssignorFindings(facts).missing().ifPresent(explanation::addFindings);
         return with(
                 with(explanation.build(), new MemberFindings(facts).all()),
                 HistoryFindings.of(facts, members, rebalances));

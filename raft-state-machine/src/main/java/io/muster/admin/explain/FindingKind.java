@@ -12,6 +12,7 @@ enum FindingKind {
     MIGRATION,
     TOPOLOGY,
     TARGET,
+    ASSIGNOR,
     REVOCATION,
     STATIC_MEMBER_AWAY,
     HAND_OVER,

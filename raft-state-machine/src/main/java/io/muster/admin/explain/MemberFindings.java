@@ -113,7 +113,8 @@ record MemberFindings(GroupFacts facts) {
     /** The group's assignor would warm up tasks before it moves them, but cannot. */
     private Optional<Finding.Builder> coldMoves() {
         boolean followsLag = facts.streams()
-                .flatMap(group -> TaskAssignors.find(group.assignorName()))
+                .flatMap(group ->
+                        TaskAssignors.of(facts.snapshot().context().config()).find(group.assignorName()))
                 .filter(TaskAssignor::followsLag)
                 .isPresent();
         if (!followsLag || !isStateful() || facts.members().isEmpty()) {

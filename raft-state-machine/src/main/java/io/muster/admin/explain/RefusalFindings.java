@@ -2,7 +2,6 @@ package io.muster.admin.explain;
 
 import static java.util.Map.entry;
 
-import io.muster.core.assignor.partition.PartitionAssignors;
 import io.muster.core.value.Durations;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.HistoryEntry.Reason;
@@ -91,7 +90,9 @@ final class RefusalFindings {
                     "GROUP_ID_NOT_FOUND",
                     "The group was deleted, is of another type, or still has members directly on the brokers. A group changes its protocol only while it is empty."),
             entry("GROUP_MAX_SIZE_REACHED", "Stop some members, or raise maxSize in the nodes' configuration."),
-            entry("UNSUPPORTED_ASSIGNOR", "Set group.remote.assignor to one of " + PartitionAssignors.names() + "."),
+            entry(
+                    "UNSUPPORTED_ASSIGNOR",
+                    "Set group.remote.assignor to one that the error lists, or add the assignor to coordinator.consumer.assignors on every node."),
             entry("INVALID_REGULAR_EXPRESSION", "Subscription patterns must be in RE2 syntax."),
             entry(
                     CHANGED_TOPOLOGY,

@@ -38,7 +38,8 @@ public record Symptoms(
                         FindingKind.REVOCATION,
                         FindingKind.SILENT,
                         FindingKind.CLAIM,
-                        FindingKind.TARGET),
+                        FindingKind.TARGET,
+                        FindingKind.ASSIGNOR),
                 has(
                         problems,
                         FindingKind.FLAPPING,

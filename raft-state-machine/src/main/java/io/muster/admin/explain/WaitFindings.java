@@ -48,7 +48,7 @@ record WaitFindings(GroupFacts facts) {
         return Stream.of(
                         claim().stream(),
                         topology(),
-                        target().stream(),
+                        new AssignorFindings(facts).failure().or(this::target).stream(),
                         revocations(),
                         away(),
                         nextHeartbeats(),

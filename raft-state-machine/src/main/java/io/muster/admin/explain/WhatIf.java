@@ -3,12 +3,11 @@ package io.muster.admin.explain;
 import static io.muster.admin.explain.Phrases.count;
 
 import io.muster.admin.explain.GroupFacts.MemberFacts;
-import io.muster.core.assignor.partition.PartitionAssignors;
-import io.muster.core.assignor.task.TaskAssignors;
 import io.muster.core.collection.Partitions;
 import io.muster.core.group.MemberSelection;
-import io.muster.core.message.GroupDescription;
 import io.muster.core.streams.TaskFootprints;
+import io.muster.core.value.Assignor;
+import io.muster.core.value.AssignorException;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.HypotheticalChange;
@@ -19,6 +18,7 @@ import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.Topology.TaskId;
 import io.muster.rpc.proto.AdminWire.WhatIfRequest;
 import io.muster.rpc.proto.AdminWire.WhatIfResponse;
+import io.muster.runtime.port.CustomAssignor;
 import io.muster.runtime.query.LeaderSnapshot;
 import io.muster.wire.AdminGroupCodec;
 import java.util.ArrayList;
@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -85,7 +86,7 @@ public final class WhatIf {
                 && hypothesis.removed().size() == facts.members().size()) {
             throw new InvalidWhatIfException("remove", "no member would be left");
         }
-        SortedMap<String, TaskAssignment> target = facts.snapshot().targetIf(hypothesis);
+        SortedMap<String, TaskAssignment> target = target(hypothesis);
         WhatIfResponse.Builder response = WhatIfResponse.newBuilder()
                 .setType(AdminGroupCodec.encode(facts.type()))
                 .setAssignor(hypothesis.assignor());
@@ -104,6 +105,17 @@ public final class WhatIf {
         return response.addNotes(result(response))
                 .addAllNotes(assumptions(hypothesis, target))
                 .build();
+    }
+
+    private SortedMap<String, TaskAssignment> target(HypotheticalChange hypothesis) throws InvalidWhatIfException {
+        Supplier<SortedMap<String, TaskAssignment>> work =
+                () -> facts.snapshot().targetIf(hypothesis);
+        Assignor assignor = new AssignorFindings(facts).choice().chosen(hypothesis.assignor());
+        try {
+            return assignor instanceof CustomAssignor custom ? custom.preview(work) : work.get();
+        } catch (AssignorException e) {
+            throw new InvalidWhatIfException("assignor", "assignor " + assignor.name() + " " + e.getMessage());
+        }
     }
 
     private List<List<String>> added() throws InvalidWhatIfException {
@@ -159,12 +171,11 @@ public final class WhatIf {
     }
 
     private String assignor() throws InvalidWhatIfException {
+        AssignorFindings assignors = new AssignorFindings(facts);
         if (request.getAssignor().isEmpty()) {
-            return facts.inspection()
-                    .description()
-                    .match(GroupDescription.Consumer::assignorName, GroupDescription.Streams::assignorName);
+            return assignors.name();
         }
-        List<String> known = facts.type() == GroupType.STREAMS ? TaskAssignors.names() : PartitionAssignors.names();
+        List<String> known = assignors.choice().names();
         if (!known.contains(request.getAssignor())) {
             throw new InvalidWhatIfException(
                     "assignor",

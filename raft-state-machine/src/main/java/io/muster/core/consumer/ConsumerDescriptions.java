@@ -2,6 +2,7 @@ package io.muster.core.consumer;
 
 import io.muster.core.message.ConsumerGroupRecord.MemberSet;
 import io.muster.core.message.GroupDescription;
+import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
 import io.muster.core.value.TopicCatalogue;
 import io.muster.core.value.TopicInfo;
@@ -15,15 +16,16 @@ import java.util.UUID;
 final class ConsumerDescriptions {
     private ConsumerDescriptions() {}
 
-    static GroupDescription describe(Group group, TopicCatalogue topics) {
+    static GroupDescription describe(Group group, DecisionContext context) {
         ConsumerGroup consumers = ConsumerGroup.of(group);
-        SortedMap<UUID, String> names = topicNames(group, topics);
+        SortedMap<UUID, String> names = topicNames(group, context.topics());
         return new GroupDescription.Consumer(
                 group.id(),
                 consumers.state(),
                 consumers.groupEpoch(),
                 consumers.assignmentEpoch(),
-                ConsumerTargetAssignments.assignorOf(consumers).name(),
+                ConsumerTargetAssignments.assignorOf(consumers, context.config())
+                        .name(),
                 consumers.members().all().stream()
                         .map(member -> describe(member, names))
                         .toList(),

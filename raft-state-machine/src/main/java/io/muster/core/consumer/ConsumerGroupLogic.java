@@ -152,6 +152,6 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
 
     @Override
     public GroupDescription describe(Group group, DecisionContext context) {
-        return ConsumerDescriptions.describe(group, context.topics());
+        return ConsumerDescriptions.describe(group, context);
     }
 }

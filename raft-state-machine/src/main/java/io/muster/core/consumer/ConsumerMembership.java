@@ -36,7 +36,7 @@ record ConsumerMembership(ClaimRules claims) {
                 .isPresent()) {
             return;
         }
-        Optional<Refused> refusal = ConsumerHeartbeatValidation.refusal(heartbeat)
+        Optional<Refused> refusal = ConsumerHeartbeatValidation.refusal(draft, heartbeat)
                 .or(() -> GroupValidation.refusal(draft, heartbeat))
                 .or(() -> MemberLimits.subscriptionRefusal(draft, heartbeat));
         if (refusal.isPresent()) {
@@ -159,13 +159,11 @@ record ConsumerMembership(ClaimRules claims) {
         if (after.equals(before)) {
             return;
         }
-        String assignor =
-                ConsumerTargetAssignments.assignorOf(ConsumerGroup.of(draft)).name();
+        String assignor = ConsumerTargetAssignments.assignorOf(draft).name();
         draft.emit(after);
         String difference = ConsumerMemberProfiles.targetDifference(
                 before, after, pattern -> PatternSubscriptions.isResolved(draft, pattern));
-        String voted =
-                ConsumerTargetAssignments.assignorOf(ConsumerGroup.of(draft)).name();
+        String voted = ConsumerTargetAssignments.assignorOf(draft).name();
         if (difference.isEmpty() && !voted.equals(assignor)) {
             difference = "assignor is " + voted;
         }

@@ -13,6 +13,8 @@ import io.muster.core.message.MemberProfile;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.value.AssignorChoice;
+import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.HypotheticalChange;
 import io.muster.core.value.TaskAssignment;
@@ -32,14 +34,15 @@ final class ConsumerTargetAssignments {
     private ConsumerTargetAssignments() {}
 
     /**
-     * Computes and records the target if it is out of date and the assignment interval has passed. Large targets are computed in the
-     * background.
+     * Computes and records the target if it is out of date and the assignment interval has passed. Large targets, and those of
+     * custom assignors, are computed in the background.
      */
     static void computeIfDue(GroupDraft draft) {
         ConsumerGroup group = ConsumerGroup.of(draft);
         if (group.assignmentEpoch() < group.groupEpoch() && intervalIsOver(draft, group)) {
-            ConsumerTargetComputation computation = new ConsumerTargetComputation(draft.group());
-            if (!LargeTargets.offloadIfLarge(draft, computation.shares(), () -> computation)) {
+            PartitionAssignor assignor = assignorOf(draft);
+            ConsumerTargetComputation computation = new ConsumerTargetComputation(draft.group(), assignor);
+            if (!LargeTargets.offloadIfNeeded(draft, assignor, computation.shares(), () -> computation)) {
                 adopt(draft, computation.compute());
             }
         }
@@ -77,8 +80,10 @@ final class ConsumerTargetAssignments {
         NamedPartitions names = NamedPartitions.of(draft.group());
         ConsumerParking parking = new ConsumerParking(draft.group());
         SortedMap<String, TaskAssignment> target = new TreeMap<>();
-        new ConsumerTargetComputation(draft.group())
-                .by(PartitionAssignors.find(hypothesis.assignor()).orElseThrow())
+        PartitionAssignor assignor =
+                PartitionAssignors.of(draft.context().config()).chosen(hypothesis.assignor());
+        new ConsumerTargetComputation(draft.group(), assignor)
+                .byAssignor()
                 .byMember()
                 .forEach((id, partitions) -> target.put(
                         id,
@@ -96,13 +101,18 @@ final class ConsumerTargetAssignments {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    static PartitionAssignor assignorOf(GroupDraft draft) {
+        return assignorOf(ConsumerGroup.of(draft), draft.context().config());
+    }
+
     /** The assignor with the most votes, or the default if there are none. As in Kafka, the last name wins a tie. */
-    static PartitionAssignor assignorOf(ConsumerGroup group) {
+    static PartitionAssignor assignorOf(ConsumerGroup group, CoordinatorConfig config) {
+        AssignorChoice<PartitionAssignor> assignors = PartitionAssignors.of(config);
         PersistentMap<String, Integer> votes = group.members().votes().byKey();
         return votes.keys().stream()
                 .max(Comparator.comparing((String name) -> votes.find(name).orElse(0))
                         .thenComparing(Comparator.naturalOrder()))
-                .flatMap(PartitionAssignors::find)
-                .orElse(PartitionAssignors.standard());
+                .map(assignors::chosen)
+                .orElse(assignors.standard());
     }
 }

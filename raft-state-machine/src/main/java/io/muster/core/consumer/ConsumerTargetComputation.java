@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /** Computes the target of a consumer group. */
-record ConsumerTargetComputation(Group group) implements TargetComputation {
+record ConsumerTargetComputation(Group group, PartitionAssignor assignor) implements TargetComputation {
     /** What a member subscribes to. Comparable, so that a hash map stays fast when a client chooses names that collide. */
     private record Request(List<String> names, String pattern) implements Comparable<Request> {
         @Override
@@ -31,7 +31,7 @@ record ConsumerTargetComputation(Group group) implements TargetComputation {
 
     @Override
     public TargetAssignment<Partitions<UUID>> compute() {
-        return frozen().orElseGet(() -> by(ConsumerTargetAssignments.assignorOf(ConsumerGroup.of(group))));
+        return frozen().orElseGet(this::byAssignor);
     }
 
     private Optional<TargetAssignment<Partitions<UUID>>> frozen() {
@@ -57,7 +57,7 @@ record ConsumerTargetComputation(Group group) implements TargetComputation {
     }
 
     /** The assignor's target, whether or not the group is frozen. */
-    TargetAssignment<Partitions<UUID>> by(PartitionAssignor assignor) {
+    TargetAssignment<Partitions<UUID>> byAssignor() {
         ConsumerGroup consumers = ConsumerGroup.of(group);
         TreeMap<UUID, PartitionAssignor.Topic> topics = new TreeMap<>();
         group.topicBasis()

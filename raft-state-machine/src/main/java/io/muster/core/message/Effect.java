@@ -1,5 +1,7 @@
 package io.muster.core.message;
 
+import io.muster.core.value.Assignor;
+
 /** A side effect that runs once the decision's records are applied. Its outcome comes back as a command. */
 public sealed interface Effect {
     /** Performs a claim operation at the brokers; comes back as {@link InternalCommand.ClaimReported}. */
@@ -7,4 +9,12 @@ public sealed interface Effect {
 
     /** Compute this on another thread; comes back as {@link InternalCommand.TargetComputed}. */
     record ComputeTarget(String groupId, TargetComputation computation) implements Effect {}
+
+    /**
+     * Like {@link ComputeTarget}, on the threads of the custom assignor that the computation calls.
+     *
+     * @param timedOutBefore whether its last run for this group took too long
+     */
+    record RunCustomAssignor(String groupId, Assignor assignor, TargetComputation computation, boolean timedOutBefore)
+            implements Effect {}
 }

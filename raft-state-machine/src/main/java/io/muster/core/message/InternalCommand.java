@@ -1,5 +1,6 @@
 package io.muster.core.message;
 
+import io.muster.core.value.AssignorFailure;
 import io.muster.core.value.TimerKey;
 import java.util.Optional;
 
@@ -75,12 +76,22 @@ public sealed interface InternalCommand extends Command {
     }
 
     /**
-     * The outcome of an {@link Effect.ComputeTarget}.
+     * The outcome of an {@link Effect.ComputeTarget} or an {@link Effect.RunCustomAssignor}.
      *
      * @param target empty if the computation failed or its result is too large for the log
+     * @param failure empty unless a custom assignor is the cause
      */
-    record TargetComputed(String groupId, Optional<TargetComputation.ComputedTarget> target)
+    record TargetComputed(
+            String groupId, Optional<TargetComputation.ComputedTarget> target, Optional<AssignorFailure> failure)
             implements InternalCommand {
+        public TargetComputed(String groupId, Optional<TargetComputation.ComputedTarget> target) {
+            this(groupId, target, Optional.empty());
+        }
+
+        public static TargetComputed failed(String groupId, AssignorFailure failure) {
+            return new TargetComputed(groupId, Optional.empty(), Optional.of(failure));
+        }
+
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

@@ -90,7 +90,7 @@ public final class GroupConfigs {
     /** All other configs, and their defaults. */
     private static final Map<String, String> TEXT_DEFAULTS = Map.of(
             STREAMS_ASSIGNOR_NAME,
-            TaskAssignors.standard().name(),
+            TaskAssignors.BUILT_IN.standard().name(),
             CONSUMER_ASSIGNOR_OFFLOAD,
             "true",
             STREAMS_ASSIGNOR_OFFLOAD,
@@ -189,6 +189,9 @@ public final class GroupConfigs {
         if (name.equals(STREAMS_TOPOLOGY_UPDATE_POLICY)) {
             return config.onlyStreams().topologyPolicy().configValue();
         }
+        if (name.equals(STREAMS_ASSIGNOR_NAME)) {
+            return TaskAssignors.of(config).standard().name();
+        }
         String text = TEXT_DEFAULTS.get(name);
         return text == null ? String.valueOf(defaultOf(name, config)) : text;
     }
@@ -273,7 +276,7 @@ public final class GroupConfigs {
 
     private static Optional<String> validate(String name, String value, CoordinatorConfig config) {
         return switch (name) {
-            case STREAMS_ASSIGNOR_NAME -> validateAssignor(value);
+            case STREAMS_ASSIGNOR_NAME -> validateAssignor(value.trim(), config);
             case CONSUMER_MIGRATION_POLICY -> validateChoice(name, value, MigrationPolicy.configValues());
             case STREAMS_TOPOLOGY_UPDATE_POLICY -> validateChoice(name, value, TopologyPolicy.configValues());
             case STREAMS_RACK_AWARE_TAGS -> validateTags(value);
@@ -282,14 +285,14 @@ public final class GroupConfigs {
         };
     }
 
-    /** Uses Kafka's message, which lists only Kafka's own assignor. The documentation lists all of them. */
-    private static Optional<String> validateAssignor(String value) {
-        return TaskAssignors.find(value.trim()).isPresent()
+    /** Uses Kafka's message. Unless assignors are configured, it lists only Kafka's own. */
+    private static Optional<String> validateAssignor(String name, CoordinatorConfig config) {
+        List<String> names = TaskAssignors.of(config).names();
+        List<String> listed = config.onlyStreams().assignors().isEmpty() ? names.subList(0, 1) : names;
+        return names.contains(name)
                 ? Optional.empty()
-                : Optional.of(STREAMS_ASSIGNOR_NAME + " '" + value.trim()
-                        + "' is not a registered task assignor. Registered assignors are: ["
-                        + TaskAssignors.standard().name()
-                        + "].");
+                : Optional.of(STREAMS_ASSIGNOR_NAME + " '" + name
+                        + "' is not a registered task assignor. Registered assignors are: " + listed + ".");
     }
 
     private static Optional<String> validateChoice(String name, String value, List<String> choices) {

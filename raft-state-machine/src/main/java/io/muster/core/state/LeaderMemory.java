@@ -7,6 +7,7 @@ import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.Response.EndpointInformation;
 import io.muster.core.message.StreamsGroupRecord;
+import io.muster.core.value.AssignorFailure;
 import io.muster.core.value.ClientInfo;
 import io.muster.core.value.OffsetsDigest;
 import io.muster.core.value.TaskOffset;
@@ -104,10 +105,20 @@ public record LeaderMemory(
      *
      * @param computingEpoch the group epoch for which it is being computed; 0 if none is
      * @param failedEpoch the group epoch whose target could not be computed, or not be stored; 0 if there is none
+     * @param assignor the name of the custom assignor that is running or has failed; otherwise empty
+     * @param retry empty unless that assignor's last run failed
      */
-    public record LargeTarget(int computingEpoch, int failedEpoch) {
-        public static final LargeTarget NONE = new LargeTarget(0, 0);
+    public record LargeTarget(int computingEpoch, int failedEpoch, String assignor, Optional<AssignorRetry> retry) {
+        public static final LargeTarget NONE = new LargeTarget(0, 0, "", Optional.empty());
     }
+
+    /**
+     * The failures of a group's custom assignor since it last gave a target.
+     *
+     * @param sinceWallMillis when the first of them was reported, since 1970
+     * @param dueMillis the assignor is not started again before this time
+     */
+    public record AssignorRetry(AssignorFailure last, int failures, long sinceWallMillis, long dueMillis) {}
 
     /**
      * The state of the look-up of a group's patterns.

@@ -6,6 +6,7 @@ import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.topology.ConfiguredTopology;
 import io.muster.core.value.TaskAssignment;
+import io.muster.core.value.TaskOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -85,6 +86,12 @@ record AssignorInput(
                 previous,
                 member.profile().clientTags(),
                 epoch == epochInForce,
-                states.of(member));
+                states.of(member),
+                details(member, member.offsets().endOffsets()));
+    }
+
+    static TaskAssignor.MemberDetails details(StreamsMember member, List<TaskOffset> endOffsets) {
+        return new TaskAssignor.MemberDetails(
+                member.profile().instanceId(), member.profile().rackId(), endOffsets);
     }
 }

@@ -6,6 +6,7 @@ import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.CachedDerivation;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.state.LeaderMemory.LargeTarget;
 import io.muster.core.topology.ConfiguredTopology;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -65,8 +66,11 @@ final class HeartbeatStatus {
             status.add(new StreamsStatus(
                     Code.ASSIGNMENT_DELAYED, "Assignment delayed due to the configured initial rebalance delay."));
         } else if (StreamsTargetAssignments.isBehind(draft)) {
-            status.add(new StreamsStatus(
-                    Code.ASSIGNMENT_DELAYED, "Assignment delayed due to the configured assignment interval."));
+            LargeTarget target = draft.memory().largeTarget();
+            String cause = target.retry().isPresent()
+                    ? "a failure of assignor " + target.assignor()
+                    : "the configured assignment interval";
+            status.add(new StreamsStatus(Code.ASSIGNMENT_DELAYED, "Assignment delayed due to " + cause + "."));
         }
     }
 

@@ -78,6 +78,7 @@ final class MixedVersionTarget {
                 numbering.toCommon(member.target()),
                 member.profile().clientTags(),
                 true,
-                numbering.toCommon(input.states().of(member)));
+                numbering.toCommon(input.states().of(member)),
+                AssignorInput.details(member, numbering.sums(member.offsets().endOffsets())));
     }
 }

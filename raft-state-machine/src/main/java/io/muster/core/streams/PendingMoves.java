@@ -62,7 +62,7 @@ final class PendingMoves {
                 : group.topologies().areMany();
         if (members.isEmpty()
                 || isMixed
-                || !StreamsTargetAssignments.assignor(draft.group()).followsLag()) {
+                || !StreamsTargetAssignments.assignor(draft).followsLag()) {
             return true;
         }
         Set<String> stateful = group.indexedTopologyOf(members.get(0).profile()).stateful();

@@ -26,7 +26,7 @@ final class StreamsDescriptions {
                 streams.state(),
                 streams.groupEpoch(),
                 streams.assignmentEpoch(),
-                StreamsTargetAssignments.assignor(group).name(),
+                StreamsTargetAssignments.assignor(group, context.config()).name(),
                 new GroupDescription.DescribedTopologies(topology(group, context), description, stale(streams)),
                 streams.members().all().stream()
                         .map(StreamsDescriptions::describe)

@@ -13,6 +13,8 @@ import io.muster.core.state.Group;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.topology.ConfiguredTopology;
+import io.muster.core.value.AssignorChoice;
+import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.HistoryEntry.Reason;
 import io.muster.core.value.HypotheticalChange;
 import io.muster.core.value.TaskAssignment;
@@ -30,16 +32,22 @@ final class StreamsTargetAssignments {
 
     private StreamsTargetAssignments() {}
 
-    /** The assignor that the group's config names. */
-    static TaskAssignor assignor(Group group) {
-        return TaskAssignors.find(GroupConfigs.text(group, GroupConfigs.STREAMS_ASSIGNOR_NAME))
-                .orElseGet(TaskAssignors::standard);
+    /** The assignor that the group's config names, or the default. */
+    static TaskAssignor assignor(Group group, CoordinatorConfig config) {
+        AssignorChoice<TaskAssignor> assignors = TaskAssignors.of(config);
+        String name = group.configs().get(GroupConfigs.STREAMS_ASSIGNOR_NAME);
+        return name == null ? assignors.standard() : assignors.chosen(name);
+    }
+
+    static TaskAssignor assignor(GroupDraft draft) {
+        return assignor(draft.group(), draft.context().config());
     }
 
     /** Records a change of assignor in the history. As in Kafka, it does not trigger a rebalance. */
     static void noteAssignor(GroupDraft draft) {
-        boolean isOther =
-                !assignor(draft.group()).name().equals(assignor(draft.before()).name());
+        boolean isOther = !assignor(draft)
+                .name()
+                .equals(assignor(draft.before(), draft.context().config()).name());
         if (isOther && !StreamsGroup.of(draft).isEmpty()) {
             String setting = StreamsGroupEpoch.describeConfig(draft, GroupConfigs.STREAMS_ASSIGNOR_NAME);
             draft.history(Reason.CONFIGURATION_CHANGED, "", setting + "; it counts from the next rebalance on");
@@ -59,10 +67,11 @@ final class StreamsTargetAssignments {
                         draft.config(GroupConfigs.STREAMS_ASSIGNMENT_INTERVAL));
     }
 
-    /** Computes and records the target, in the background if it is large. A group that is not ready gets an empty target. */
+    /** Computes and records the target, in the background if it is large or the assignor is custom. A group that is not ready gets an empty target. */
     static void compute(GroupDraft draft, ConfiguredTopology configured) {
-        Supplier<StreamsTargetComputation> computation = () -> computation(draft, configured, assignor(draft.group()));
-        if (!LargeTargets.offloadIfLarge(draft, shares(draft, configured), computation)) {
+        TaskAssignor assignor = assignor(draft);
+        Supplier<StreamsTargetComputation> computation = () -> computation(draft, configured, assignor);
+        if (!LargeTargets.offloadIfNeeded(draft, assignor, shares(draft, configured), computation)) {
             adopt(draft, computation.get().compute(), configured);
         }
     }
@@ -112,7 +121,7 @@ final class StreamsTargetAssignments {
         SortedMap<String, TaskAssignment> target = computation(
                         draft,
                         configured,
-                        TaskAssignors.find(hypothesis.assignor()).orElseThrow())
+                        TaskAssignors.of(draft.context().config()).chosen(hypothesis.assignor()))
                 .byAssignor()
                 .byMember();
         StreamsParking parking = new StreamsParking(draft.group());
@@ -156,12 +165,11 @@ final class StreamsTargetAssignments {
 
     /** Whether the target depends on lag: by the group's assignor, or because a drain waits for warm-ups. */
     static boolean followsLag(GroupDraft draft) {
-        return assignor(draft.group()).followsLag()
-                || draft.group().constraints().hasDrains();
+        return assignor(draft).followsLag() || draft.group().constraints().hasDrains();
     }
 
     /**
-     * Whether a new target would differ in this aspect. Assumed to be true for large groups, and once a decision may have tried as much
+     * Whether a new target would differ in this aspect. Assumed to be true for custom assignors and large groups, and once a decision may have tried as much
      * as one large target: each earlier try followed a record.
      */
     static boolean wouldChange(GroupDraft draft, Function<TaskAssignment, ?> aspect) {
@@ -170,10 +178,11 @@ final class StreamsTargetAssignments {
         if (input.isEmpty() || draft.group().freeze().isFrozen()) {
             return false;
         }
-        if (LargeTargets.isLarge(draft, shares(draft, configured) * Math.max(1, draft.recordCount()))) {
+        if (assignor(draft).isCustom()
+                || LargeTargets.isLarge(draft, shares(draft, configured) * Math.max(1, draft.recordCount()))) {
             return true;
         }
-        SortedMap<String, TaskAssignment> target = input.get().assign(assignor(draft.group()));
+        SortedMap<String, TaskAssignment> target = input.get().assign(assignor(draft));
         return input.get().group().members().all().stream()
                 .anyMatch(member -> !aspect.apply(target.getOrDefault(member.id(), TaskAssignment.EMPTY))
                         .equals(aspect.apply(member.target())));

@@ -73,7 +73,8 @@ final class VersionNumbering {
                 .allMatch(subtopology -> own.contains(subtopology.id(), range.from() + number));
     }
 
-    private List<TaskOffset> sums(List<TaskOffset> own) {
+    /** The known offsets, added up for each common task. */
+    List<TaskOffset> sums(List<TaskOffset> own) {
         Map<TaskId, Long> sums = new TreeMap<>();
         for (TaskOffset offset : own) {
             TaskRange range = rangeOf(offset.subtopologyId(), offset.partition());

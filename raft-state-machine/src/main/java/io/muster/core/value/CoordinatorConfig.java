@@ -1,5 +1,7 @@
 package io.muster.core.value;
 
+import java.util.List;
+
 /**
  * Cluster-wide defaults and limits. Group configs override them where Kafka allows it. Times are in milliseconds.
  *
@@ -39,22 +41,45 @@ public record CoordinatorConfig(
      * Defaults that only consumer groups have.
      *
      * @param patternRefreshMillis how often a group's patterns are resolved again
+     * @param assignors the partition assignors that members may choose, the default first; empty for the built-in ones
      */
-    public record ConsumerDefaults(long patternRefreshMillis, MigrationPolicy migrationPolicy) {
-        public static final ConsumerDefaults DEFAULT = new ConsumerDefaults(10_000, MigrationPolicy.BIDIRECTIONAL);
+    public record ConsumerDefaults(
+            long patternRefreshMillis, MigrationPolicy migrationPolicy, List<Assignor> assignors) {
+        public static final ConsumerDefaults DEFAULT =
+                new ConsumerDefaults(10_000, MigrationPolicy.BIDIRECTIONAL, List.of());
+
+        ConsumerDefaults withAssignors(List<Assignor> next) {
+            return new ConsumerDefaults(patternRefreshMillis, migrationPolicy, next);
+        }
     }
 
-    /** Defaults and bounds that only Streams groups have. */
+    /**
+     * Defaults and bounds that only Streams groups have.
+     *
+     * @param assignors the task assignors that a group's config may name, the default first; empty for the built-in ones
+     */
     public record StreamsDefaults(
             int initialRebalanceDelayMillis,
             int numStandbyReplicas,
             int maxStandbyReplicas,
             int taskOffsetIntervalMillis,
             long acceptableRecoveryLag,
-            TopologyPolicy topologyPolicy) {
+            TopologyPolicy topologyPolicy,
+            List<Assignor> assignors) {
         /** Kafka 4.4's, except that compatible topologies are accepted. */
         public static final StreamsDefaults KAFKA =
-                new StreamsDefaults(3_000, 0, 2, 60_000, 10_000, TopologyPolicy.COMPATIBLE);
+                new StreamsDefaults(3_000, 0, 2, 60_000, 10_000, TopologyPolicy.COMPATIBLE, List.of());
+
+        StreamsDefaults withAssignors(List<Assignor> next) {
+            return new StreamsDefaults(
+                    initialRebalanceDelayMillis,
+                    numStandbyReplicas,
+                    maxStandbyReplicas,
+                    taskOffsetIntervalMillis,
+                    acceptableRecoveryLag,
+                    topologyPolicy,
+                    next);
+        }
     }
 
     /**
@@ -94,6 +119,18 @@ public record CoordinatorConfig(
     public CoordinatorConfig withLargeTargetSize(long next) {
         return new CoordinatorConfig(
                 clusterName, consumer, streams, onlyStreams, retention, onlyConsumer, maxWaitMillis, next);
+    }
+
+    public CoordinatorConfig withAssignors(List<Assignor> ofConsumers, List<Assignor> ofStreams) {
+        return new CoordinatorConfig(
+                clusterName,
+                consumer,
+                streams,
+                onlyStreams.withAssignors(ofStreams),
+                retention,
+                onlyConsumer.withAssignors(ofConsumers),
+                maxWaitMillis,
+                largeTargetSize);
     }
 
     public static CoordinatorConfig defaults(String clusterName) {

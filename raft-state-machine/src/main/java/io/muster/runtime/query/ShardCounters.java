@@ -4,10 +4,12 @@ import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.GroupRecord;
+import io.muster.core.message.InternalCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.state.Decision;
 import io.muster.core.state.Group;
+import io.muster.core.value.AssignorFailure;
 import io.muster.core.value.HistoryEntry;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -20,6 +22,7 @@ import java.util.concurrent.atomic.LongAdder;
 public final class ShardCounters {
     private final Map<Count, LongAdder> counts = new EnumMap<>(Count.class);
     private final Map<HistoryEntry.Reason, Long> rebalances = new ConcurrentHashMap<>();
+    private final Map<AssignorFailure.Reason, Long> assignorFailures = new ConcurrentHashMap<>();
 
     /** What is counted. */
     public enum Count {
@@ -61,11 +64,18 @@ public final class ShardCounters {
         return rebalances.getOrDefault(reason, 0L);
     }
 
+    /** How often a custom assignor gave no target for this reason. */
+    public long assignorFailures(AssignorFailure.Reason reason) {
+        return assignorFailures.getOrDefault(reason, 0L);
+    }
+
     public void replied(Command command, Response response) {
         if (command instanceof MemberHeartbeat) {
             add(response instanceof Response.Refused ? Count.REFUSED_HEARTBEATS : Count.ACCEPTED_HEARTBEATS, 1);
         } else if (command instanceof CommitCommand.Admit) {
             add(response instanceof Response.CommitAdmitted ? Count.GRANTED_ADMISSIONS : Count.REFUSED_ADMISSIONS, 1);
+        } else if (command instanceof InternalCommand.TargetComputed computed) {
+            computed.failure().ifPresent(failure -> assignorFailures.merge(failure.reason(), 1L, Long::sum));
         }
     }
 

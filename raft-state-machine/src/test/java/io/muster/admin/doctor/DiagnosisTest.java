@@ -68,7 +68,7 @@ class DiagnosisTest {
 
     @Test
     void healthyCluster_hasOneOkPerCheck() {
-        assertThat(results()).extracting(CheckResult::getCheck).hasSize(15).doesNotHaveDuplicates();
+        assertThat(results()).extracting(CheckResult::getCheck).hasSize(16).doesNotHaveDuplicates();
         assertThat(remarks()).isEmpty();
     }
 
@@ -231,6 +231,19 @@ class DiagnosisTest {
         facts.get("c").putSettings("raft.warmUp", "false").putSettings("raft.newKey", "1");
 
         assertThat(remarks()).containsExactly("NOTE configuration: raft.warmUp is false on c; true on a, b");
+    }
+
+    @Test
+    void customAssignor_thatANodeLacks_isAWarning() {
+        String key = "coordinator.consumer.assignors";
+        facts.get("a").putSettings(key, "uniform, own (com.example.Own), range");
+        facts.get("b").putSettings(key, "uniform, own (com.example.Own), range");
+
+        assertThat(remarks())
+                .containsExactly("WARNING assignors: assignor own (com.example.Own) is loaded on a, b, but not on c");
+
+        facts.get("c").putSettings(key, "uniform, own (com.example.Own), range");
+        assertThat(remarks()).isEmpty();
     }
 
     @Test

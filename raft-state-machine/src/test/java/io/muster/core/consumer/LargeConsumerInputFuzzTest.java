@@ -106,7 +106,7 @@ class LargeConsumerInputFuzzTest {
         // When
         List<Partitions<UUID>> targets = new ArrayList<>();
         Cost cost = Cost.of(() -> targets.addAll(
-                PartitionAssignors.standard().assign(members, topics).values()));
+                PartitionAssignors.BUILT_IN.standard().assign(members, topics).values()));
 
         // Then
         assertThat(targets.stream().mapToInt(Partitions::size).sum()).isEqualTo(count * partitions + 1);

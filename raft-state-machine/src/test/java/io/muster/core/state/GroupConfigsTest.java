@@ -64,7 +64,7 @@ class GroupConfigsTest {
 
     @Test
     void validate_withAnyRegisteredAssignor_isEmpty() {
-        assertThat(TaskAssignors.names())
+        assertThat(TaskAssignors.BUILT_IN.names())
                 .allSatisfy(name -> assertThat(GroupConfigs.validate(
                                 Map.of(GroupConfigs.STREAMS_ASSIGNOR_NAME, Optional.of(name)), CONFIG))
                         .isEmpty());

@@ -1,6 +1,11 @@
 package io.muster.gateway.config;
 
+import java.io.File;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.jar.JarFile;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.config.ConfigDef;
 
@@ -34,9 +39,29 @@ public final class PluginClasses {
         return new IllegalArgumentException("upstream.properties: " + reason, failure);
     }
 
-    private static String missing(String name) {
-        return "there is no class " + name.replace('/', '.') + "; put its jar in "
-                + System.getProperty("muster.plugins", "the directory plugins");
+    /** Says where the jar of this class belongs. The JVM passes over a jar that it cannot read, so such jars are named. */
+    public static String missing(String name) {
+        String directory = System.getProperty("muster.plugins");
+        String advice = "there is no class " + name.replace('/', '.') + "; put its jar in ";
+        return directory == null ? advice + "the directory plugins" : advice + directory + unreadableJars(directory);
+    }
+
+    private static String unreadableJars(String directory) {
+        File[] jars = Objects.requireNonNullElse(
+                new File(directory).listFiles((parent, name) -> name.endsWith(".jar")), new File[0]);
+        Arrays.sort(jars);
+        StringBuilder text = new StringBuilder();
+        for (File jar : jars) {
+            try {
+                new JarFile(jar).close();
+            } catch (IOException e) {
+                text.append("; ")
+                        .append(jar.getName())
+                        .append(" there cannot be read: ")
+                        .append(e.getMessage());
+            }
+        }
+        return text.toString();
     }
 
     private static void load(String key, String name) {

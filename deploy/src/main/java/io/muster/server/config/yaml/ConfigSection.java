@@ -313,6 +313,11 @@ public final class ConfigSection {
         return Stream.of(keys).map(this::typed).map(this::at).allMatch(reading::isValid);
     }
 
+    /** Adds a text that is no secret to {@link #valuesUnder}. */
+    public void share(String key, String value) {
+        reading.value(at(key), value);
+    }
+
     /** The numbers, flags and durations in force in these sections, which were read before; by path. */
     public Map<String, String> valuesUnder(String... sections) {
         Map<String, String> values = new TreeMap<>();

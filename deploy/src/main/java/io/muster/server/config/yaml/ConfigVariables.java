@@ -53,7 +53,8 @@ public final class ConfigVariables {
             for (Map.Entry<String, JsonNode> field : mapping.properties()) {
                 String inner = path.isEmpty() ? field.getKey() : path + "." + field.getKey();
                 // Any other name is an unknown key, which has a better message.
-                if (field.getKey().matches("\\w+") && !inner.equals("upstream.properties")) {
+                boolean mayBeKnown = field.getKey().matches("\\w+") || path.equals("coordinator.assignorProperties");
+                if (mayBeKnown && !inner.equals("upstream.properties")) {
                     field.setValue(resolve(inner, field.getValue(), faults));
                 }
             }

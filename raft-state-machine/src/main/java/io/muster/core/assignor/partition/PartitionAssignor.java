@@ -1,6 +1,7 @@
 package io.muster.core.assignor.partition;
 
 import io.muster.core.collection.Partitions;
+import io.muster.core.value.Assignor;
 import io.muster.core.value.PartitionRacks;
 import java.util.Collections;
 import java.util.Iterator;
@@ -10,13 +11,11 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Gives partitions to the members of a consumer group. Pure and deterministic. */
-public interface PartitionAssignor {
-    /** The name by which members ask for it. */
-    String name();
-
+/** Gives partitions to the members of a consumer group. Pure and deterministic, unless it is custom. */
+public interface PartitionAssignor extends Assignor {
     /**
-     * The target of every member; each partition of a topic that anybody subscribes to has exactly one owner.
+     * The target of every member; each partition of a topic that anybody subscribes to has exactly one owner. A custom assignor
+     * may leave some without.
      *
      * @param members members by id
      * @param topics the topics that exist, by id

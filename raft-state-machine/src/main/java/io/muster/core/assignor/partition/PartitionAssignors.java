@@ -1,25 +1,37 @@
 package io.muster.core.assignor.partition;
 
+import io.muster.core.collection.Partitions;
+import io.muster.core.value.AssignorChoice;
+import io.muster.core.value.AssignorException;
+import io.muster.core.value.CoordinatorConfig;
 import java.util.List;
-import java.util.Optional;
+import java.util.SortedMap;
+import java.util.UUID;
 
-/** All partition assignors, the default first. */
+/** Finds partition assignors. */
 public final class PartitionAssignors {
     private static final List<PartitionAssignor> ALL =
             List.of(new UniformPartitionAssignor(), new RangePartitionAssignor());
 
+    /** Those that a node offers unless its configuration names others. */
+    public static final AssignorChoice<PartitionAssignor> BUILT_IN = new AssignorChoice<>(ALL, ALL, Missing::new);
+
     private PartitionAssignors() {}
 
-    public static Optional<PartitionAssignor> find(String name) {
-        return ALL.stream().filter(assignor -> assignor.name().equals(name)).findFirst();
+    public static AssignorChoice<PartitionAssignor> of(CoordinatorConfig config) {
+        return BUILT_IN.offering(config.onlyConsumer().assignors(), PartitionAssignor.class);
     }
 
-    /** The one that is used when no member asks for another. */
-    public static PartitionAssignor standard() {
-        return ALL.get(0);
-    }
+    private record Missing(String name) implements PartitionAssignor {
+        @Override
+        public boolean isCustom() {
+            return true;
+        }
 
-    public static List<String> names() {
-        return ALL.stream().map(PartitionAssignor::name).toList();
+        @Override
+        public SortedMap<String, Partitions<UUID>> assign(
+                SortedMap<String, Member> members, SortedMap<UUID, Topic> topics) {
+            throw AssignorException.notLoaded();
+        }
     }
 }

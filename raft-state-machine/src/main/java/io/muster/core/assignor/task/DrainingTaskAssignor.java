@@ -96,7 +96,8 @@ public record DrainingTaskAssignor(TaskAssignor assignor, Set<String> draining) 
                 previous.active().plus(own),
                 previous.standby(),
                 previous.warmup().minus(own));
-        return new Member(member.processId(), chosen, member.clientTags(), member.takesNew(), member.state());
+        return new Member(
+                member.processId(), chosen, member.clientTags(), member.takesNew(), member.state(), member.details());
     }
 
     private static void postponeColdMoves(

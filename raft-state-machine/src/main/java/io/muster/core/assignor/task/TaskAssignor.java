@@ -1,6 +1,7 @@
 package io.muster.core.assignor.task;
 
 import io.muster.core.collection.Partitions;
+import io.muster.core.value.Assignor;
 import io.muster.core.value.FormerTasks;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.TaskOffset;
@@ -8,18 +9,16 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/** Decides which member of a Streams group runs which task. Pure: equal inputs give equal assignments. */
-public interface TaskAssignor {
-    /** The name that users see, for example {@code sticky}. */
-    String name();
-
+/** Decides which member of a Streams group runs which task. Pure: equal inputs give equal assignments, unless it is custom. */
+public interface TaskAssignor extends Assignor {
     /** Whether the assignment depends on lag, and should be recomputed when copies catch up. */
     boolean followsLag();
 
     /**
      * Assigns every task to one member as active, and its copies as far as there are processes for them. Only a task that no
-     * member may take stays without an owner.
+     * member may take stays without an owner, or one that a custom assignor leaves out.
      */
     SortedMap<String, TaskAssignment> assign(Tasks tasks);
 
@@ -67,9 +66,20 @@ public interface TaskAssignor {
             TaskAssignment previous,
             SortedMap<String, String> clientTags,
             boolean takesNew,
-            LocalState state) {
+            LocalState state,
+            MemberDetails details) {
         public Member {
             clientTags = Collections.unmodifiableSortedMap(new TreeMap<>(clientTags));
+        }
+
+        /** A member as the built-in assignors see it. */
+        public Member(
+                String processId,
+                TaskAssignment previous,
+                SortedMap<String, String> clientTags,
+                boolean takesNew,
+                LocalState state) {
+            this(processId, previous, clientTags, takesNew, state, MemberDetails.NONE);
         }
 
         public Member(String processId, TaskAssignment previous, boolean takesNew) {
@@ -80,6 +90,16 @@ public interface TaskAssignor {
         public Member(String processId, TaskAssignment previous) {
             this(processId, previous, true);
         }
+    }
+
+    /**
+     * What only custom assignors read of a member.
+     *
+     * @param endOffsets the sums of changelog end offsets that it reported
+     */
+    record MemberDetails(
+            @Nullable String instanceId, @Nullable String rackId, List<TaskOffset> endOffsets) {
+        public static final MemberDetails NONE = new MemberDetails(null, null, List.of());
     }
 
     /**

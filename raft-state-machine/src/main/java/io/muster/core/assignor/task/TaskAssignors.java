@@ -1,24 +1,39 @@
 package io.muster.core.assignor.task;
 
+import io.muster.core.value.AssignorChoice;
+import io.muster.core.value.AssignorException;
+import io.muster.core.value.CoordinatorConfig;
+import io.muster.core.value.TaskAssignment;
 import java.util.List;
-import java.util.Optional;
+import java.util.SortedMap;
 
-/** All task assignors, the default first. */
+/** Finds task assignors. */
 public final class TaskAssignors {
     private static final List<TaskAssignor> ALL = List.of(new StickyTaskAssignor(), new HighlyAvailableTaskAssignor());
 
+    /** Those that a node offers unless its configuration names others. */
+    public static final AssignorChoice<TaskAssignor> BUILT_IN = new AssignorChoice<>(ALL, ALL, Missing::new);
+
     private TaskAssignors() {}
 
-    public static Optional<TaskAssignor> find(String name) {
-        return ALL.stream().filter(assignor -> assignor.name().equals(name)).findFirst();
+    public static AssignorChoice<TaskAssignor> of(CoordinatorConfig config) {
+        return BUILT_IN.offering(config.onlyStreams().assignors(), TaskAssignor.class);
     }
 
-    /** The one that is used when the group's config names no other. */
-    public static TaskAssignor standard() {
-        return ALL.get(0);
-    }
+    private record Missing(String name) implements TaskAssignor {
+        @Override
+        public boolean isCustom() {
+            return true;
+        }
 
-    public static List<String> names() {
-        return ALL.stream().map(TaskAssignor::name).toList();
+        @Override
+        public boolean followsLag() {
+            return false;
+        }
+
+        @Override
+        public SortedMap<String, TaskAssignment> assign(Tasks tasks) {
+            throw AssignorException.notLoaded();
+        }
     }
 }

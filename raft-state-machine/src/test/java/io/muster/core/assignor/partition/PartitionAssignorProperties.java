@@ -27,8 +27,11 @@ class PartitionAssignorProperties {
         SortedMap<UUID, PartitionAssignor.Topic> topics = topics(random);
         SortedMap<String, PartitionAssignor.Member> members = members(random, topics, false);
 
-        for (String name : PartitionAssignors.names()) {
-            check(members, topics, PartitionAssignors.find(name).orElseThrow().assign(members, topics));
+        for (String name : PartitionAssignors.BUILT_IN.names()) {
+            check(
+                    members,
+                    topics,
+                    PartitionAssignors.BUILT_IN.find(name).orElseThrow().assign(members, topics));
         }
     }
 
@@ -37,7 +40,7 @@ class PartitionAssignorProperties {
         Random random = new Random(seed);
         SortedMap<UUID, PartitionAssignor.Topic> topics = topics(random);
         SortedMap<String, PartitionAssignor.Member> members = members(random, topics, true);
-        PartitionAssignor uniform = PartitionAssignors.standard();
+        PartitionAssignor uniform = PartitionAssignors.BUILT_IN.standard();
 
         SortedMap<String, Partitions<UUID>> target = uniform.assign(members, topics);
 
@@ -52,7 +55,7 @@ class PartitionAssignorProperties {
         Random random = new Random(seed);
         SortedMap<UUID, PartitionAssignor.Topic> topics = topics(random);
         SortedMap<String, PartitionAssignor.Member> members = members(random, topics, true);
-        PartitionAssignor uniform = PartitionAssignors.standard();
+        PartitionAssignor uniform = PartitionAssignors.BUILT_IN.standard();
         SortedMap<String, Partitions<UUID>> before = uniform.assign(members, topics);
         TreeMap<String, PartitionAssignor.Member> left = new TreeMap<>(after(members, before));
         left.pollFirstEntry();
@@ -69,7 +72,7 @@ class PartitionAssignorProperties {
         Random random = new Random(seed);
         SortedMap<UUID, PartitionAssignor.Topic> topics = topics(random);
         SortedMap<String, PartitionAssignor.Member> members = members(random, topics, false);
-        PartitionAssignor uniform = PartitionAssignors.standard();
+        PartitionAssignor uniform = PartitionAssignors.BUILT_IN.standard();
 
         SortedMap<String, Partitions<UUID>> target = uniform.assign(members, topics);
 
@@ -89,7 +92,7 @@ class PartitionAssignorProperties {
         Random random = new Random(seed);
         SortedMap<UUID, PartitionAssignor.Topic> topics = topics(random);
         SortedMap<String, PartitionAssignor.Member> members = members(random, topics, true);
-        PartitionAssignor uniform = PartitionAssignors.standard();
+        PartitionAssignor uniform = PartitionAssignors.BUILT_IN.standard();
         SortedMap<String, Partitions<UUID>> before = uniform.assign(members, topics);
         TreeMap<String, PartitionAssignor.Member> joined = new TreeMap<>(after(members, before));
         String id = random.nextBoolean() ? "a" : "z";
@@ -122,7 +125,7 @@ class PartitionAssignorProperties {
         topics.put(topic, new PartitionAssignor.Topic(replicas.size(), PartitionRacks.of(replicas)));
 
         SortedMap<String, Partitions<UUID>> target =
-                PartitionAssignors.standard().assign(members, topics);
+                PartitionAssignors.BUILT_IN.standard().assign(members, topics);
 
         target.forEach((id, mine) -> mine.forEach(
                 (same, partition) -> assertThat(replicas.get(partition)).contains("r" + id.charAt(1))));
@@ -145,14 +148,14 @@ class PartitionAssignorProperties {
         TreeMap<String, PartitionAssignor.Member> members = new TreeMap<>();
         members.put("m0", new PartitionAssignor.Member(all, Partitions.none(), null, "r0"));
         SortedMap<String, Partitions<UUID>> alone =
-                PartitionAssignors.standard().assign(members, topics);
+                PartitionAssignors.BUILT_IN.standard().assign(members, topics);
         members.put("m0", new PartitionAssignor.Member(all, alone.get("m0"), null, "r0"));
         for (int rack = 1; rack < racks; rack++) {
             members.put("m" + rack, new PartitionAssignor.Member(all, Partitions.none(), null, "r" + rack));
         }
 
         SortedMap<String, Partitions<UUID>> target =
-                PartitionAssignors.standard().assign(members, topics);
+                PartitionAssignors.BUILT_IN.standard().assign(members, topics);
 
         target.forEach((id, mine) -> mine.forEach(
                 (same, partition) -> assertThat(replicas.get(partition)).containsExactly("r" + id.charAt(1))));
@@ -163,7 +166,7 @@ class PartitionAssignorProperties {
         Random random = new Random(seed);
         SortedMap<UUID, PartitionAssignor.Topic> topics = topics(random);
         PartitionAssignor.Subscription all = new PartitionAssignor.Subscription(new TreeSet<>(topics.keySet()));
-        PartitionAssignor range = PartitionAssignors.find("range").orElseThrow();
+        PartitionAssignor range = PartitionAssignors.BUILT_IN.find("range").orElseThrow();
         TreeMap<String, String> memberByInstance = new TreeMap<>();
         for (int restart = 0; restart < 2; restart++) {
             TreeMap<String, PartitionAssignor.Member> members = new TreeMap<>();
