@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.GroupCommand.ConnectionClosed;
 import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
 import io.muster.gateway.config.ConnectionLimits;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -84,6 +85,29 @@ final class ClosedConnectionsTest {
 
         // Then
         assertThat(reportsInTheEnd()).isEmpty();
+    }
+
+    @ParameterizedTest(name = "after another heartbeat: {0}")
+    @ValueSource(booleans = {false, true})
+    void close_afterACoordinatorError_isReportedOnlyAfterAnotherHeartbeat(boolean recovers) throws IOException {
+        // Given
+        send(EPOCH + 1);
+        groups.answer(
+                ConsumerHeartbeat.class,
+                heartbeat -> heartbeat.memberEpoch() == EPOCH + 1,
+                new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, "no leader"));
+        client.receive();
+        if (recovers) {
+            send(EPOCH + 2);
+            answer(EPOCH + 2);
+            client.receive();
+        }
+
+        // When
+        client.close();
+
+        // Then
+        assertThat(reportsInTheEnd()).hasSize(recovers ? 1 : 0);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.muster.gateway.connection;
 import io.muster.core.value.ClientInfo;
 import io.muster.gateway.coordinator.ClientRefusal;
 import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.kafka.ConnectedMember;
 import io.muster.gateway.kafka.api.common.GroupErrors;
 import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.message.KafkaRequest;
@@ -32,13 +33,15 @@ final class OwnResponses {
     private final Channel channel;
     private final Coordinator coordinator;
     private final String host;
+    private final ConnectedMember member;
     private final List<GroupErrors.Found> found = new ArrayList<>(0);
     private final GroupErrors errors = new GroupErrors(found::add);
 
-    OwnResponses(Channel channel, Coordinator coordinator, String host) {
+    OwnResponses(Channel channel, Coordinator coordinator, String host, ConnectedMember member) {
         this.channel = channel;
         this.coordinator = coordinator;
         this.host = host;
+        this.member = member;
     }
 
     /** The whole frame, in a buffer that the channel sends without copying it. */
@@ -75,6 +78,9 @@ final class OwnResponses {
     }
 
     private void report(KafkaRequest request, GroupErrors.Found refusal) {
+        if (refusal.error() == Errors.NOT_COORDINATOR || refusal.error() == Errors.COORDINATOR_NOT_AVAILABLE) {
+            member.onCoordinatorError();
+        }
         ClientInfo client = new ClientInfo(Objects.requireNonNullElse(request.clientId(), ""), host);
         coordinator.recordRefusal(new ClientRefusal(
                 refusal.groupId(),

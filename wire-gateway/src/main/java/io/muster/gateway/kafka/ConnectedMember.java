@@ -26,6 +26,11 @@ public final class ConnectedMember {
         }
     }
 
+    /** The client was told to find its coordinator again. A live one may hang up for that, and then wait at a gateway that hangs. */
+    public void onCoordinatorError() {
+        memberId = "";
+    }
+
     /** The report for the coordinator, once. */
     public Optional<GroupCommand.ConnectionClosed> takeReport() {
         String member = memberId;
