@@ -1,6 +1,7 @@
 package io.muster.core;
 
 import io.muster.core.group.CommitValidation;
+import io.muster.core.group.Disconnects;
 import io.muster.core.group.Freezes;
 import io.muster.core.group.GroupLogic;
 import io.muster.core.group.GroupValidation;
@@ -134,6 +135,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
         @Override
         public Optional<GroupLogic<?, ?>> on(GroupCommand.ConnectionClosed closed) {
             if (MemberConnections.markClosed(draft, closed, arrival.arrivedAtMillis())) {
+                Disconnects.onClosed(draft);
                 ifExists(logic -> logic.onDisconnected(draft, closed.memberId()));
             }
             return reply(new Response.Done());
@@ -152,6 +154,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
                 return Optional.empty();
             }
             draft.emit(new CommonRecord.ConfigsSet(next));
+            Disconnects.onConfigsChanged(draft);
             return ifExists(logic -> logic.onConfigsChanged(draft));
         }
 
@@ -243,6 +246,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
                 }
                 case SESSION,
                         REBALANCE,
+                        DISCONNECTS,
                         JOIN,
                         SYNC,
                         INITIAL_DELAY,

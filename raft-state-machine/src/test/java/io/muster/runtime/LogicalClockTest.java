@@ -52,7 +52,7 @@ class LogicalClockTest {
     }
 
     private void admitByNewConnection() {
-        clock.decided(new KnownConnections(0, PersistentMap.empty(), 0, next()));
+        clock.decided(new KnownConnections(0, PersistentMap.empty(), 0, next(), KnownConnections.Grace.NONE));
     }
 
     private void admitByKnownConnection() {

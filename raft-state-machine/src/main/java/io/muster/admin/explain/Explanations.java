@@ -64,6 +64,7 @@ public final class Explanations {
             explanation.addGaps("The time until the group is stable is recorded from feature level "
                     + FeatureLevel.REBALANCE_ENDINGS + ".");
         }
+        DisconnectFindings.of(facts).ifPresent(explanation::addFindings);
         new WaitFindings(facts).all().forEach(explanation::addWaits);
         classicMembers(facts).ifPresent(explanation::addFindings);
         new ConstraintReport(facts).addTo(explanation);

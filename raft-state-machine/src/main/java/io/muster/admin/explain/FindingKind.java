@@ -23,6 +23,7 @@ enum FindingKind {
     PAUSED,
     DRAINING,
     SILENT,
+    DISCONNECTED,
     FLAPPING,
     TRANSACTION_FENCED,
     SESSION_TIMEOUTS,

@@ -45,7 +45,8 @@ record HistoryFindings(GroupFacts facts, KnownMembers members, List<HistoryEntry
                         history.flapping(),
                         history.timeouts(),
                         removed.stream(),
-                        history.restarting())
+                        history.restarting(),
+                        DisconnectFindings.ofRemoved(facts, members, history.recent()).stream())
                 .flatMap(some -> some)
                 .collect(Collectors.toCollection(ArrayList::new));
         if (found.stream().allMatch(finding -> finding.getSeverity() == Finding.Severity.SEVERITY_INFO)) {
@@ -73,7 +74,18 @@ record HistoryFindings(GroupFacts facts, KnownMembers members, List<HistoryEntry
                                         + ". The process lived on, but its heartbeats did not arrive.")
                         .setAdvice(
                                 "Look for long garbage collections, a throttled or suspended container, or a broken network path. If such pauses are normal, raise the group config "
-                                        + GroupConfigs.sessionTimeout(facts.type()) + "."));
+                                        + timeoutOf(returns) + "."));
+    }
+
+    /** The config whose time ran out before the member's last return. */
+    private String timeoutOf(Episode returns) {
+        boolean disconnected = recent.stream()
+                .filter(entry -> entry.memberId().equals(returns.memberId())
+                        && entry.sequence() < returns.last().sequence())
+                .reduce((earlier, later) -> later)
+                .filter(HistoryMessages::isOfDisconnect)
+                .isPresent();
+        return disconnected ? GroupConfigs.disconnectGrace(facts.type()) : GroupConfigs.sessionTimeout(facts.type());
     }
 
     private Stream<Finding.Builder> notAcknowledging() {

@@ -143,7 +143,8 @@ record Rebalances(KnownMembers members, long nowMillis) {
             case JOINED -> ofJoin(entry);
             case LEFT -> ofMember(entry, "left");
             case RETURNED -> ofMember(entry, "came back");
-            case SESSION_EXPIRED -> ofMember(entry, "timed out");
+            case SESSION_EXPIRED ->
+                ofMember(entry, HistoryMessages.isOfDisconnect(entry) ? "was removed" : "timed out");
             case REVOCATION_TIMED_OUT -> ofMember(entry, "was removed");
             case REMOVED_BY_OPERATOR -> ofMember(entry, "was removed by an operator");
             case FENCED -> ofMember(entry, "was fenced");

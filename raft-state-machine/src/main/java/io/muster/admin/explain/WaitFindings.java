@@ -5,6 +5,7 @@ import static io.muster.admin.explain.Phrases.count;
 
 import io.muster.admin.explain.GroupFacts.MemberFacts;
 import io.muster.core.collection.Partitions;
+import io.muster.core.group.Disconnects;
 import io.muster.core.group.HoldUps;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.message.ClaimOperation;
@@ -235,7 +236,11 @@ record WaitFindings(GroupFacts facts) {
         Finding.Builder heartbeat = FindingKind.HEARTBEAT
                 .info(Phrases.names(behind)
                         + " will get the new assignment with the next heartbeat. Members send one every "
-                        + Durations.text(facts.heartbeatIntervalMillis()) + ".")
+                        + Durations.text(Disconnects.heartbeatIntervalMillis(
+                                facts.group(),
+                                facts.type(),
+                                facts.snapshot().context().config()))
+                        + ".")
                 .addAllMemberIds(FindingKind.ids(behind));
         boolean fencing = facts.snapshot().context().memory().claim().isRunning(ClaimOperation.Fence.class);
         return fencing && facts.members().stream().anyMatch(awaitsFree)

@@ -371,6 +371,7 @@ public final class ClaimLogic implements ClaimRules {
             }
             case SESSION,
                     REBALANCE,
+                    DISCONNECTS,
                     JOIN,
                     SYNC,
                     THAW,

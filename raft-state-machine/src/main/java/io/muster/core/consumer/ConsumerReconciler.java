@@ -1,6 +1,7 @@
 package io.muster.core.consumer;
 
 import io.muster.core.collection.Partitions;
+import io.muster.core.group.Disconnects;
 import io.muster.core.group.GroupValidation;
 import io.muster.core.group.MemberSteps;
 import io.muster.core.message.Arrival;
@@ -10,7 +11,6 @@ import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.migration.Downgrade;
 import io.muster.core.state.ClaimRules;
-import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import java.util.Map;
 import java.util.Optional;
@@ -30,8 +30,12 @@ record ConsumerReconciler(ClaimRules claims) {
         }
         ConsumerMember before = found.get();
         PartitionReconciliation.Step step = next(draft, before, heartbeat.ownedPartitions());
-        boolean waits =
-                step.withheld() && arrival.mayWait() && !heartbeat.joins() && hasSameProfileAsBefore(draft, before);
+        // librdkafka gives a heartbeat up after one interval, and is fenced if it misses a new epoch that way.
+        boolean waits = step.withheld()
+                && arrival.mayWait()
+                && !Disconnects.shortensHeartbeatInterval(draft)
+                && !heartbeat.joins()
+                && hasSameProfileAsBefore(draft, before);
         if (MemberSteps.take(draft, index, before, step.current(), waits)) {
             draft.reply(index, answer(draft, heartbeat, before, step.current()));
         }
@@ -46,7 +50,7 @@ record ConsumerReconciler(ClaimRules claims) {
         return new ConsumerHeartbeatResponse(
                 after.memberId(),
                 after.memberEpoch(),
-                draft.config(GroupConfigs.CONSUMER_HEARTBEAT_INTERVAL),
+                Disconnects.heartbeatIntervalMillis(draft),
                 sendsAssignment ? after.assigned() : null,
                 PatternSubscriptions.toResolve(draft));
     }

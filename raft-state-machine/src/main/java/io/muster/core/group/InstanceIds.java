@@ -2,7 +2,6 @@ package io.muster.core.group;
 
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response.Refused;
-import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
 import io.muster.core.state.MemberConnections;
@@ -15,9 +14,6 @@ import java.util.Optional;
  * (ADR 4).
  */
 public final class InstanceIds {
-    /** Kafka's clients wait up to a second before they reconnect, and as long before they repeat a request. */
-    private static final int RECONNECT_MILLIS = 2_000;
-
     private InstanceIds() {}
 
     /** Whether a static member has left for a while, or has closed its connection. */
@@ -44,8 +40,10 @@ public final class InstanceIds {
                             + " cannot join the group because the instance id is owned by " + owner.id()
                             + " member.");
         }
-        long graceMillis = (long) draft.config(GroupConfigs.heartbeatInterval(join.groupType())) + RECONNECT_MILLIS;
-        if (owner.isOfSameProcess(join) || !draft.clock().isBefore(closedAtMillis.get() + graceMillis)) {
+        long graceMillis = Disconnects.returnMillis(draft);
+        if (owner.isOfSameProcess(join)
+                || !draft.clock()
+                        .isBefore(Disconnects.countsFromMillis(draft.memory(), closedAtMillis.get()) + graceMillis)) {
             return Optional.empty();
         }
         return Refused.because(

@@ -76,6 +76,7 @@ public abstract class MemberGroupLogic<C extends Command, R extends GroupRecord>
             Freezes.thawIfDue(draft, removal.epoch(), accepted.values());
             steering.endIfDue(draft, accepted.values());
             removal.expire(draft, accepted);
+            Disconnects.expireIfDue(draft, removal, accepted.values());
             answerOpen(draft, open, accepted.values());
         } else {
             open.keySet().forEach(index -> draft.reply(index, GroupValidation.notFound(draft, type)));

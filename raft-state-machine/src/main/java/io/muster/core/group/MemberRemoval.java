@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember> beforeRemoval) {
     /** More sessions than this that end in one decision share one epoch and one history entry (ADR 6). */
-    private static final int MAX_SINGLE_EXPIRIES = 10;
+    static final int MAX_SINGLE_EXPIRIES = 10;
 
     public MemberRemoval(EpochRaise epoch) {
         this(epoch, (draft, member) -> {});

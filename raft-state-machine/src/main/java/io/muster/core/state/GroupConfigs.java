@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -27,6 +28,8 @@ public final class GroupConfigs {
     public static final String CONSUMER_ASSIGNOR_OFFLOAD = "consumer.assignor.offload.enable";
     /** Muster's own: Kafka has the policy as a broker config only. */
     public static final String CONSUMER_MIGRATION_POLICY = "consumer.migration.policy";
+    /** Muster's own: Kafka waits for the end of the session. 0 turns it off. */
+    public static final String CONSUMER_DISCONNECT_GRACE = "consumer.disconnect.grace.ms";
 
     public static final String STREAMS_SESSION_TIMEOUT = "streams.session.timeout.ms";
     public static final String STREAMS_HEARTBEAT_INTERVAL = "streams.heartbeat.interval.ms";
@@ -42,6 +45,8 @@ public final class GroupConfigs {
     public static final String STREAMS_RACK_AWARE_TAGS = "streams.rack.aware.assignment.tags";
     /** Muster's own: Kafka refuses every changed topology. */
     public static final String STREAMS_TOPOLOGY_UPDATE_POLICY = "streams.topology.update.policy";
+    /** As {@link #CONSUMER_DISCONNECT_GRACE}. */
+    public static final String STREAMS_DISCONNECT_GRACE = "streams.disconnect.grace.ms";
 
     /** The types of values, as Kafka names them. */
     public enum ValueType {
@@ -53,17 +58,23 @@ public final class GroupConfigs {
     }
 
     /** The numbers that a config accepts, and Kafka's message for the others. */
-    private record Range(long min, long max, String message) {
+    private record Range(LongPredicate accepts, String message) {
         static Range of(int min, int max) {
-            return new Range(min, max, " must be in the range " + min + " to " + max + " inclusive.");
+            return new Range(
+                    number -> number >= min && number <= max,
+                    " must be in the range " + min + " to " + max + " inclusive.");
         }
 
         static Range atLeast(int min) {
-            return new Range(min, Long.MAX_VALUE, " must be greater than or equal to " + min);
+            return new Range(number -> number >= min, " must be greater than or equal to " + min);
         }
 
         static Range atMost(int max) {
-            return new Range(0, max, " must be less than or equal to " + max);
+            return new Range(number -> number <= max, " must be less than or equal to " + max);
+        }
+
+        Range orOff() {
+            return new Range(accepts.or(number -> number == 0), message + " 0 turns it off.");
         }
     }
 
@@ -72,6 +83,8 @@ public final class GroupConfigs {
             Map.entry(CONSUMER_SESSION_TIMEOUT, config -> config.consumer().sessionTimeoutMillis()),
             Map.entry(CONSUMER_HEARTBEAT_INTERVAL, config -> config.consumer().heartbeatIntervalMillis()),
             Map.entry(CONSUMER_ASSIGNMENT_INTERVAL, config -> config.consumer().assignmentIntervalMillis()),
+            Map.entry(CONSUMER_DISCONNECT_GRACE, config -> 0),
+            Map.entry(STREAMS_DISCONNECT_GRACE, config -> 0),
             Map.entry(STREAMS_SESSION_TIMEOUT, config -> config.streams().sessionTimeoutMillis()),
             Map.entry(STREAMS_HEARTBEAT_INTERVAL, config -> config.streams().heartbeatIntervalMillis()),
             Map.entry(STREAMS_ASSIGNMENT_INTERVAL, config -> config.streams().assignmentIntervalMillis()),
@@ -109,6 +122,8 @@ public final class GroupConfigs {
             STREAMS_ACCEPTABLE_RECOVERY_LAG,
             STREAMS_ASSIGNOR_OFFLOAD,
             CONSUMER_ASSIGNOR_OFFLOAD,
+            CONSUMER_DISCONNECT_GRACE,
+            STREAMS_DISCONNECT_GRACE,
             CONSUMER_MIGRATION_POLICY,
             STREAMS_TOPOLOGY_UPDATE_POLICY);
 
@@ -117,6 +132,9 @@ public final class GroupConfigs {
 
     /** Kafka's lower bound of the task offset interval, in milliseconds. */
     private static final int MIN_TASK_OFFSET_INTERVAL_MILLIS = 15_000;
+
+    /** Leaves a heartbeat interval of one second, after the time that a client needs to reconnect. */
+    private static final int MIN_DISCONNECT_GRACE_MILLIS = 3_000;
 
     private static final int MAX_WARMUP_REPLICAS = 20;
 
@@ -135,6 +153,14 @@ public final class GroupConfigs {
         return switch (type) {
             case CONSUMER -> CONSUMER_HEARTBEAT_INTERVAL;
             case STREAMS -> STREAMS_HEARTBEAT_INTERVAL;
+        };
+    }
+
+    /** The name of a group type's grace time after a closed connection. */
+    public static String disconnectGrace(GroupType type) {
+        return switch (type) {
+            case CONSUMER -> CONSUMER_DISCONNECT_GRACE;
+            case STREAMS -> STREAMS_DISCONNECT_GRACE;
         };
     }
 
@@ -330,7 +356,7 @@ public final class GroupConfigs {
             return invalid(name, String.valueOf(number), "Value must be at least " + lowest(name));
         }
         Range range = rangeOf(name, config);
-        return number >= range.min() && number <= range.max() ? Optional.empty() : Optional.of(name + range.message());
+        return range.accepts().test(number) ? Optional.empty() : Optional.of(name + range.message());
     }
 
     /** The lowest value that Kafka's definition of the config allows, whatever the brokers' bounds. */
@@ -355,6 +381,9 @@ public final class GroupConfigs {
                 Range.of(type.minHeartbeatIntervalMillis(), type.maxHeartbeatIntervalMillis());
             case CONSUMER_ASSIGNMENT_INTERVAL, STREAMS_ASSIGNMENT_INTERVAL ->
                 Range.of(0, MAX_ASSIGNMENT_INTERVAL_MILLIS);
+            case CONSUMER_DISCONNECT_GRACE, STREAMS_DISCONNECT_GRACE ->
+                Range.of(MIN_DISCONNECT_GRACE_MILLIS, type.maxSessionTimeoutMillis())
+                        .orOff();
             case STREAMS_NUM_STANDBY_REPLICAS -> Range.atMost(streams.maxStandbyReplicas());
             case STREAMS_NUM_WARMUP_REPLICAS -> Range.atMost(MAX_WARMUP_REPLICAS);
             case STREAMS_TASK_OFFSET_INTERVAL ->

@@ -3,6 +3,7 @@ package io.muster.core.state;
 import io.muster.core.limit.ClientText;
 import io.muster.core.message.MemberProfile;
 import io.muster.core.value.ClientInfo;
+import io.muster.core.value.Durations;
 import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.HistoryEntry.Reason;
 import io.muster.core.value.MemberOrigin;
@@ -29,6 +30,8 @@ public final class HistoryMessages {
 
     /** The detail for the end of that request in a group that is not empty. */
     public static final String SHUTDOWN_IS_OVER = "all members that were asked to shut down are gone";
+
+    private static final String DISCONNECTED = "its connection closed, and no heartbeat came within the grace time of ";
 
     private static final int MAX_LISTED = 10;
 
@@ -150,6 +153,16 @@ public final class HistoryMessages {
     /** Why a member's session is over. */
     public static String ofSession(boolean wasAway) {
         return wasAway ? "did not come back within the session timeout" : "no heartbeat within the session timeout";
+    }
+
+    /** Why a member is removed before the end of its session. */
+    public static String ofDisconnect(int graceMillis) {
+        return DISCONNECTED + Durations.text(graceMillis);
+    }
+
+    /** Whether a member was removed {@linkplain #ofDisconnect after its grace time}. */
+    public static boolean isOfDisconnect(HistoryEntry entry) {
+        return entry.reason() == Reason.SESSION_EXPIRED && entry.detail().contains(DISCONNECTED);
     }
 
     /** Some of the names, and how many more there are. */

@@ -5,6 +5,7 @@ import io.muster.core.value.ConnectionUse;
 import io.muster.core.value.ShardTime;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What one leadership has seen of the connections of a group's members. Times are the leader's monotonic milliseconds.
@@ -13,9 +14,14 @@ import java.util.List;
  * @param newest the newest connection for each use
  * @param bytes the heap that {@code newest} takes
  * @param toAnnounce the logical time that the gateways must receive, so that their next connections are provably newer
+ * @param grace the timing of the members whose connections are closed
  */
 public record KnownConnections(
-        long completeSinceMillis, PersistentMap<ConnectionUse, Newest> newest, long bytes, ShardTime toAnnounce) {
+        long completeSinceMillis,
+        PersistentMap<ConnectionUse, Newest> newest,
+        long bytes,
+        ShardTime toAnnounce,
+        Grace grace) {
     /** Not complete since any time. */
     public static final KnownConnections UNKNOWN = completeSince(Long.MAX_VALUE);
 
@@ -46,7 +52,7 @@ public record KnownConnections(
             long closedAtMillis) {
         static final long OPEN = Long.MAX_VALUE;
 
-        boolean isClosed() {
+        public boolean isClosed() {
             return closedAtMillis != OPEN;
         }
 
@@ -59,18 +65,45 @@ public record KnownConnections(
         }
     }
 
+    /**
+     * What the grace times of a group's members have in common.
+     *
+     * @param notBeforeMillis none of them begins earlier
+     * @param checkAtMillis when their timer is due; in the past if it is not armed
+     */
+    public record Grace(long notBeforeMillis, long checkAtMillis) {
+        public static final Grace NONE = new Grace(LeaderMemory.NEVER, LeaderMemory.NEVER);
+
+        public Grace notBefore(long millis) {
+            return new Grace(Math.max(notBeforeMillis, millis), checkAtMillis);
+        }
+
+        public Grace checkAt(long millis) {
+            return new Grace(notBeforeMillis, millis);
+        }
+    }
+
     /** None is known, because none was used since this time. */
     public static KnownConnections completeSince(long millis) {
-        return new KnownConnections(millis, PersistentMap.empty(), 0, ShardTime.NONE);
+        return new KnownConnections(millis, PersistentMap.empty(), 0, ShardTime.NONE, Grace.NONE);
     }
 
     KnownConnections with(ConnectionUse use, Newest connection) {
         long next = bytes - weigh(use) + weigh(use, connection);
-        return new KnownConnections(completeSinceMillis, newest.with(use, connection), next, toAnnounce);
+        return new KnownConnections(completeSinceMillis, newest.with(use, connection), next, toAnnounce, grace);
     }
 
     KnownConnections announcing(ShardTime time) {
-        return new KnownConnections(completeSinceMillis, newest, bytes, time);
+        return new KnownConnections(completeSinceMillis, newest, bytes, time, grace);
+    }
+
+    public KnownConnections withGrace(Grace next) {
+        return new KnownConnections(completeSinceMillis, newest, bytes, toAnnounce, next);
+    }
+
+    /** The newest connection of a member's heartbeats. */
+    public Optional<Newest> ofHeartbeats(String memberId) {
+        return newest.find(new ConnectionUse(memberId, ConnectionUse.HEARTBEATS));
     }
 
     /** Once the spare room is exceeded twice over, keeps only the latest of its entries. So a change costs O(log n) on average. */
@@ -97,7 +130,7 @@ public record KnownConnections(
             kept = kept.without(use);
         }
         long freed = dropped.stream().mapToLong(this::weigh).sum();
-        return new KnownConnections(completeSinceMillis, kept, bytes - freed, toAnnounce);
+        return new KnownConnections(completeSinceMillis, kept, bytes - freed, toAnnounce, grace);
     }
 
     private long weigh(ConnectionUse use) {

@@ -71,8 +71,7 @@ public final class MemberConnections {
     public static Optional<Long> disconnectedAtMillis(GroupDraft draft, String memberId) {
         return draft.memory()
                 .connections()
-                .newest()
-                .find(heartbeatsOf(memberId))
+                .ofHeartbeats(memberId)
                 .filter(Newest::isClosed)
                 .map(Newest::closedAtMillis);
     }

@@ -1,6 +1,7 @@
 package io.muster.core.streams;
 
 import io.muster.core.collection.Partitions;
+import io.muster.core.group.Disconnects;
 import io.muster.core.group.GroupValidation;
 import io.muster.core.group.MemberSteps;
 import io.muster.core.message.Arrival;
@@ -116,7 +117,7 @@ final class StreamsHeartbeatResponses {
                 member.id(),
                 current.memberEpoch(),
                 new Response.MemberSettings(
-                        draft.config(GroupConfigs.STREAMS_HEARTBEAT_INTERVAL),
+                        Disconnects.heartbeatIntervalMillis(draft),
                         draft.config(GroupConfigs.STREAMS_TASK_OFFSET_INTERVAL),
                         GroupConfigs.acceptableRecoveryLag(
                                 draft.group(), draft.context().config())),

@@ -13,6 +13,8 @@ public record TimerKey(Kind kind, String subject) implements Comparable<TimerKey
     public enum Kind {
         SESSION,
         REBALANCE,
+        /** The next end of a grace time, among the members whose connections are closed. */
+        DISCONNECTS,
         /** A classic member was told to rejoin. */
         JOIN,
         /** A classic member has joined, and must fetch its assignment. */

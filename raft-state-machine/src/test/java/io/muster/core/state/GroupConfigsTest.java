@@ -29,6 +29,8 @@ class GroupConfigsTest {
                     streams.task.offset.interval.ms | 14999 | streams.task.offset.interval.ms must be greater than or equal to 15000
                     streams.acceptable.recovery.lag | -1 | Invalid value -1 for configuration streams.acceptable.recovery.lag: Value must be at least 0
                     streams.acceptable.recovery.lag | x | Invalid value x for configuration streams.acceptable.recovery.lag: Not a number of type LONG
+                    consumer.disconnect.grace.ms | 2999 | consumer.disconnect.grace.ms must be in the range 3000 to 60000 inclusive. 0 turns it off.
+                    streams.disconnect.grace.ms | 60001 | streams.disconnect.grace.ms must be in the range 3000 to 60000 inclusive. 0 turns it off.
                     streams.nope | 3 | Unknown group config name: streams.nope
                     streams.assignor.offload.enable | maybe | Invalid value maybe for configuration streams.assignor.offload.enable: Expected value to be either true or false
                     """)
@@ -46,6 +48,8 @@ class GroupConfigsTest {
                     consumer.assignor.offload.enable | true
                     streams.assignor.offload.enable | true
                     streams.num.standby.replicas | 2
+                    consumer.disconnect.grace.ms | 0
+                    streams.disconnect.grace.ms | 3000
                     """)
     void validate_withGoodValue_isEmpty(String name, String value) {
         assertThat(GroupConfigs.validate(Map.of(name, Optional.of(value)), CONFIG))
