@@ -7,6 +7,7 @@ import io.muster.core.message.Response;
 import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
 import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.HypotheticalChange;
@@ -30,6 +31,11 @@ public record GroupSnapshot(GroupEngine engine, Group group, DecisionContext con
                 .get(0)
                 .response();
         return response instanceof GroupInspection inspection ? Optional.of(inspection) : Optional.empty();
+    }
+
+    /** When it was taken, in the leader's monotonic milliseconds, which the times in its memory use. */
+    public long monotonicMillis() {
+        return new GroupDraft(group, context, engine::evolve).clock().nowMillis();
     }
 
     /** The group's effective value of a config of {@link GroupConfigs} that is an int. */

@@ -2,7 +2,6 @@ package io.muster.admin.explain;
 
 import io.muster.core.group.Disconnects;
 import io.muster.core.group.Disconnects.Disconnected;
-import io.muster.core.state.DecisionContext;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.value.Durations;
@@ -19,17 +18,18 @@ final class DisconnectFindings {
 
     /** Only for information: a live client closes connections too, and {@code SILENT} follows if it does not come back. */
     static Optional<Finding.Builder> of(GroupFacts facts) {
-        DecisionContext context = facts.snapshot().context();
+        long nowMillis = facts.snapshot().monotonicMillis();
         String config = GroupConfigs.disconnectGrace(facts.type());
         int graceMillis = facts.snapshot().config(config);
-        List<Disconnected> all = Disconnects.of(facts.group(), context.memory(), graceMillis);
+        List<Disconnected> all =
+                Disconnects.of(facts.group(), facts.snapshot().context().memory(), graceMillis);
         if (all.isEmpty()) {
             return Optional.empty();
         }
         Disconnected first = Collections.min(all, Comparator.comparingLong(Disconnected::closedAtMillis));
-        long agoMillis = context.nowMillis() - first.closedAtMillis();
+        long agoMillis = nowMillis - first.closedAtMillis();
         String text = Phrases.name(first.member().origin()) + " closed its connection " + Phrases.ago(agoMillis) + ". "
-                + outlook(first, graceMillis, context.nowMillis()) + others(all.size());
+                + outlook(first, graceMillis, nowMillis) + others(all.size());
         String advice = "To move a crashed member's " + facts.units() + " sooner, set the group config " + config + ".";
         return Optional.of(FindingKind.DISCONNECTED
                 .info(text)
