@@ -14,6 +14,7 @@ import io.grpc.TlsChannelCredentials;
 import io.grpc.TlsServerCredentials;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import io.grpc.stub.StreamObserver;
 import io.grpc.util.CertificateUtils;
 import io.muster.cli.CommandRun;
 import io.muster.cluster.KnownNodes;
@@ -21,6 +22,7 @@ import io.muster.raft.RatisNode;
 import io.muster.raft.config.RaftConfig;
 import io.muster.raft.config.RaftMember;
 import io.muster.raft.files.StoreFactory;
+import io.muster.rpc.Callers;
 import io.muster.rpc.RpcServer;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
@@ -154,6 +156,33 @@ class MutualTlsTest {
                         .as(untrusted)
                         .isNotIn(Status.Code.OK, Status.Code.FAILED_PRECONDITION);
             }
+        }
+    }
+
+    @Test
+    void caller_isNamedByItsCertificate_unlessItIsANodeThatPassesANameOn() throws Exception {
+        AdminServiceGrpc.AdminServiceImplBase echo = new AdminServiceGrpc.AdminServiceImplBase() {
+            @Override
+            public void drainMembers(
+                    AdminWire.DrainMembersRequest request, StreamObserver<AdminWire.DrainMembersResponse> out) {
+                out.onNext(AdminWire.DrainMembersResponse.newBuilder()
+                        .addMemberIds(Callers.nameOf(request.getSetBy()))
+                        .build());
+                out.onCompleted();
+            }
+        };
+        AdminWire.DrainMembersRequest request =
+                AdminWire.DrainMembersRequest.newBuilder().setSetBy("root").build();
+        try (RpcServer node =
+                new RpcServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), tls("node"), List.of(echo))) {
+            assertThat(AdminServiceGrpc.newBlockingStub(channel("operator/tls", node.port()))
+                            .drainMembers(request)
+                            .getMemberIds(0))
+                    .isEqualTo("operator (root)");
+            assertThat(AdminServiceGrpc.newBlockingStub(channel("node/tls", node.port()))
+                            .drainMembers(request)
+                            .getMemberIds(0))
+                    .isEqualTo("root");
         }
     }
 

@@ -4,7 +4,7 @@ import io.grpc.Context;
 import io.muster.security.ClusterRole;
 import io.muster.security.ClusterTls;
 
-/** Tells who makes the present call, for a group's history. */
+/** Tells who makes the present call that changes something, for a group's history. */
 public final class Callers {
     private static final Context.Key<ClusterTls.Caller> CALLER = Context.key("muster-caller");
 

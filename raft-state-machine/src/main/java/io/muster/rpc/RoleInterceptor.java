@@ -65,8 +65,9 @@ final class RoleInterceptor implements ServerInterceptor {
                     .addKeyValue("caller", caller.subject())
                     .addKeyValue("method", method.getBareMethodName())
                     .log("an admin call is admitted");
+            return Contexts.interceptCall(Callers.contextOf(caller), call, headers, next);
         }
-        return Contexts.interceptCall(Callers.contextOf(caller), call, headers, next);
+        return next.startCall(call, headers);
     }
 
     private <Q, A> ServerCall.Listener<Q> refuse(ServerCall<Q, A> call, String peer, String reason) {

@@ -3,15 +3,20 @@ package io.muster.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.codec.RestoredRecords;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
 import io.muster.core.message.StreamsCommand;
 import io.muster.core.message.StreamsGroupRecord;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.streams.StreamsApplication;
 import io.muster.core.streams.TopologyNotation;
+import io.muster.core.value.ConstraintRequest;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.HistoryEntry;
+import io.muster.core.value.MemberSelector;
+import io.muster.core.value.PartitionScope;
 import io.muster.runtime.query.GroupSummary;
 import java.time.Duration;
 import java.util.List;
@@ -80,6 +85,28 @@ final class RestoredShardTest {
                         next.ask(streamsJoin("new", "0(orders) 1(orders)")),
                         next.ask(streamsJoin("approved", "7(orders)"))))
                 .hasOnlyElementsOfType(Response.StreamsHeartbeatResponse.class);
+    }
+
+    @Test
+    void pause_outlastsARestore_butADrainDoesNot() {
+        ConstraintRequest request = new ConstraintRequest("ops", 0, "");
+        old.ask(new GroupCommand.Pause("g", PartitionScope.ALL, request));
+        old.ask(new GroupCommand.Drain("g", new MemberSelector("m", ""), request));
+        assertThat(old.records("g"))
+                .filteredOn(CommonRecord.OfConstraint.class::isInstance)
+                .hasSize(3);
+        ShardFixture next = new ShardFixture();
+        next.restoreFrom(old);
+        next.lead();
+
+        assertThat(next.records("g"))
+                .filteredOn(CommonRecord.OfConstraint.class::isInstance)
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        CommonRecord.ConstraintSet.class,
+                        set -> assertThat(set.constraint().scope()).isEqualTo(PartitionScope.ALL));
+        next.joined("g", "m");
+        assertThat(next.records("g")).hasAtLeastOneElementOfType(CommonRecord.ParkedSet.class);
     }
 
     private static StreamsHeartbeat streamsJoin(String memberId, String subtopologies) {

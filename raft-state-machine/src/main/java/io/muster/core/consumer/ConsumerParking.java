@@ -40,13 +40,17 @@ final class ConsumerParking implements TargetParking<Partitions<UUID>> {
         return known != null && partition < known.partitions();
     }
 
+    /**
+     * A target that is about to be replaced may have a topic that the group no longer reads. Without its name no pause can be applied to it,
+     * so it is dropped: the topic might return before the next target.
+     */
     @Override
     public Split<Partitions<UUID>> split(GroupMember member, Partitions<UUID> whole) {
         if (!hasPauses) {
             return new Split<>(whole, Partitions.none());
         }
-        Partitions<UUID> parked = among(whole, paused);
-        return new Split<>(whole.minus(parked), names.named(parked).active());
+        return new Split<>(
+                among(whole, paused.negate()), names.named(among(whole, paused)).active());
     }
 
     @Override

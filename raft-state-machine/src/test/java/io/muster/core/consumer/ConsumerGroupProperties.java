@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.ConstraintChecks;
 import io.muster.core.message.ConsumerGroupRecord;
+import io.muster.core.state.Group;
 import io.muster.core.value.GroupState;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
@@ -40,10 +41,10 @@ class ConsumerGroupProperties {
         RandomConsumerLife life = new RandomConsumerLife(new Random(seed));
         for (int step = 0; step < 60; step++) {
             life.step();
-            ConstraintChecks.targetsFollowPauses(life.story().group(), (member, topic) -> List.of(topic));
+            checkPauses(life.story().group());
             if (step % 3 == 0) {
                 life.steer();
-                ConstraintChecks.targetsFollowPauses(life.story().group(), (member, topic) -> List.of(topic));
+                checkPauses(life.story().group());
             }
             checkOwners(ConsumerGroup.of(life.story().group()));
         }
@@ -52,6 +53,12 @@ class ConsumerGroupProperties {
         life.endConstraints();
         life.settle();
         checkSettled(life);
+    }
+
+    /** A topic that the group no longer reads has no name. */
+    private static void checkPauses(Group group) {
+        ConstraintChecks.targetsFollowPauses(
+                group, (memberId, topic) -> group.topicBasis().containsKey(topic) ? List.of(topic) : List.of());
     }
 
     private static void checkOwners(ConsumerGroup group) {
