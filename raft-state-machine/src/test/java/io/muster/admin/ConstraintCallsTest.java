@@ -97,7 +97,7 @@ final class ConstraintCallsTest {
     }
 
     @Test
-    void pause_pastALimit_isRefused() {
+    void pause_pastALimit_isRefused_butOneAtTheLimitMayBeRepeated() {
         play("> leave m1 & leave m2");
         List<Integer> tooMany =
                 IntStream.rangeClosed(0, ClientLimit.PAUSED_NAMES.max()).boxed().toList();
@@ -110,6 +110,7 @@ final class ConstraintCallsTest {
         assertThatThrownBy(() ->
                         a.stub().pauseGroup(pause(partitions(List.of(0, 1))).build()))
                 .hasMessageContainingAll("INVALID_ARGUMENT", "GROUP_CONSTRAINTS");
+        var unused = a.stub().pauseGroup(pause(partitions(List.of(0))).build());
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.muster.cli.groups;
 
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.CommandFailure;
@@ -9,7 +11,7 @@ import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.ConstraintProgress;
 import io.muster.rpc.proto.AdminWire.ConstraintProgress.State;
 import io.muster.support.Printable;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -63,6 +65,9 @@ final class DrainCommand implements Callable<Integer> {
     @Mixin
     private ConstraintOptions terms;
 
+    /** The members that the command waits for. */
+    private List<String> ids = List.of();
+
     @Override
     public Integer call() {
         if (member.isEmpty() && host.isEmpty()) {
@@ -79,47 +84,64 @@ final class DrainCommand implements Callable<Integer> {
         ConstraintWait wait = new ConstraintWait(terms.waits(), options::progress);
         return options.with(nodes -> {
             // A drain may be repeated, so it is retried like a read.
-            List<String> ids = nodes.read(stub -> stub.drainMembers(request)).getMemberIdsList();
-            ConstraintProgress last = nodes.read(stub -> wait.await(stub, node -> progress(node, Set.copyOf(ids))));
+            ids = nodes.read(stub -> stub.drainMembers(request)).getMemberIdsList();
+            ConstraintProgress last = nodes.read(stub -> wait.await(stub, node -> progress(node, request)));
             Json json = new Json()
                     .put("groupId", groupId)
                     .put("memberIds", ids)
                     .put("state", ConstraintOutput.state(last))
                     .put("progress", last.getText());
-            return new Output(Printable.line(text(last, ids.size())), json, wait.exitCode(last));
+            return new Output(Printable.line(text(last)), json, wait.exitCode(last));
         });
     }
 
-    /** A later drain may have taken some of the members over. Those that have left are done. */
-    private ConstraintProgress progress(AdminServiceBlockingStub stub, Set<String> ids) {
-        List<ConstraintProgress> drains =
-                stub.listConstraints(GroupsCommand.request(groupId)).getConstraintsList().stream()
-                        .filter(each ->
-                                !Collections.disjoint(ids, each.getConstraint().getMemberIdsList()))
-                        .toList();
+    /** A later drain may have taken some of the members over. */
+    private ConstraintProgress progress(AdminServiceBlockingStub stub, AdminWire.DrainMembersRequest request) {
         Set<String> undrained = new HashSet<>(ids);
-        drains.forEach(each -> each.getConstraint().getMemberIdsList().forEach(undrained::remove));
-        if (!undrained.isEmpty() && hasAnyOf(stub, undrained)) {
+        List<ConstraintProgress> drains = new ArrayList<>();
+        for (ConstraintProgress each :
+                stub.listConstraints(GroupsCommand.request(groupId)).getConstraintsList()) {
+            if (undrained.removeAll(new HashSet<>(each.getConstraint().getMemberIdsList()))) {
+                drains.add(each);
+            }
+        }
+        if (undrained.isEmpty()) {
+            return drains.stream()
+                    .min(Comparator.comparingInt(each -> SLOWEST_FIRST.indexOf(each.getState())))
+                    .orElse(ConstraintProgress.newBuilder()
+                            .setState(State.STATE_DONE)
+                            .build());
+        }
+        if (hasAnyOf(stub, undrained)) {
             throw new CommandFailure("the drain has ended before it was done; see muster groups history " + groupId);
         }
-        return drains.stream()
-                .min(Comparator.comparingInt(each -> SLOWEST_FIRST.indexOf(each.getState())))
-                .orElse(ConstraintProgress.newBuilder()
-                        .setState(State.STATE_DONE)
-                        .build());
+        ids = drainAgain(stub, request);
+        return progress(stub, request);
     }
 
-    private boolean hasAnyOf(AdminServiceBlockingStub stub, Set<String> ids) {
+    /** A member has left, and its process may have a new one by now, as when Kafka Streams replaces a thread. */
+    private static List<String> drainAgain(AdminServiceBlockingStub stub, AdminWire.DrainMembersRequest request) {
+        try {
+            return stub.drainMembers(request).getMemberIdsList();
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.NOT_FOUND) {
+                throw e;
+            }
+            return List.of();
+        }
+    }
+
+    private boolean hasAnyOf(AdminServiceBlockingStub stub, Set<String> memberIds) {
         return stub.describeGroup(GroupsCommand.request(groupId)).getMembersList().stream()
-                .anyMatch(each -> ids.contains(each.getMemberId()));
+                .anyMatch(each -> memberIds.contains(each.getMemberId()));
     }
 
-    private String text(ConstraintProgress last, int members) {
+    private String text(ConstraintProgress last) {
         if (last.getState() != State.STATE_DONE) {
             return "The drain is in force, but not done. " + last.getText();
         }
         String who = member.isEmpty() ? host : member;
-        return "The work of " + who + (members > 1 ? " (" + members + " members)" : "")
+        return "The work of " + who + (ids.size() > 1 ? " (" + ids.size() + " members)" : "")
                 + " has moved. It can be stopped.";
     }
 }

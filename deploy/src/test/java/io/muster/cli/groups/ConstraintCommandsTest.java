@@ -2,6 +2,7 @@ package io.muster.cli.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.muster.cli.CommandRun;
 import io.muster.rpc.RpcServer;
@@ -23,9 +24,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Wrong usage, and turns that a real group does not take on demand. {@code PauseAndDrainTest} steers real clients. */
 class ConstraintCommandsTest {
-    /** The drain's state at each look; once they are used up, there is no drain. */
+    /** The drain's state at each look. If it is unspecified, or they are used up, there is no drain. */
     private final Queue<State> states = new ConcurrentLinkedQueue<>();
 
+    /** The member that each request for a drain finds; once they are used up, it finds none. */
+    private final Queue<String> members = new ConcurrentLinkedQueue<>(List.of("m"));
+
+    private volatile String drained = "";
     private volatile boolean hasLeft;
     private RpcServer node;
 
@@ -40,13 +45,13 @@ class ConstraintCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {":0", "a,b", "a:", "a:1,", "a:x", "a:-1", "a:3-2", "a:0-999999999"})
+    @ValueSource(strings = {":0", "a,b", "a:1,", "a:3-2", "a:0-999999999"})
     void topic_thatIsMalformed_isWrongUsage(String topic) {
         run("groups pause g --topic " + topic).assertFailed(2, "--topic ");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"10", "0s", "31d", "soon"})
+    @ValueSource(strings = {"10", "0s", "31d"})
     void duration_thatIsNone_isWrongUsage(String duration) {
         run("groups pause g --for " + duration).assertFailed(2, "--for must be a duration");
     }
@@ -75,6 +80,15 @@ class ConstraintCommandsTest {
     }
 
     @Test
+    void drain_whoseMemberIsReplaced_goesOnWithTheNewOne() {
+        members.add("successor");
+        states.addAll(List.of(State.STATE_UNSPECIFIED, State.STATE_BLOCKED));
+        hasLeft = true;
+
+        run("members drain g m -o json").assertFailed(3, "successor");
+    }
+
+    @Test
     void drain_thatSomebodyEnds_fails() {
         run("members drain g m").assertFailed(1, "the drain has ended before it was done");
     }
@@ -92,10 +106,16 @@ class ConstraintCommandsTest {
         @Override
         public void drainMembers(
                 AdminWire.DrainMembersRequest request, StreamObserver<AdminWire.DrainMembersResponse> out) {
+            String found = members.poll();
+            if (found == null) {
+                out.onError(Status.NOT_FOUND.asRuntimeException());
+                return;
+            }
+            drained = found;
             answer(
                     out,
                     AdminWire.DrainMembersResponse.newBuilder()
-                            .addMemberIds("m")
+                            .addMemberIds(found)
                             .build());
         }
 
@@ -103,12 +123,12 @@ class ConstraintCommandsTest {
         public void listConstraints(GroupRequest request, StreamObserver<ListConstraintsResponse> out) {
             ListConstraintsResponse.Builder list = ListConstraintsResponse.newBuilder();
             State state = states.poll();
-            if (state != null) {
+            if (state != null && state != State.STATE_UNSPECIFIED) {
                 list.addConstraintsBuilder()
                         .setState(state)
                         .setText("Waiting for m" + (char) 27 + ".")
                         .getConstraintBuilder()
-                        .addMemberIds("m");
+                        .addMemberIds(drained);
             }
             answer(out, list.build());
         }

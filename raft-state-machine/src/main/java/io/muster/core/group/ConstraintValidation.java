@@ -31,6 +31,12 @@ final class ConstraintValidation {
 
     /** @param action as in {@code Pausing} */
     static Optional<Refused> ofRequest(GroupDraft draft, String action, ConstraintRequest request) {
+        return ofRequest(draft, action, request, draft.group().constraints().all());
+    }
+
+    /** @param kept the constraints that the new one does not replace, so that a request can be repeated at a limit too */
+    private static Optional<Refused> ofRequest(
+            GroupDraft draft, String action, ConstraintRequest request, List<Constraint> kept) {
         if (draft.context().featureLevel() < FeatureLevel.CONSTRAINTS) {
             return Refused.because(
                     GroupError.UNSUPPORTED_VERSION,
@@ -46,15 +52,17 @@ final class ConstraintValidation {
         if (draft.group().typed().migration().isUnderWay()) {
             return invalid("Group " + draft.group().id() + " is moving between Muster and the brokers.");
         }
-        return ClientLimit.GROUP_CONSTRAINTS
-                .refusal(draft.group().constraints().byId().size() + 1L)
-                .flatMap(ConstraintValidation::invalid);
+        return ClientLimit.GROUP_CONSTRAINTS.refusal(kept.size() + 1L).flatMap(ConstraintValidation::invalid);
     }
 
     static Optional<Refused> ofPause(GroupDraft draft, GroupCommand.Pause pause) {
         Group group = draft.group();
-        return ofRequest(draft, "Pausing", pause.request())
-                .or(() -> ofSize(group.constraints().all(), pause.scope().size()))
+        List<Constraint> kept = group.constraints().all().stream()
+                .filter(other ->
+                        other.kind() != Constraint.Kind.PAUSE || !other.scope().equals(pause.scope()))
+                .toList();
+        return ofRequest(draft, "Pausing", pause.request(), kept)
+                .or(() -> ofSize(kept, pause.scope().size()))
                 .or(() -> ofScope(group, pause.scope(), Set.of()));
     }
 
@@ -109,7 +117,12 @@ final class ConstraintValidation {
 
     static Optional<Refused> ofDrain(GroupDraft draft, GroupCommand.Drain drain, List<MemberOrigin> found) {
         Group group = draft.group();
-        return ofRequest(draft, "Draining", drain.request())
+        Set<String> ids = new HashSet<>();
+        found.forEach(member -> ids.add(member.memberId()));
+        List<Constraint> kept = group.constraints().all().stream()
+                .filter(other -> !other.withoutMembers(ids).isVoid())
+                .toList();
+        return ofRequest(draft, "Draining", drain.request(), kept)
                 .or(() -> drain.members().isEmpty() ? invalid("Name a member or a host.") : Optional.empty())
                 .or(() -> ofSelection(group, drain.members(), found))
                 .or(() -> group.freeze().isFrozen()

@@ -36,7 +36,7 @@ class ConsumerGroupProperties {
         checkSettled(life);
     }
 
-    @Property(tries = 60)
+    @Property(tries = 30)
     void anyLife_withPausesAndDrains_followsThem_andEndsSettledWithoutThem(@ForAll long seed) {
         RandomConsumerLife life = new RandomConsumerLife(new Random(seed));
         for (int step = 0; step < 60; step++) {

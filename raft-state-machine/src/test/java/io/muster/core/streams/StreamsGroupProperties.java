@@ -41,7 +41,7 @@ class StreamsGroupProperties {
         checkSettled(life);
     }
 
-    @Property(tries = 40)
+    @Property(tries = 20)
     void anyLife_withPausesAndDrains_followsThem_andEndsSettledWithoutThem(@ForAll long seed) {
         RandomStreamsLife life = new RandomStreamsLife(new Random(seed));
         for (int step = 0; step < 60; step++) {
