@@ -44,6 +44,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <lit-html.version>3.3.1</lit-html.version>
     <uplot.version>1.6.30</uplot.version>
+    <dagre.version>0.8.4</dagre.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.5.38</logback.version>
@@ -123,6 +124,11 @@
         <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId><artifactId>dagre</artifactId><version>${dagre.version}</version>
+        <!-- The bundle that the console loads contains its dependencies. -->
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId><version>${slf4j.version}</version></dependency>

@@ -124,6 +124,15 @@ final class Browser implements AutoCloseable {
         run("document.querySelector(arguments[0]).focus()", selector);
     }
 
+    /** Chooses an option of the list with this label. */
+    void select(String label, String value) {
+        run("""
+                const list = document.querySelector(`select[aria-label="${arguments[0]}"]`);
+                list.value = arguments[1];
+                list.dispatchEvent(new Event('change'));
+                """, label, value);
+    }
+
     /** Presses keys, one after the other. */
     void press(String keys) {
         List<Map<String, String>> strokes = keys.chars()

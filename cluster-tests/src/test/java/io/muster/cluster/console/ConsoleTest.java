@@ -1,6 +1,7 @@
 package io.muster.cluster.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.muster.cli.Main;
 import io.muster.cluster.clients.NumberedTopic;
@@ -10,6 +11,7 @@ import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
+import io.muster.rpc.proto.AdminWire.GroupRequest;
 import io.muster.testing.TestPorts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -26,8 +28,11 @@ import java.util.concurrent.Future;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
@@ -148,6 +153,158 @@ class ConsoleTest {
                     .containsOnly("billing-1", "billing-2"));
             assertThat(command("groups lag billing")).contains("billing-2", "Total lag: 144");
             assertThat(command("groups lag billing -o json")).contains("\"committedOffset\" : 1", "\"totalLag\" : 144");
+        }
+    }
+
+    @Test
+    void groupPage_showsAllOf200Partitions_theirLagsPast_andWhatIsPaused() throws Exception {
+        try (NumberedTopic topic = new NumberedTopic(KAFKA.brokers().bootstrap(), "console-parcels", 200)) {
+            // Given six members, and a lag that the leader has sampled before the page opens
+            commitOffsets("shipping", topic.name(), 200, 0);
+            topic.write(100);
+            List<SteppedMember> members = IntStream.range(0, 6)
+                    .mapToObj(n -> new SteppedMember(gateway, "shipping", "shipping-" + n, topic.name()))
+                    .toList();
+            await(() -> assertThat(heartbeats(members)).containsOnly(33, 34));
+            GroupRequest shipping =
+                    GroupRequest.newBuilder().setGroupId("shipping").build();
+            await(() ->
+                    assertThat(shown.admin().groupLag(shipping).getPastList()).isNotEmpty());
+            long firstSampleMillis = shown.admin().groupLag(shipping).getPast(0).getAtMillis();
+
+            // When
+            heartbeats(members);
+            openGroup("shipping");
+
+            // Then
+            awaitText("#partitions", "200 partitions on 6 members");
+            assertThat(browser.texts("#partitions .cells .cell")).hasSize(200);
+            assertThat(browser.run("""
+                            const cells = [...document.querySelectorAll('#partitions .cells .cell')];
+                            return new Set(cells.map(each => getComputedStyle(each).backgroundColor)).size;
+                            """).asInt()).as("colours").isEqualTo(6);
+            awaitText("[aria-label='Lag by topic'] tbody", "console-parcels 200 100");
+            assertThat(browser.texts("[aria-label='Lag by member'] td:nth-of-type(2)").stream()
+                            .mapToInt(Integer::parseInt)
+                            .sum())
+                    .isEqualTo(100);
+            await(() -> assertThat(browser.run("return 1000 * document.querySelector('.plot').dataset.from")
+                            .asDouble())
+                    .isCloseTo((double) firstSampleMillis, within(1.0)));
+            awaitText("#configs", "consumer.session.timeout.ms 600000");
+            assertThat(browser.text("#configs")).doesNotContain("streams.");
+
+            // When an operator pauses three partitions, and the members give them up
+            command("groups pause shipping --topic console-parcels:0,1,2 --for 10m --note repairs --no-wait");
+
+            // Then
+            awaitText("#constraints", "repairs");
+            await(() -> {
+                heartbeats(members);
+                assertThat(browser.texts("#partitions .cells .paused")).containsExactly("0", "1", "2");
+            });
+            awaitText(".title", "Partly paused");
+            browser.screenshot("partitions");
+        }
+    }
+
+    @Test
+    void groupList_hasIllGroupsFirst_andClassicOnes() throws Exception {
+        try (NumberedTopic topic = new NumberedTopic(KAFKA.brokers().bootstrap(), "console-mail", 1);
+                KafkaConsumer<String, String> classic = classicConsumer("list-a-classic")) {
+            // Given a classic group that has read everything, and two ill groups whose ids come later
+            topic.write(10);
+            commitOffsets("list-a-classic", topic.name(), 1, 10);
+            commitOffsets("list-c-stuck", topic.name(), 1, 1);
+            classic.subscribe(List.of(topic.name()));
+            Awaitility.await().pollInSameThread().atMost(LIMIT).until(() -> {
+                classic.poll(Duration.ofMillis(100));
+                return !classic.assignment().isEmpty();
+            });
+            SteppedMember idle = new SteppedMember(gateway, "list-b-idle", "idle-1", ABSENT_TOPIC);
+            SteppedMember stuck = new SteppedMember(gateway, "list-c-stuck", "stuck-1", topic.name());
+
+            // When
+            open("#/groups?contains=list-");
+
+            // Then
+            await(() -> {
+                heartbeats(List.of(idle, stuck));
+                assertThat(browser.texts("#groups tbody tr"))
+                        .satisfiesExactly(
+                                row -> assertThat(row)
+                                        .contains("list-c-stuck Problem Stuck", "stuck-1", "Consumer 1 9"),
+                                row -> assertThat(row).contains("list-b-idle Problem Missing topics", ABSENT_TOPIC),
+                                row -> assertThat(row).contains("list-a-classic OK Stable Classic Can migrate 1 0"));
+            });
+            browser.screenshot("groups");
+            sortBy("group");
+            await(() -> assertThat(browser.texts("#groups a")).startsWith("list-a-classic"));
+            sortBy("lag");
+            await(() -> assertThat(browser.texts("#groups a")).startsWith("list-c-stuck", "list-a-classic"));
+
+            openGroup("list-a-classic");
+            awaitText("#migration", "Can migrate");
+            awaitText("#partitions", "1 partition on 1 member");
+            awaitText(".tiles", "Lag 0 records in 1 partition");
+            browser.screenshot("classic");
+
+            open("#/");
+            awaitText("#verdict", "Needs attention");
+            awaitText("#ill", "list-c-stuck");
+        }
+    }
+
+    @Test
+    void topology_isAGraphWithLagAndOwners_andTwoVersionsAreCompared() throws Exception {
+        try (NumberedTopic topic = new NumberedTopic(KAFKA.brokers().bootstrap(), "console-clicks", 2)) {
+            // Given
+            topic.write(40);
+            commitOffsets("clicks", topic.name(), 2, 0);
+            SteppedThread thread = new SteppedThread(
+                    gateway, "clicks", "clicks-1", SteppedThread.tree("clicks", topic.name(), 20, "counts"));
+            await(() -> assertThat(thread.heartbeat()).isEqualTo(40));
+
+            // When
+            thread.heartbeat();
+            openGroup("clicks");
+
+            // Then
+            awaitText("#topology .source", "console-clicks Topic lag 40");
+            await(() -> assertThat(browser.texts("#topology .subtopology"))
+                    .hasSize(20)
+                    .allMatch(node -> node.contains("2 tasks on clicks-1"))
+                    .anyMatch(node ->
+                            node.startsWith("Subtopology 0 lag 40 Reads console-clicks. Writes step-1, step-2."))
+                    .anyMatch(node -> node.startsWith("Subtopology 19") && node.endsWith("counts")));
+            assertThat(browser.texts("#topology .edge")).hasSize(39);
+            assertThat(browser.run("""
+                            const boxes = [...document.querySelectorAll('#topology .node')].map(each => each.getBoundingClientRect());
+                            return boxes.some((a, i) => boxes.slice(i + 1)
+                              .some(b => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom));
+                            """).asBoolean()).as("nodes overlap").isFalse();
+            assertThat(browser.run(
+                                    "const all = document.querySelector('.graphs'); return all.scrollWidth <= all.clientWidth")
+                            .asBoolean())
+                    .as("the graph fits the page")
+                    .isTrue();
+            browser.screenshot("topology");
+
+            // When a version that renames the store is refused
+            new SteppedThread(gateway, "clicks", "clicks-2", SteppedThread.tree("clicks", topic.name(), 20, "totals"))
+                    .heartbeatUntil(Errors.STREAMS_INVALID_TOPOLOGY_EPOCH);
+            awaitText("#topology [aria-label=Version]", "Version 1 (proposed");
+            browser.select("Version", "1");
+            awaitText("#topology [aria-label='Compared with']", "Version 0");
+            browser.select("Compared with", "0");
+
+            // Then
+            awaitText("#difference", "From version 0 to 1: Needs approval");
+            assertThat(browser.texts("#topology .changed"))
+                    .singleElement()
+                    .asString()
+                    .contains("Subtopology 19", "added store totals", "removed store counts");
+            browser.screenshot("versions");
         }
     }
 
@@ -274,6 +431,17 @@ class ConsoleTest {
         await(() -> assertThat(browser.texts(button)).hasSize(1));
         browser.focus(button);
         browser.press(Browser.ENTER);
+    }
+
+    /** The number of partitions that each has then. */
+    private static List<Integer> heartbeats(List<SteppedMember> members) {
+        return members.stream().map(SteppedMember::heartbeat).toList();
+    }
+
+    private KafkaConsumer<String, String> classicConsumer(String groupId) {
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", muster.bootstrap(), "group.id", groupId, "group.protocol", "classic");
+        return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
     }
 
     private boolean isDark() {

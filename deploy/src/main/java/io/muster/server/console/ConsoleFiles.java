@@ -17,7 +17,7 @@ final class ConsoleFiles {
     private static final Pattern OWN = Pattern.compile("/([a-z-]+\\.(html|js|css|svg))");
 
     private static final Pattern LIBRARY =
-            Pattern.compile("/lib/(lit-html|uplot)/((?:directives/|dist/)?[\\w-]+(?:\\.esm|\\.min)?\\.(js|css))");
+            Pattern.compile("/lib/(lit-html|uplot|dagre)/((?:directives/|dist/)?[\\w-]+(?:\\.esm|\\.min)?\\.(js|css))");
 
     private static final Map<String, String> MEDIA_TYPES =
             Map.of("html", "text/html", "js", "text/javascript", "css", "text/css", "svg", "image/svg+xml");

@@ -35,7 +35,7 @@ export const withShortThreads = text =>
   text.replace(/(?<![\w.-])[\w.-]{1,250}-([0-9a-f]{8})(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}-StreamThread-(\d+)-consumer/g, '$1 thread $2');
 
 /** The node's sentences, which quote ids. */
-export const prose = text => printable(withShortThreads(text));
+export const prose = (text, most) => printable(withShortThreads(text), most);
 
 /** An id, with the whole of it as a tooltip if it had to be shortened. */
 export const name = (text, most = 120) =>
@@ -57,7 +57,8 @@ export function duration(value) {
 /** The lag in time of a group or a partition. */
 export function behind({lagMillis, lagMillisIsLowerBound}) {
   if (lagMillis === undefined) return NONE;
-  return `${lagMillisIsLowerBound ? '≥ ' : ''}${lagMillis < 1_000 ? '0 s' : duration(lagMillis)}`;
+  if (lagMillis < 1_000) return lagMillisIsLowerBound ? NONE : '0 s';
+  return `${lagMillisIsLowerBound ? '≥ ' : ''}${duration(lagMillis)}`;
 }
 
 export function bytes(value) {

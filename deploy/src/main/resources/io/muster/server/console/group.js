@@ -1,4 +1,4 @@
-// One group: what it is doing, what operators have set, its partitions, rebalances, lag, members and configs.
+// One group: what it is doing, what operators have set, its partitions, rebalances, lag, topology, members and configs.
 import {html, nothing} from './lib/lit-html/lit-html.js';
 import {configs} from './configs.js';
 import {Constraints, constraintBadges, pauses} from './constraints.js';
@@ -8,8 +8,9 @@ import {Lag} from './lag.js';
 import {Query} from './live.js';
 import {Members} from './members.js';
 import {PartitionMap} from './partitions.js';
-import {badge, card, migrationBadge, note, severityBadge, stateBadge, tile, warning} from './parts.js';
+import {badge, migrationBadge, note, severityBadge, stateBadge, tile, warning} from './parts.js';
 import {Timeline} from './timeline.js';
+import {Topology} from './topology.js';
 
 const CLAIM_TONES = {STATE_IN_TROUBLE: 'bad', STATE_WAITING: 'warn'};
 const CONFIGS_EVERY_MILLIS = 5_000;
@@ -26,6 +27,7 @@ export class GroupPage {
   #members;
   #map;
   #lag;
+  #topology;
 
   constructor(groupId, draw) {
     this.groupId = groupId;
@@ -41,7 +43,8 @@ export class GroupPage {
     this.#members = new Members(draw);
     this.#map = new PartitionMap(draw);
     this.#lag = new Lag(groupId, draw);
-    this.queries = [this.#classic, this.#explanation, this.#lag.query, this.#configs];
+    this.#topology = new Topology(groupId, draw);
+    this.queries = [this.#classic, this.#explanation, this.#lag.query, this.#configs, this.#topology.query, this.#topology.difference];
   }
 
   /** The watch knows only Muster's own groups. While it has none, the page asks for a classic one. */
@@ -58,6 +61,7 @@ export class GroupPage {
   #show(group) {
     this.#group = group;
     this.#members.update(group);
+    this.#topology.update(group);
   }
 
   close() {
@@ -84,10 +88,10 @@ export class GroupPage {
       ${group ? this.#tiles(group, explained?.rebalances.at(-1)) : nothing}
       ${group ? this.#constraints.template(group, this.#members) : nothing}
       ${group || explained ? explanation(this.#explanation, group) : nothing}
-      ${group?.migration ? card('migration', 'Migration to Muster', note(printable(group.migration.text)), migrationBadge(group.migration)) : nothing}
       ${group ? this.#map.template(group, this.#members, this.#lag.partitions(), pauses(group)) : nothing}
       ${explained && own ? this.#timeline.template(explained) : nothing}
       ${group ? this.#lag.template(this.#members) : nothing}
+      ${group ? this.#topology.template(group, this.#members, this.#lag.byTopic()) : nothing}
       ${group ? this.#members.template() : nothing}
       ${group && own ? configs(this.#configs) : nothing}
       ${explained ? refusals(explained) : nothing}`;
@@ -100,6 +104,7 @@ export class GroupPage {
         <h1>${name(this.groupId)}</h1>
         ${worst ? html`<span id="health">${severityBadge(worst)}</span>` : nothing}
         ${group ? html`<span id="state">${stateBadge(group.state)}</span>${constraintBadges(group)}` : nothing}
+        ${group?.migration ? html`<span id="migration">${migrationBadge(group.migration)}</span>` : nothing}
         ${explained?.freeze ? badge('Frozen', 'info') : nothing}
         ${group ? html`<span class="muted">${groupType(group.type)} group ${group.assignor ? html`· assignor ${name(group.assignor, 60)}` : nothing}
           · ${isClassic(group) ? 'coordinated by the brokers' : `shard ${group.shard}, led by ${group.leaderId}`}</span>` : nothing}

@@ -38,7 +38,7 @@ export class Lag {
     const known = this.#known();
     if (!known.length) return tile('Lag', NONE, 'not known');
     const {value: lag} = this.query;
-    const time = lag.lagMillis > 0 ? html`<br>${behind(lag)} behind` : '';
+    const time = lag.lagMillis >= 1_000 ? html`<br>${behind(lag)} behind` : '';
     return tile('Lag', number(lag.totalLag), html`records in ${count(known.length, 'partition')}${time}`, known.some(each => each.stuck) ? 'bad' : '');
   }
 

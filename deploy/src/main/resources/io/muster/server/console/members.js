@@ -132,7 +132,9 @@ const colour = index => `oklch(${SHADES[Math.floor(index / HUES.length) % SHADES
 const calledBy = member => member.instanceId || withShortThreads(member.clientId) || member.memberId;
 
 function listed(assignment) {
-  const lines = holdings(assignment).map(({source, role, partitions}) =>
-    role === 'partition' ? `${source} ${ranges(partitions)}` : `${role} ${ranges(partitions, `${source}_`)}`);
+  const byRole = Map.groupBy(holdings(assignment), each => each.role);
+  const lines = [...byRole].flatMap(([role, some]) => role === 'partition'
+    ? some.map(({source, partitions}) => `${source} ${ranges(partitions)}`)
+    : `${role} ${some.sort((a, b) => NATURAL.compare(a.source, b.source)).map(each => ranges(each.partitions, `${each.source}_`)).join(', ')}`);
   return lines.length ? html`<span class="id">${printable(lines.join('; '), 300)}</span>` : NONE;
 }

@@ -47,7 +47,7 @@ const heldUp = ({heldUp: member}) => member
 function why(rebalance, explained) {
   const wait = rebalance.outcome === 'OUTCOME_UNDER_WAY' && explained.waits[0];
   return html`
-    ${prose(rebalance.cause)}
+    ${prose(rebalance.cause, 400)}
     ${wait ? html`<div class="waits small"><strong>Now:</strong> ${prose(wait.text)}</div>` : nothing}
     ${rebalance.entries.length > 1 ? html`
       <details class="small">
