@@ -24,7 +24,8 @@ final class MixedVersionTarget {
 
     MixedVersionTarget(AssignorInput input) {
         this.input = input;
-        ranges = VersionPreferences.of(input.group(), input.topologies()).narrow(TaskRange.of(input.topologies()));
+        ranges = VersionPreferences.of(input.group(), input.topologies(), input.draining())
+                .narrow(TaskRange.of(input.topologies()));
         for (ConfiguredTopology configured : input.topologies()) {
             int version = configured.topology().epoch();
             numberings.put(version, new VersionNumbering(version, ranges));

@@ -45,14 +45,21 @@ final class VersionPreferences {
                 .forEach(version -> removed.removeAll(repartitionTopics(version.subtopologies())));
     }
 
-    /** @param versions the ready versions that have members, ascending; not empty */
-    static VersionPreferences of(StreamsGroup group, List<ConfiguredTopology> versions) {
+    /**
+     * @param versions the ready versions that have members, ascending; not empty
+     * @param draining member ids; a version that has only such members is not preferred for the number of its processes
+     */
+    static VersionPreferences of(StreamsGroup group, List<ConfiguredTopology> versions, Set<String> draining) {
+        Set<Integer> staying = new HashSet<>();
         Map<Integer, Set<String>> processes = new TreeMap<>();
         versions.forEach(version -> processes.put(version.topology().epoch(), new HashSet<>()));
         for (StreamsMember member : group.members().all()) {
             Set<String> some = processes.get(member.profile().topologyEpoch());
             if (some != null) {
                 some.add(member.profile().processId());
+            }
+            if (!draining.contains(member.id())) {
+                staying.add(member.profile().topologyEpoch());
             }
         }
         int current = group.topology().orElseThrow().epoch();
@@ -61,6 +68,7 @@ final class VersionPreferences {
         List<Integer> widespread = processes.entrySet().stream()
                 .filter(version -> 2 * version.getValue().size() >= total)
                 .map(Map.Entry::getKey)
+                .filter(staying::contains)
                 .sorted((one, other) -> Boolean.compare(other == leading, one == leading))
                 .toList();
         return new VersionPreferences(
