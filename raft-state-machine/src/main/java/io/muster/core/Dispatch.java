@@ -143,8 +143,9 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
 
         @Override
         public Optional<GroupLogic<?, ?>> on(GroupCommand.AlterConfigs alter) {
-            Optional<String> error =
-                    GroupConfigs.validate(alter.changes(), draft.context().config());
+            Optional<String> error = GroupConfigs.validate(
+                            alter.changes(), draft.context().config())
+                    .or(() -> Disconnects.validate(draft, alter.changes()));
             if (error.isPresent()) {
                 return reply(new Refused(GroupError.INVALID_CONFIG, error.get()));
             }

@@ -58,6 +58,9 @@ public final class FeatureLevel {
     /** The level from which Streams instances wait for a classic application to leave their group. */
     public static final int WAITING_INSTANCES = 7;
 
+    /** The level from which a group can have a grace time. An earlier gateway also reports closed connections that say nothing of the client. */
+    public static final int GRACE_TIMES = 8;
+
     /** The level from which an operator can pause partitions and drain members. */
     public static final int CONSTRAINTS = 8;
 
