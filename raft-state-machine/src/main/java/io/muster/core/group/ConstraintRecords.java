@@ -6,15 +6,16 @@ import io.muster.core.message.Arrival;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.state.GroupMember;
 import io.muster.core.value.Constraint;
 import io.muster.core.value.ConstraintRequest;
-import io.muster.core.value.Constraints;
 import io.muster.core.value.TimerKey;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Records constraints, and keeps their timers. */
 final class ConstraintRecords {
@@ -66,17 +67,20 @@ final class ConstraintRecords {
         return draft.recordCount() > before;
     }
 
-    /** A drain and a parked share go with their member. */
-    static void onRemoval(GroupDraft draft, String memberId) {
-        Constraints constraints = draft.group().constraints();
-        if (constraints.parked().containsKey(memberId)) {
-            draft.emit(new CommonRecord.ParkedSet(memberId, Partitions.none()));
-        }
-        if (constraints.hasDrains()) {
+    /** Takes members that are about to be removed out of their drains, all at once, because a drain's record names all its members. */
+    static void endDrainsOf(GroupDraft draft, List<? extends GroupMember> members) {
+        if (draft.group().constraints().hasDrains()) {
+            Set<String> ids = members.stream().map(GroupMember::id).collect(Collectors.toSet());
             narrow(
                     draft,
                     Constraint.Kind.DRAIN,
-                    drain -> drain.memberIds().contains(memberId) ? drain.withoutMembers(Set.of(memberId)) : drain);
+                    drain -> ids.stream().anyMatch(drain.memberIds()::contains) ? drain.withoutMembers(ids) : drain);
+        }
+    }
+
+    static void dropParked(GroupDraft draft, String memberId) {
+        if (draft.group().constraints().parked().containsKey(memberId)) {
+            draft.emit(new CommonRecord.ParkedSet(memberId, Partitions.none()));
         }
     }
 

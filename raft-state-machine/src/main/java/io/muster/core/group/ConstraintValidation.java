@@ -125,6 +125,7 @@ final class ConstraintValidation {
         return ofRequest(draft, "Draining", drain.request(), kept)
                 .or(() -> drain.members().isEmpty() ? invalid("Name a member or a host.") : Optional.empty())
                 .or(() -> ofSelection(group, drain.members(), found))
+                .or(() -> ClientLimit.DRAIN_MEMBERS.refusal(found.size()).flatMap(ConstraintValidation::invalid))
                 .or(() -> group.freeze().isFrozen()
                         ? invalid("Group " + group.id() + " is frozen, so no work may move. Thaw it first.")
                         : Optional.empty());

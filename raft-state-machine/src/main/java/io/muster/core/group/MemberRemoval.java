@@ -57,7 +57,12 @@ public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember
 
     /** Removes the member with its timers and its drain, and leaves the group epoch as it is. */
     public static void forget(GroupDraft draft, GroupMember member) {
-        ConstraintRecords.onRemoval(draft, member.id());
+        ConstraintRecords.endDrainsOf(draft, List.of(member));
+        drop(draft, member);
+    }
+
+    private static void drop(GroupDraft draft, GroupMember member) {
+        ConstraintRecords.dropParked(draft, member.id());
         draft.emit(member.removal());
         MemberTimers.cancelAll(draft, member);
     }
@@ -73,10 +78,11 @@ public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember
     /** Removes members, and raises the group epoch once if there are any. */
     public void remove(GroupDraft draft, List<? extends GroupMember> members, Reason reason, String detail) {
         String why = members.isEmpty() ? detail : HoldUps.ofRemoval(draft, members.get(0), reason, detail);
+        ConstraintRecords.endDrainsOf(draft, members);
         for (GroupMember member : members) {
             beforeRemoval.accept(draft, member);
             Freezes.onRemoval(draft, member, reason);
-            forget(draft, member);
+            drop(draft, member);
         }
         if (!members.isEmpty()) {
             epoch.raise(draft, reason, members.get(0).id(), HistoryMessages.withOthers(why, members.size()));

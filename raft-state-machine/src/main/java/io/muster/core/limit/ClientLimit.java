@@ -58,6 +58,7 @@ public enum ClientLimit {
     PROCESS_TEXT_LENGTH("characters in a process id, an endpoint's host or a client tag", 1_000),
 
     // Operators' constraints
+    DRAIN_MEMBERS("members in a drain", 500),
     GROUP_CONSTRAINTS("pauses and drains in a group", 250),
     PAUSED_NAMES("topics and partitions that the pauses of a group name", 50_000),
 
