@@ -43,7 +43,7 @@ final class ArchitectureTest {
             "core.state",
             "core.group core.topology",
             "core.migration",
-            "core.claim core.consumer core.streams",
+            "core.claim core.consumer core.seek core.streams",
             "core",
             // A shard's leader, which knows neither disk nor network.
             "cluster capacity security",

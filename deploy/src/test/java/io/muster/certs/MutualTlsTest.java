@@ -114,6 +114,7 @@ class MutualTlsTest {
                             "ListRefusals",
                             "WhatIf",
                             "ListConstraints",
+                            "GetSeek",
                             "DescribeTopology",
                             "WatchGroup",
                             "WatchCluster",

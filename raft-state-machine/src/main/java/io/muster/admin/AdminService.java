@@ -84,6 +84,7 @@ public final class AdminService implements BindableService, AutoCloseable {
         new ConstraintCalls(shards, node, leaders, explainThread).addTo(methods);
         new GroupConfigCalls(node, leaders).addTo(methods);
         new ListBrokersCalls(environment.brokers()).addTo(methods);
+        new SeekCalls(shards, node, leaders, gateways.upstreamClaims(), explainThread).addTo(methods);
         new NodeCalls(self, node, states, leaders, peers).addTo(methods);
         new DoctorCalls(peers, gateways, environment, samples).addTo(methods, states);
         new WatchCalls(states, leaders, groups, watchThread).addTo(methods);

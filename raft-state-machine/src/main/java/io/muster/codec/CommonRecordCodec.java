@@ -146,6 +146,11 @@ public record CommonRecordCodec(StoreBatch writes) implements RecordWriter, Comm
                                 .setParked(ValueCodec.encodeNames(set.parked()))));
     }
 
+    @Override
+    public StoreBatch on(CommonRecord.SeekSet set) {
+        return put(Section.SEEK.key(), record().setSeekSet(SeekCodec.encode(set.seek())));
+    }
+
     static CommonRecord decode(Records.FreezeSet message) {
         return new CommonRecord.FreezeSet(new FreezeState.Terms(
                 message.getFrozenAtMillis(), message.getDurationMillis(), message.getKeepsLost(), message.getNote()));

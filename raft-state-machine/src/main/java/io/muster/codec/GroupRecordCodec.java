@@ -86,6 +86,7 @@ public final class GroupRecordCodec {
                 new CommonRecord.ParkedSet(
                         Section.textOf(key),
                         ValueCodec.decodeNames(message.getParkedSet().getParked()));
+            case SEEK_SET -> new CommonRecord.SeekSet(SeekCodec.decode(message.getSeekSet()));
             case CONSUMER_GROUP_SET -> ConsumerGroupRecordCodec.decode(message.getConsumerGroupSet());
             case CONSUMER_MIGRATION_SET -> ConsumerGroupRecordCodec.decode(message.getConsumerMigrationSet());
             case CONSUMER_MEMBER_SET ->

@@ -130,6 +130,7 @@ public final class RestoredRecords {
                     SHUTDOWN_EXEMPTION,
                     CONSTRAINT,
                     PARKED,
+                    SEEK,
                     FREEZE,
                     VACANCY,
                     NEWCOMER -> false;

@@ -33,7 +33,8 @@ enum Section {
     VACANCY(20, 41),
     NEWCOMER(20, 42),
     CONSTRAINT(20, 43),
-    PARKED(20, 44);
+    PARKED(20, 44),
+    SEEK(20, 45);
 
     private static final byte[] DELETED_WITH_GROUP = {20};
     private static final Section[] ALL = values();

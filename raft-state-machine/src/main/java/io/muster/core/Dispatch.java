@@ -20,6 +20,8 @@ import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.message.StreamsCommand;
+import io.muster.core.seek.SeekLogic;
+import io.muster.core.seek.SeekValidation;
 import io.muster.core.state.ClaimRules;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
@@ -108,12 +110,12 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
 
         @Override
         public Optional<GroupLogic<?, ?>> on(GroupCommand.Delete delete) {
-            return answer(logic -> claims.delete(draft, index, arrival));
+            return unlessSeeking(logic -> claims.delete(draft, index, arrival));
         }
 
         @Override
         public Optional<GroupLogic<?, ?>> on(GroupCommand.Release release) {
-            return answer(logic -> {
+            return unlessSeeking(logic -> {
                 if (logic.beginDowngrade(draft)) {
                     reply(new Response.Done());
                 } else {
@@ -193,6 +195,21 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
         public Optional<GroupLogic<?, ?>> on(GroupCommand.Undrain undrain) {
             return answer(logic -> draft.reply(index, logic.steering().undrain(draft, undrain)));
         }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(GroupCommand.StartSeek start) {
+            return answer(logic -> seeks(logic).start(index, start.request()));
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(GroupCommand.ControlSeek control) {
+            return answer(logic -> seeks(logic).control(index, control));
+        }
+
+        private Optional<GroupLogic<?, ?>> unlessSeeking(Consumer<GroupLogic<?, ?>> step) {
+            Optional<Refused> refusal = SeekValidation.whileRunning(draft.group());
+            return refusal.isPresent() ? reply(refusal.get()) : answer(step);
+        }
     }
 
     /** Offset requests are validated against the members, and then the claim admits them. */
@@ -200,7 +217,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
         @Override
         public Optional<GroupLogic<?, ?>> on(CommitCommand.Admit admit) {
             return ifValid(
-                    CommitValidation.validate(draft.group(), admit),
+                    CommitValidation.validate(draft.group(), admit).or(() -> SeekValidation.validate(draft, admit)),
                     () -> claims.admitCommit(draft, index, arrival, admit));
         }
 
@@ -220,6 +237,10 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
         public Optional<GroupLogic<?, ?>> on(CommitCommand.AdmitDelete delete) {
             if (!draft.group().exists()) {
                 return reply(new Response.CommitRefused(GroupError.GROUP_ID_NOT_FOUND, false));
+            }
+            if (draft.group().isSeeking()) {
+                // The claim would have to leave, and the seek needs it.
+                return reply(new Response.CommitRefused(GroupError.COORDINATOR_NOT_AVAILABLE, true));
             }
             SortedSet<String> allowed = CommitValidation.deletable(draft.group().typed(), delete.topics());
             return allowed.isEmpty() || claims.allowsOffsetDelete(draft, index, arrival, delete)
@@ -256,6 +277,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
                         TOPOLOGY_ROLLBACK,
                         CONSTRAINT_END,
                         THAW -> ifExists(logic -> logic.onTimer(draft, fired));
+                case SEEK -> ifExists(logic -> seeks(logic).onTimer());
                 case WAIT_DEADLINE -> Optional.empty();
             };
         }
@@ -273,6 +295,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
 
         @Override
         public Optional<GroupLogic<?, ?>> on(InternalCommand.ClaimReported reported) {
+            ifExists(logic -> seeks(logic).onReport(reported));
             if (claims.onReport(draft, reported, arrival.arrivedAtMillis())) {
                 ifExists(logic -> logic.removeAll(draft, "others may have had the group upstream"));
             }
@@ -287,7 +310,10 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
         @Override
         public Optional<GroupLogic<?, ?>> on(InternalCommand.Loaded loaded) {
             claims.onLoaded(draft, loaded);
-            return ifExists(logic -> logic.onLoaded(draft));
+            return ifExists(logic -> {
+                logic.onLoaded(draft);
+                seeks(logic).onLoaded();
+            });
         }
 
         @Override
@@ -295,6 +321,10 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
             draft.forgetHistoryIfExpired();
             return Optional.empty();
         }
+    }
+
+    private SeekLogic seeks(GroupLogic<?, ?> logic) {
+        return new SeekLogic(claims, logic, draft);
     }
 
     private Optional<GroupLogic<?, ?>> reply(Response response) {

@@ -14,6 +14,7 @@ import io.muster.core.message.GroupRecord;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.message.StreamsCommand;
 import io.muster.core.message.StreamsGroupRecord;
+import io.muster.core.seek.SeekLogic;
 import io.muster.core.state.ClaimRules;
 import io.muster.core.state.CommonEvolver;
 import io.muster.core.state.Decision;
@@ -68,6 +69,9 @@ public final class GroupEngine {
         Map<GroupType, SortedMap<Integer, Arrival>> accepted = new EnumMap<>(GroupType.class);
         accept(draft, arrivals, false, accepted);
         accepted.forEach((type, some) -> types.of(type).conclude(draft, some));
+        if (draft.group().isSeeking()) {
+            new SeekLogic(claims, types.of(draft.group()).orElseThrow(), draft).advance();
+        }
         claims.conclude(draft);
         draft.endRebalanceIfStable();
         MemberConnections.recordAnswered(draft, arrivals);

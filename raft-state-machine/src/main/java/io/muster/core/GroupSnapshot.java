@@ -25,12 +25,17 @@ import java.util.function.BiPredicate;
 public record GroupSnapshot(GroupEngine engine, Group group, DecisionContext context, List<HistoryEntry> history) {
     /** Empty if the group does not exist. */
     public Optional<GroupInspection> inspect() {
-        Arrival inspect = new Arrival(new GroupCommand.Inspect(group.id()), 0, "", false);
-        Response response = engine.decide(group, List.of(inspect), context, history)
+        return dryRun(new GroupCommand.Inspect(group.id())) instanceof GroupInspection inspection
+                ? Optional.of(inspection)
+                : Optional.empty();
+    }
+
+    /** The answer that a command would get. The rest of the decision is thrown away. */
+    public Response dryRun(GroupCommand command) {
+        return engine.decide(group, List.of(new Arrival(command, 0, "", false)), context, history)
                 .replies()
                 .get(0)
                 .response();
-        return response instanceof GroupInspection inspection ? Optional.of(inspection) : Optional.empty();
     }
 
     /** When it was taken, in the leader's monotonic milliseconds, which the times in its memory use. */

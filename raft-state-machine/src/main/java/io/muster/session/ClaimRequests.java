@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.cluster.ShardRouter;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.ObservedGroup;
 import io.muster.core.value.ClaimMarks;
 import io.muster.runtime.port.UpstreamClaims;
@@ -143,7 +144,7 @@ final class ClaimRequests implements UpstreamClaims {
     }
 
     private synchronized boolean tryStart(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
-        Optional<ConnectedGateway> chosen = choose();
+        Optional<ConnectedGateway> chosen = choose(operation);
         chosen.ifPresent(gateway -> send(gateway, groupId, operation, report));
         return chosen.isPresent();
     }
@@ -202,9 +203,11 @@ final class ClaimRequests implements UpstreamClaims {
     }
 
     /** Prefers gateways that are not idle and keep up, then those with less to do. */
-    private Optional<ConnectedGateway> choose() {
+    private Optional<ConnectedGateway> choose(ClaimOperation operation) {
         return gateways.stream()
                 .filter(ConnectedGateway::isReady)
+                .filter(gateway -> operation.featureLevel() == FeatureLevel.FIRST
+                        || gateway.supportedFeatureLevel() >= operation.featureLevel())
                 .min(Comparator.comparing(ConnectedGateway::isIdle)
                         .thenComparing(gateway -> operationsOf(gateway).isSlow(timer.nanoTime()))
                         .thenComparing(gateway -> operationsOf(gateway).all.size())

@@ -84,6 +84,16 @@ public final class ClaimCodec {
                             .toList()));
         }
 
+        @Override
+        public Wire.ClaimOperation.Builder on(ClaimOperation.ReadOffsets read) {
+            return message.setReadOffsets(SeekWireCodec.encode(read));
+        }
+
+        @Override
+        public Wire.ClaimOperation.Builder on(ClaimOperation.SetOffsets set) {
+            return message.setSetOffsets(SeekWireCodec.encode(set));
+        }
+
         private static Wire.ClaimOperation.AskGateways encode(ClaimOperation.AskGateways ask) {
             return Wire.ClaimOperation.AskGateways.newBuilder()
                     .setCause(ask.cause())
@@ -126,6 +136,8 @@ public final class ClaimCodec {
                                 .map(ResponseCodec::decode)
                                 .toList(),
                         message.getTakeOver().getProtocolsList());
+            case READ_OFFSETS -> SeekWireCodec.decode(message.getReadOffsets());
+            case SET_OFFSETS -> SeekWireCodec.decode(message.getSetOffsets());
             case OPERATION_NOT_SET -> throw new InvalidFrameException("unknown claim operation");
         };
     }
@@ -229,6 +241,11 @@ public final class ClaimCodec {
         public void on(ClaimOutcome.Unavailable unavailable) {
             message.setUnavailable(unavailable.detail());
         }
+
+        @Override
+        public void on(ClaimOutcome.OfSeek outcome) {
+            SeekWireCodec.encode(outcome, message);
+        }
     }
 
     /** The outcome of a message; {@link InvalidFrameException} if it is none that this version knows. */
@@ -260,6 +277,9 @@ public final class ClaimCodec {
             case UNAVAILABLE -> new ClaimOutcome.Unavailable(message.getUnavailable());
             case OBSERVED -> new ClaimOutcome.Observed(ClassicCodec.decode(message.getObserved()));
             case CONVERTIBLE -> new ClaimOutcome.Convertible(ClassicCodec.decode(message.getConvertible()));
+            case OFFSETS_READ -> SeekWireCodec.decode(message.getOffsetsRead());
+            case OFFSETS_SET -> new ClaimOutcome.OffsetsSet();
+            case OFFSETS_REFUSED -> new ClaimOutcome.OffsetsRefused(message.getOffsetsRefused());
             case OUTCOME_NOT_SET -> throw new InvalidFrameException("unknown claim outcome");
         };
     }

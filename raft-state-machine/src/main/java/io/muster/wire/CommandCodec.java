@@ -104,6 +104,8 @@ public final class CommandCodec {
                         groupId,
                         selectorOf(message.getUndrain()),
                         message.getUndrain().getSetBy());
+            case START_SEEK -> SeekWireCodec.decode(groupId, message.getStartSeek());
+            case CONTROL_SEEK -> SeekWireCodec.decode(groupId, message.getControlSeek());
             case ALTER_CONFIGS -> alterConfigs(groupId, message.getAlterConfigs());
             case DESCRIBE_CONFIGS -> new GroupCommand.DescribeConfigs(groupId);
             case UPDATE_TOPOLOGY_DESCRIPTION -> updateTopology(groupId, message.getUpdateTopologyDescription());

@@ -1,5 +1,6 @@
 package io.muster.wire;
 
+import io.muster.codec.SeekCodec;
 import io.muster.codec.ValueCodec;
 import io.muster.codec.proto.Values;
 import io.muster.core.message.ClassicCommand;
@@ -215,6 +216,16 @@ record CommandEncoder(Wire.Command.Builder message)
                 .setSetBy(command.setBy())
                 .setMemberName(command.members().name())
                 .setHost(command.members().host()));
+    }
+
+    @Override
+    public Wire.Command.Builder on(GroupCommand.StartSeek command) {
+        return message.setStartSeek(SeekCodec.encode(command.request()));
+    }
+
+    @Override
+    public Wire.Command.Builder on(GroupCommand.ControlSeek command) {
+        return message.setControlSeek(SeekWireCodec.encode(command));
     }
 
     private static Wire.Constrain.Builder constrain(ConstraintRequest request) {

@@ -22,10 +22,14 @@ import io.muster.core.value.FreezeState;
 import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.MemberOrigin;
 import io.muster.core.value.Migration;
+import io.muster.core.value.OffsetMove;
 import io.muster.core.value.PartitionRacks;
 import io.muster.core.value.PartitionScope;
 import io.muster.core.value.RecordedConnection;
 import io.muster.core.value.RecordedConnections;
+import io.muster.core.value.Seek;
+import io.muster.core.value.SeekPosition;
+import io.muster.core.value.SeekRequest;
 import io.muster.core.value.ShardTime;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.TaskOffset;
@@ -200,7 +204,24 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
 
     private static StoredSamples level8() {
         List<GroupRecord> records = new ArrayList<>(constraints());
+        records.addAll(seeks());
         return new StoredSamples(8, records, List.of());
+    }
+
+    private static List<GroupRecord> seeks() {
+        Partitions<String> partitions = Partitions.of("orders", 0, 300);
+        List<OffsetMove> moves = List.of(new OffsetMove("orders", 0, 17, 12), new OffsetMove("orders", 300, -1, 0));
+        List<String> kinds = List.of("OFFSET", "TIME", "EARLIEST", "LATEST", "SHIFT", "SHIFT");
+        List<String> stages = List.of("REVOKING", "READING", "COMMITTING", "DONE", "CANCELLED", "FAILED");
+        List<GroupRecord> records = new ArrayList<>();
+        for (int i = 0; i < stages.size(); i++) {
+            SeekPosition position = new SeekPosition(SeekPosition.Kind.valueOf(kinds.get(i)), 3 - i);
+            SeekRequest request = new SeekRequest("s", partitions, position, true, "operator", "note");
+            records.add(new CommonRecord.SeekSet(
+                    new Seek(request, Seek.Stage.valueOf(stages.get(i)), 8, TIME, TIME + 1, moves, "reason")));
+        }
+        records.addAll(history(HistoryEntry.Ending.OPEN, "SEEK_STARTED SEEK_ENDED"));
+        return records;
     }
 
     private static List<GroupRecord> constraints() {

@@ -93,6 +93,7 @@ public final class GroupStory {
     private boolean hasClassicStreams;
     private int claimGeneration = 1;
     private OffsetsDigest offsets = OffsetsDigest.EMPTY;
+    private final StoryOffsets committed = new StoryOffsets();
 
     /** What the upstream cluster does with what is asked of it. */
     private enum Upstream {
@@ -141,7 +142,7 @@ public final class GroupStory {
 
     /** {@code away}, {@code back}, {@code locks} (lists our member and leaves its join unanswered) or {@code drops} (what was asked); {@code opens} when it has no member of ours any more, and others commit;
      * {@code vacant} when the look of an unanswered join finds nobody. While it is away, {@code answers} answers one operation, and {@code lists-us},
-     * {@code has-others}, {@code cannot-convert} and {@code forgets-us} give it another outcome. A classic Streams application has the group
+     * {@code has-others}, {@code cannot-convert}, {@code forgets-us}, {@code loses-its-answer} and {@code refuses} give it another outcome. A classic Streams application has the group
      * between {@code has-classic-streams} and {@code loses-classic-streams}. */
     public List<Scene> upstream(String what) {
         switch (what) {
@@ -175,6 +176,14 @@ public final class GroupStory {
             case "forgets-us" -> {
                 open = true;
                 return report(asked.removeFirst(), new ClaimOutcome.Lost("no member of ours", true));
+            }
+            case "loses-its-answer" -> {
+                ClaimOperation operation = asked.removeFirst();
+                var unused = outcome(operation);
+                return report(operation, new ClaimOutcome.Unavailable("no answer"));
+            }
+            case "refuses" -> {
+                return report(asked.removeFirst(), new ClaimOutcome.OffsetsRefused("The brokers refuse."));
             }
             case "has-classic-streams" -> hasClassicStreams = true;
             case "loses-classic-streams" -> hasClassicStreams = false;
@@ -437,6 +446,10 @@ public final class GroupStory {
     private ClaimOutcome outcome(ClaimOperation operation) {
         if (operation instanceof ClaimOperation.Heartbeat) {
             return new ClaimOutcome.HeartbeatOk();
+        } else if (operation instanceof ClaimOperation.ReadOffsets read) {
+            return committed.read(read);
+        } else if (operation instanceof ClaimOperation.SetOffsets set) {
+            return committed.set(set);
         } else if (operation instanceof ClaimOperation.CheckExistence) {
             return new ClaimOutcome.Absent();
         } else if (operation instanceof ClaimOperation.AskGateways) {

@@ -14,6 +14,8 @@ import io.muster.core.value.GroupType;
 import io.muster.core.value.MemberSelector;
 import io.muster.core.value.PartitionRacks;
 import io.muster.core.value.PartitionScope;
+import io.muster.core.value.SeekPosition;
+import io.muster.core.value.SeekRequest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -168,6 +170,11 @@ public abstract class StoryScript {
             case "resume" -> new GroupCommand.Resume(group, scope(words.get(1)), OPERATOR);
             case "drain" -> new GroupCommand.Drain(group, selector(words, options), request(options));
             case "undrain" -> new GroupCommand.Undrain(group, selector(words, options), OPERATOR);
+            case "seek" -> seek(words);
+            case "force-seek" ->
+                new GroupCommand.ControlSeek(group, words.get(1), GroupCommand.ControlSeek.Action.FORCE, OPERATOR);
+            case "cancel-seek" ->
+                new GroupCommand.ControlSeek(group, words.get(1), GroupCommand.ControlSeek.Action.CANCEL, OPERATOR);
             case "shorten" -> new GroupCommand.ShortenSession(group, words.get(1));
             case "closed" -> new GroupCommand.ConnectionClosed(group, words.get(1));
             case "delete" -> new GroupCommand.Delete(group);
@@ -198,6 +205,20 @@ public abstract class StoryScript {
                 .forEach(word ->
                         options.put(word.substring(0, word.indexOf('=')), word.substring(word.indexOf('=') + 1)));
         return options;
+    }
+
+    /** {@code seek ID PARTITIONS KIND VALUE [force]}. */
+    private static Command seek(List<String> words) {
+        SeekPosition position = new SeekPosition(SeekPosition.Kind.valueOf(words.get(3)), Long.parseLong(words.get(4)));
+        return new GroupCommand.StartSeek(
+                GroupStory.GROUP,
+                new SeekRequest(
+                        words.get(1),
+                        scope(words.get(2)).partitions(),
+                        position,
+                        words.contains("force"),
+                        OPERATOR,
+                        ""));
     }
 
     /** {@code all}, or {@code foo;bar:0,1} for a topic and two partitions of another. */

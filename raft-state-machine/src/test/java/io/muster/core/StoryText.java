@@ -15,6 +15,8 @@ import io.muster.core.state.Decision;
 import io.muster.core.value.ConnectionUse;
 import io.muster.core.value.Constraint;
 import io.muster.core.value.HistoryEntry;
+import io.muster.core.value.OffsetMove;
+import io.muster.core.value.Seek;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.TimerChange;
 import io.muster.core.value.TimerKey;
@@ -106,6 +108,12 @@ public final class StoryText {
                             .map(key -> key.memberId() + key.instanceId())
                             .toList();
         }
+        if (effect instanceof Effect.ClaimUpstream claim
+                && claim.operation() instanceof ClaimOperation.SetOffsets set) {
+            return "SetOffsets as " + set.identity().memberId() + ": "
+                    + set.moves().stream().map(OffsetMove::text).toList()
+                    + (set.keepsMetadata() ? ", with the old metadata" : "");
+        }
         if (effect instanceof Effect.ClaimUpstream claim && claim.operation() instanceof ClaimOperation.Prioritize) {
             return "Hurry";
         }
@@ -146,6 +154,10 @@ public final class StoryText {
                     + (constraint.isDrain() ? constraint.memberIds() : constraint.partitionsText());
         } else if (record instanceof CommonRecord.ConstraintEnded ended) {
             return "constraint " + ended.id() + ": ended";
+        } else if (record instanceof CommonRecord.SeekSet set) {
+            Seek seek = set.seek();
+            return "seek " + seek.request().id() + ": " + seek.stage()
+                    + (seek.request().force() ? ", forced" : "");
         } else if (record instanceof CommonRecord.ParkedSet set) {
             return "parked: " + set.memberId() + " " + set.parked().byKey();
         } else if (record instanceof CommonRecord.VacancySet set) {

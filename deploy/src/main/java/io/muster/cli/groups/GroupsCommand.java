@@ -25,7 +25,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "groups",
         description = "Shows, explains and steers groups.",
-        subcommands = {PauseCommand.class, ResumeCommand.class, ConstraintsCommand.class, TopologyCommand.class})
+        subcommands = {
+            PauseCommand.class,
+            ResumeCommand.class,
+            SeekCommand.class,
+            ConstraintsCommand.class,
+            TopologyCommand.class
+        })
 public final class GroupsCommand {
     @Command(
             name = "list",

@@ -65,6 +65,7 @@ public final class Explanations {
                     + FeatureLevel.REBALANCE_ENDINGS + ".");
         }
         DisconnectFindings.of(facts).ifPresent(explanation::addFindings);
+        SeekReports.waitOf(leader).ifPresent(explanation::addWaits);
         new WaitFindings(facts).all().forEach(explanation::addWaits);
         classicMembers(facts).ifPresent(explanation::addFindings);
         new ConstraintReport(facts).addTo(explanation);

@@ -22,6 +22,7 @@ enum FindingKind {
     NEWCOMER,
     PAUSED,
     DRAINING,
+    SEEK,
     SILENT,
     DISCONNECTED,
     FLAPPING,

@@ -165,6 +165,8 @@ record Rebalances(KnownMembers members, long nowMillis) {
             case RESUMED -> with("partitions were resumed", detail);
             case DRAINING -> with("a drain began", detail);
             case DRAIN_ENDED -> with("a drain ended", detail);
+            case SEEK_STARTED -> with("a seek began", detail);
+            case SEEK_ENDED -> with("a seek ended", detail);
             case UPGRADING -> with("the group left the classic protocol", detail);
             case UPGRADED -> with("the upgrade ended", detail);
             case DOWNGRADING -> with("the group returned to the classic protocol", detail);

@@ -38,6 +38,7 @@ public record Symptoms(
                         FindingKind.REVOCATION,
                         FindingKind.SILENT,
                         FindingKind.CLAIM,
+                        FindingKind.SEEK,
                         FindingKind.TARGET,
                         FindingKind.ASSIGNOR),
                 has(

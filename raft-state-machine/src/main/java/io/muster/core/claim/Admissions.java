@@ -17,7 +17,11 @@ final class Admissions {
     static void add(GroupDraft draft, CommitCommand.Admit commit) {
         Admission admission = new Admission(
                 commit.memberId(), commit.connection().id(), draft.clock().nowMillis(), commit.partitions());
-        remember(draft, draft.memory().commits().with(commit.admissionId(), admission));
+        add(draft, commit.admissionId(), admission);
+    }
+
+    static void add(GroupDraft draft, String admissionId, Admission admission) {
+        remember(draft, draft.memory().commits().with(admissionId, admission));
     }
 
     /** Returns whether the admission was counted until now. */

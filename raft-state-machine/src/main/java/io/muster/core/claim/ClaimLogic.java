@@ -1,5 +1,6 @@
 package io.muster.core.claim;
 
+import io.muster.core.collection.Partitions;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClassicCommand;
@@ -18,6 +19,7 @@ import io.muster.core.state.LeaderMemory.ClaimProgress;
 import io.muster.core.state.LeaderMemory.ClaimProgress.Wanted;
 import io.muster.core.state.MemberConnections;
 import io.muster.core.value.Claim;
+import io.muster.core.value.ClaimIdentity;
 import io.muster.core.value.ClassicMembers;
 import io.muster.core.value.ClientInfo;
 import io.muster.core.value.Durations;
@@ -311,6 +313,21 @@ public final class ClaimLogic implements ClaimRules {
     }
 
     @Override
+    public Optional<ClaimIdentity> awaitExclusive(GroupDraft draft, Partitions<String> partitions) {
+        return OwnCommits.awaitExclusive(draft, partitions);
+    }
+
+    @Override
+    public void admitOwnCommit(GroupDraft draft, Partitions<String> partitions) {
+        OwnCommits.admit(draft, partitions);
+    }
+
+    @Override
+    public void settleOwnCommit(GroupDraft draft) {
+        OwnCommits.settle(draft);
+    }
+
+    @Override
     public void admitFetch(GroupDraft draft, int index) {
         if (draft.group().exists()) {
             draft.reply(index, new Response.Done());
@@ -376,6 +393,7 @@ public final class ClaimLogic implements ClaimRules {
                     SYNC,
                     THAW,
                     CONSTRAINT_END,
+                    SEEK,
                     INITIAL_DELAY,
                     INTERNAL_TOPICS,
                     PENDING_MOVES,
@@ -397,7 +415,9 @@ public final class ClaimLogic implements ClaimRules {
     /** Whether an empty group waits for its end. */
     private static boolean isIdle(GroupDraft draft) {
         ClaimProgress progress = ClaimDraft.of(draft);
-        if (hasMembers(draft) || draft.group().typed().migration().isUnderWay()) {
+        if (hasMembers(draft)
+                || draft.group().isSeeking()
+                || draft.group().typed().migration().isUnderWay()) {
             return false;
         }
         return switch (ClaimPhase.of(draft)) {

@@ -219,6 +219,11 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
         }
     }
 
+    @Override
+    public void on(ClaimOutcome.OfSeek outcome) {
+        throw new IllegalStateException(operation + " cannot end as " + outcome);
+    }
+
     /** The next try begins with a join, because the classic members may have left. */
     private void onReadFailed(String detail) {
         Upgrade.giveUpUnlessStored(draft, detail);

@@ -40,9 +40,15 @@ public final class CommitValidation {
         if (!member.isClassic() && commit.kind() == Kind.PLAIN && commit.apiVersion() < MEMBER_EPOCH_VERSION) {
             return Optional.of(GroupError.UNSUPPORTED_VERSION);
         }
-        return isCurrent(group, member, commit)
-                ? Optional.empty()
-                : Optional.of(member.isClassic() ? GroupError.ILLEGAL_GENERATION : stale(commit));
+        return isCurrent(group, member, commit) ? Optional.empty() : Optional.of(outdated(group, commit));
+    }
+
+    /** The error for a commit of partitions that are not the sender's. */
+    public static GroupError outdated(Group group, Admit commit) {
+        return group.typed()
+                .find(commit.memberId())
+                .map(member -> member.isClassic() ? GroupError.ILLEGAL_GENERATION : stale(commit))
+                .orElse(GroupError.UNKNOWN_MEMBER_ID);
     }
 
     /**

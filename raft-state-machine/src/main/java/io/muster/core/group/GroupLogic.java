@@ -9,8 +9,10 @@ import io.muster.core.message.InternalCommand;
 import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.state.GroupMember;
 import io.muster.core.state.TypedGroup;
 import io.muster.core.value.GroupType;
+import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.HypotheticalChange;
 import io.muster.core.value.TaskAssignment;
 import java.util.List;
@@ -69,6 +71,9 @@ public interface GroupLogic<C extends Command, R extends GroupRecord> {
      * and answers them.
      */
     void conclude(GroupDraft draft, SortedMap<Integer, Arrival> accepted);
+
+    /** Removes these members, and raises the group epoch once if there are any. */
+    void remove(GroupDraft draft, List<GroupMember> members, HistoryEntry.Reason reason, String detail);
 
     /** Removes all members. Someone else may have owned the group, so they must rejoin and fetch offsets again. */
     void removeAll(GroupDraft draft, String detail);

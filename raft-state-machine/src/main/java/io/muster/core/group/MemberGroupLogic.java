@@ -8,8 +8,11 @@ import io.muster.core.message.GroupRecord;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.state.GroupMember;
 import io.muster.core.value.GroupType;
+import io.muster.core.value.HistoryEntry;
 import java.util.Collection;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -81,6 +84,11 @@ public abstract class MemberGroupLogic<C extends Command, R extends GroupRecord>
         } else {
             open.keySet().forEach(index -> draft.reply(index, GroupValidation.notFound(draft, type)));
         }
+    }
+
+    @Override
+    public final void remove(GroupDraft draft, List<GroupMember> members, HistoryEntry.Reason reason, String detail) {
+        removal.remove(draft, members, reason, detail);
     }
 
     @Override

@@ -61,6 +61,7 @@ public enum ClientLimit {
     DRAIN_MEMBERS("members in a drain", 500),
     GROUP_CONSTRAINTS("pauses and drains in a group", 250),
     PAUSED_NAMES("topics and partitions that the pauses of a group name", 50_000),
+    SEEK_PARTITIONS("partitions in a seek", 10_000),
 
     // Requests
 

@@ -2,6 +2,8 @@ package io.muster.core.message;
 
 import io.muster.core.value.ClaimIdentity;
 import io.muster.core.value.ClassicMembers;
+import io.muster.core.value.OffsetMove;
+import io.muster.core.value.PartitionScope;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -28,10 +30,19 @@ public sealed interface ClaimOperation {
         T on(ReadMembers operation);
 
         T on(TakeOver operation);
+
+        T on(ReadOffsets operation);
+
+        T on(SetOffsets operation);
     }
 
     /** Calls the handler's method for this operation. */
     <T> T accept(Handler<T> handler);
+
+    /** The feature level that a gateway must know to execute it. */
+    default int featureLevel() {
+        return this instanceof ReadOffsets || this instanceof SetOffsets ? FeatureLevel.SEEKS : FeatureLevel.FIRST;
+    }
 
     /** Whether it enters a group anew, and so may wait for the broker's initial rebalance delay. */
     default boolean isFirstJoin() {
@@ -162,6 +173,38 @@ public sealed interface ClaimOperation {
         public TakeOver {
             members = List.copyOf(members);
             protocols = List.copyOf(protocols);
+        }
+
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * Reads what a seek or its preview needs. Reports {@link ClaimOutcome.OffsetsRead} or {@link ClaimOutcome.OffsetsRefused}.
+     *
+     * @param seekId matches a report to its seek
+     * @param scope all partitions stands for the topics that the group has offsets of
+     * @param timestampMillis the time to look up; {@link PartitionOffsets#NONE} for none
+     * @param requireStable whether it fails while an open transaction has an offset of the partitions
+     */
+    record ReadOffsets(String seekId, PartitionScope scope, long timestampMillis, boolean requireStable)
+            implements ClaimOperation {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * Commits a seek's offsets with the claim's identity. Reports {@link ClaimOutcome.OffsetsSet} or {@link ClaimOutcome.OffsetsRefused}.
+     *
+     * @param keepsMetadata whether each offset gets the metadata of the one that it replaces
+     */
+    record SetOffsets(ClaimIdentity identity, List<OffsetMove> moves, boolean keepsMetadata) implements ClaimOperation {
+        public SetOffsets {
+            moves = List.copyOf(moves);
         }
 
         @Override

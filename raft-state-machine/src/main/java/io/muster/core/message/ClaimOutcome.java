@@ -3,6 +3,8 @@ package io.muster.core.message;
 import io.muster.core.value.ClaimIdentity;
 import io.muster.core.value.ClassicGroup;
 import io.muster.core.value.OffsetsDigest;
+import io.muster.core.value.PartitionOffsets;
+import java.util.List;
 
 /** The upstream cluster's answer to a {@link ClaimOperation}. */
 public sealed interface ClaimOutcome {
@@ -33,6 +35,8 @@ public sealed interface ClaimOutcome {
         void on(Lost outcome);
 
         void on(Unavailable outcome);
+
+        void on(OfSeek outcome);
     }
 
     /** Calls the handler's method for this outcome. */
@@ -175,6 +179,27 @@ public sealed interface ClaimOutcome {
             handler.on(this);
         }
     }
+
+    /** The outcomes that only a seek's operations have. */
+    sealed interface OfSeek extends ClaimOutcome {
+        @Override
+        default void accept(Handler handler) {
+            handler.on(this);
+        }
+    }
+
+    /** @param partitions ordered by topic and number */
+    record OffsetsRead(List<PartitionOffsets> partitions) implements OfSeek {
+        public OffsetsRead {
+            partitions = List.copyOf(partitions);
+        }
+    }
+
+    /** The broker has stored all offsets. */
+    record OffsetsSet() implements OfSeek {}
+
+    /** The brokers have refused for a reason that a repetition would not overcome. Some offsets may have been stored. */
+    record OffsetsRefused(String detail) implements OfSeek {}
 
     /** The kind of members that a group has upstream. It determines the error message for a refused join. */
     enum Occupants {

@@ -6,6 +6,7 @@ import io.muster.core.value.Constraint;
 import io.muster.core.value.FreezeState;
 import io.muster.core.value.HistoryEntry;
 import io.muster.core.value.RecordedConnections;
+import io.muster.core.value.Seek;
 import io.muster.core.value.TopicInfo;
 import java.util.Collections;
 import java.util.SortedMap;
@@ -46,6 +47,8 @@ public sealed interface CommonRecord extends GroupRecord {
         T on(ConstraintEnded record);
 
         T on(ParkedSet record);
+
+        T on(SeekSet record);
     }
 
     /** Marks the records that need {@link FeatureLevel#FREEZES}. */
@@ -157,6 +160,14 @@ public sealed interface CommonRecord extends GroupRecord {
 
     /** Replaces the partitions or tasks that pauses keep out of a member's target. */
     record ParkedSet(String memberId, Partitions<String> parked) implements CommonRecord, OfConstraint {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Replaces the group's latest seek. */
+    record SeekSet(Seek seek) implements CommonRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

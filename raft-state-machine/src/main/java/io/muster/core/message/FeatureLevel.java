@@ -64,11 +64,14 @@ public final class FeatureLevel {
     /** The level from which an operator can pause partitions and drain members. */
     public static final int CONSTRAINTS = 8;
 
+    /** The level from which an operator can set the offsets of a group that runs. */
+    public static final int SEEKS = 8;
+
     /** The highest level that this version reads. */
     public static final int SUPPORTED = 8;
 
-    private static final Set<Reason> REASONS_OF_CONSTRAINTS =
-            EnumSet.of(Reason.PAUSED, Reason.RESUMED, Reason.DRAINING, Reason.DRAIN_ENDED);
+    private static final Set<Reason> REASONS_OF_CONSTRAINTS = EnumSet.of(
+            Reason.PAUSED, Reason.RESUMED, Reason.DRAINING, Reason.DRAIN_ENDED, Reason.SEEK_STARTED, Reason.SEEK_ENDED);
 
     private FeatureLevel() {}
 
@@ -85,6 +88,9 @@ public final class FeatureLevel {
         }
         if (record instanceof CommonRecord.OfConstraint) {
             return CONSTRAINTS;
+        }
+        if (record instanceof CommonRecord.SeekSet) {
+            return SEEKS;
         }
         if (record instanceof CommonRecord.HistoryAppended appended) {
             if (REASONS_OF_CONSTRAINTS.contains(appended.entry().reason())) {

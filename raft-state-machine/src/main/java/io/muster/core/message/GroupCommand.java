@@ -4,6 +4,7 @@ import io.muster.core.value.ConstraintRequest;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.MemberSelector;
 import io.muster.core.value.PartitionScope;
+import io.muster.core.value.SeekRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -43,6 +44,10 @@ public sealed interface GroupCommand extends Command {
         T on(Drain command);
 
         T on(Undrain command);
+
+        T on(StartSeek command);
+
+        T on(ControlSeek command);
     }
 
     /** Calls the handler's method for this command. */
@@ -239,6 +244,28 @@ public sealed interface GroupCommand extends Command {
 
     /** Ends a freeze with one rebalance. Does nothing to a group that is not frozen. */
     record Thaw(String groupId) implements GroupCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Begins to set committed offsets. The answer does not wait for the end. */
+    record StartSeek(String groupId, SeekRequest request) implements GroupCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Changes the course of the group's latest seek, which must have this id. */
+    record ControlSeek(String groupId, String seekId, Action action, String setBy) implements GroupCommand {
+        /** What the operator wants. */
+        public enum Action {
+            FORCE,
+            CANCEL
+        }
+
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

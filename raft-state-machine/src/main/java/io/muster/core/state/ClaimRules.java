@@ -1,11 +1,14 @@
 package io.muster.core.state;
 
+import io.muster.core.collection.Partitions;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.InternalCommand;
+import io.muster.core.value.ClaimIdentity;
 import io.muster.core.value.ClientInfo;
 import io.muster.core.value.TimerKey;
+import java.util.Optional;
 
 /**
  * Decides whether a group's claim lets members join, commit and take over partitions. All methods are pure and change only the draft.
@@ -62,6 +65,18 @@ public interface ClaimRules {
 
     /** Records that an admitted commit or offset deletion has finished. */
     void onSettled(GroupDraft draft, int index, CommitCommand.Settled settled);
+
+    /**
+     * The claim's identity, if it is held and no admitted commit of these partitions can still be stored. If not, this method requests the
+     * join or fence that leads there. The caller must keep new commits of them out.
+     */
+    Optional<ClaimIdentity> awaitExclusive(GroupDraft draft, Partitions<String> partitions);
+
+    /** Counts a commit of Muster's own as in flight. Only after {@link #awaitExclusive} has given an identity in this decision. */
+    void admitOwnCommit(GroupDraft draft, Partitions<String> partitions);
+
+    /** Records that the broker has stored that commit. */
+    void settleOwnCommit(GroupDraft draft);
 
     /** Deletes the group once its claim has left. Refuses if the group has members. */
     void delete(GroupDraft draft, int index, Arrival arrival);

@@ -65,6 +65,11 @@ public record CommonEvolver(Group group) implements CommonRecord.Handler<Group> 
     }
 
     @Override
+    public Group on(CommonRecord.SeekSet set) {
+        return group.withSeek(set.seek());
+    }
+
+    @Override
     public Group on(CommonRecord.FreezeSet set) {
         return group.withFreeze(group.freeze().withTerms(set.terms()));
     }

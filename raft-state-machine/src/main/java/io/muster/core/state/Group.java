@@ -8,8 +8,10 @@ import io.muster.core.value.Constraints;
 import io.muster.core.value.FreezeState;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.RecordedConnections;
+import io.muster.core.value.Seek;
 import io.muster.core.value.TopicInfo;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -42,8 +44,8 @@ public record Group(
     }
 
     /** What operators have told the group to do. */
-    public record Controls(FreezeState freeze, Constraints constraints) {
-        private static final Controls NONE = new Controls(FreezeState.THAWED, Constraints.NONE);
+    public record Controls(FreezeState freeze, Constraints constraints, Optional<Seek> seek) {
+        private static final Controls NONE = new Controls(FreezeState.THAWED, Constraints.NONE, Optional.empty());
     }
 
     /** A group of which nothing is known. */
@@ -67,6 +69,15 @@ public record Group(
         return controls.constraints();
     }
 
+    /** The latest seek, under way or over. */
+    public Optional<Seek> seek() {
+        return controls.seek();
+    }
+
+    public boolean isSeeking() {
+        return seek().filter(Seek::isRunning).isPresent();
+    }
+
     public PersistentMap<String, RecordedConnections> commitConnections() {
         return notes.commitConnections();
     }
@@ -87,6 +98,7 @@ public record Group(
     public boolean isDormant() {
         return typed.isEmpty()
                 && exists()
+                && !isSeeking()
                 && !(claim instanceof Claim.Held)
                 && !typed.migration().isUnderWay();
     }
@@ -141,11 +153,15 @@ public record Group(
     }
 
     Group withFreeze(FreezeState next) {
-        return withControls(new Controls(next, constraints()));
+        return withControls(new Controls(next, constraints(), seek()));
     }
 
     Group withConstraints(Constraints next) {
-        return withControls(new Controls(freeze(), next));
+        return withControls(new Controls(freeze(), next, seek()));
+    }
+
+    Group withSeek(Seek next) {
+        return withControls(new Controls(freeze(), constraints(), Optional.of(next)));
     }
 
     private Group withControls(Controls next) {

@@ -237,11 +237,14 @@ public final class GroupDraft {
         for (Constraint pause : group.constraints().ofKind(Constraint.Kind.PAUSE)) {
             history(HistoryEntry.Reason.RESUMED, "", pause.partitionsText() + ": a pause ends with its group");
         }
+        if (group.isSeeking()) {
+            history(HistoryEntry.Reason.SEEK_ENDED, "", "a seek ends unfinished with its group");
+        }
         if (group.exists()) {
             history(HistoryEntry.Reason.DELETED, "", detail);
         }
         emit(new CommonRecord.GroupDeleted());
-        remember(memory.withLargeTarget(LeaderMemory.LargeTarget.NONE));
+        remember(memory.withLargeTarget(LeaderMemory.LargeTarget.NONE).withSeek(SeekProgress.IDLE));
     }
 
     /** Only the leader checks the retention of a deleted group's history against its clock; replicas just apply the record. */

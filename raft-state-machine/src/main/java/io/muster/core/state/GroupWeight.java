@@ -192,6 +192,7 @@ public record GroupWeight(long members, long shared) {
                 + HeapBytes.ofPairs(group.configs())
                 + weigh(group.freeze())
                 + weigh(group.constraints())
+                + group.seek().map(HeapBytes::of).orElse(0L)
                 + typed.formerMemberBytes()
                 + group.history().last().map(GroupWeight::weigh).orElse(0L)
                 + typed.sharedRecords().stream()

@@ -15,6 +15,8 @@ import io.muster.core.value.ClassicSubscription;
 import io.muster.core.value.ClientInfo;
 import io.muster.core.value.Endpoint;
 import io.muster.core.value.PartitionScope;
+import io.muster.core.value.Seek;
+import io.muster.core.value.SeekRequest;
 import io.muster.core.value.TaskAssignment;
 import io.muster.core.value.TaskOffset;
 import io.muster.core.value.Topology;
@@ -85,6 +87,8 @@ public final class HeapBytes {
             return remove.members().stream()
                     .mapToLong(key -> OBJECT + of(key.memberId()) + of(key.instanceId()))
                     .sum();
+        } else if (command instanceof GroupCommand.StartSeek start) {
+            return of(start.request());
         } else if (command instanceof CommitCommand.Admit admit) {
             return ofTopicPartitions(admit.partitions());
         }
@@ -165,6 +169,18 @@ public final class HeapBytes {
 
     static long of(PartitionScope scope) {
         return OBJECT + ofNames(scope.topics()) + of(scope.partitions());
+    }
+
+    /** Each move of a seek that was loaded has its own copy of the topic's name. Costs O(topics). */
+    static long of(Seek seek) {
+        long moves = seek.partitions().byKey().entrySet().stream()
+                .mapToLong(topic -> topic.getValue().size() * (REFERENCE + ENTRY + of(topic.getKey())))
+                .sum();
+        return OBJECT + of(seek.request()) + of(seek.reason()) + moves;
+    }
+
+    private static long of(SeekRequest request) {
+        return 2L * OBJECT + of(request.id()) + of(request.partitions()) + of(request.setBy()) + of(request.note());
     }
 
     static long of(TaskAssignment tasks) {

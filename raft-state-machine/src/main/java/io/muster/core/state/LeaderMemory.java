@@ -30,6 +30,7 @@ import java.util.TreeMap;
  * @param largeTarget the state of the target's computation in the background
  * @param patterns the state of the look-up of the group's patterns
  * @param derived values computed from the topics and configs
+ * @param seek the step that a running seek is at
  */
 public record LeaderMemory(
         CommitLedger commits,
@@ -38,7 +39,8 @@ public record LeaderMemory(
         StreamsMemory streams,
         PatternRequest patterns,
         LargeTarget largeTarget,
-        CachedDerivation.Results derived) {
+        CachedDerivation.Results derived,
+        SeekProgress seek) {
     /** A time before any clock reading, far enough from the minimum to avoid overflow. */
     public static final long NEVER = Long.MIN_VALUE / 2;
 
@@ -53,12 +55,13 @@ public record LeaderMemory(
             StreamsMemory.EMPTY,
             PatternRequest.NONE,
             LargeTarget.NONE,
-            CachedDerivation.Results.NONE);
+            CachedDerivation.Results.NONE,
+            SeekProgress.IDLE);
 
-    /** Whether the two differ only in what the keep-alive of a reconciled member ignores: commits, connections and derived values. */
+    /** Whether the two differ only in what the keep-alive of a reconciled member ignores: commits, connections, derived values and the seek. */
     public boolean answersKeepAlivesLike(LeaderMemory other) {
         return other.equals(new LeaderMemory(
-                other.commits, other.connections, claim, streams, patterns, largeTarget, other.derived));
+                other.commits, other.connections, claim, streams, patterns, largeTarget, other.derived, other.seek));
     }
 
     /** Whether nothing is under way or wanted, and only the {@code TimerKey.RELEASE} timer is awaited. */
@@ -73,31 +76,35 @@ public record LeaderMemory(
     }
 
     public LeaderMemory withCommits(CommitLedger next) {
-        return new LeaderMemory(next, connections, claim, streams, patterns, largeTarget, derived);
+        return new LeaderMemory(next, connections, claim, streams, patterns, largeTarget, derived, seek);
     }
 
     public LeaderMemory withConnections(KnownConnections next) {
-        return new LeaderMemory(commits, next, claim, streams, patterns, largeTarget, derived);
+        return new LeaderMemory(commits, next, claim, streams, patterns, largeTarget, derived, seek);
     }
 
     public LeaderMemory withClaim(ClaimProgress next) {
-        return new LeaderMemory(commits, connections, next, streams, patterns, largeTarget, derived);
+        return new LeaderMemory(commits, connections, next, streams, patterns, largeTarget, derived, seek);
     }
 
     public LeaderMemory withStreams(StreamsMemory next) {
-        return new LeaderMemory(commits, connections, claim, next, patterns, largeTarget, derived);
+        return new LeaderMemory(commits, connections, claim, next, patterns, largeTarget, derived, seek);
     }
 
     public LeaderMemory withPatterns(PatternRequest next) {
-        return new LeaderMemory(commits, connections, claim, streams, next, largeTarget, derived);
+        return new LeaderMemory(commits, connections, claim, streams, next, largeTarget, derived, seek);
     }
 
     public LeaderMemory withLargeTarget(LargeTarget next) {
-        return new LeaderMemory(commits, connections, claim, streams, patterns, next, derived);
+        return new LeaderMemory(commits, connections, claim, streams, patterns, next, derived, seek);
     }
 
     public LeaderMemory withDerived(CachedDerivation.Results next) {
-        return new LeaderMemory(commits, connections, claim, streams, patterns, largeTarget, next);
+        return new LeaderMemory(commits, connections, claim, streams, patterns, largeTarget, next, seek);
+    }
+
+    public LeaderMemory withSeek(SeekProgress next) {
+        return new LeaderMemory(commits, connections, claim, streams, patterns, largeTarget, derived, next);
     }
 
     /**

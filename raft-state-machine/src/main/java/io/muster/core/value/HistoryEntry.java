@@ -92,6 +92,9 @@ public record HistoryEntry(
         RESUMED,
         DRAINING,
         DRAIN_ENDED,
+        /** This and the next raise the epoch only if a member's target changes. */
+        SEEK_STARTED,
+        SEEK_ENDED,
         /** A static member came back under its old member id, so its process never stopped. This raises no epoch. */
         RETURNED,
         /** A member of the consumer protocol has asked to join a live classic group. This and the next two raise no epoch. */

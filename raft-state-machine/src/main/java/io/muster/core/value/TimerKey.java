@@ -29,6 +29,8 @@ public record TimerKey(Kind kind, String subject) implements Comparable<TimerKey
         THAW,
         /** The end of a pause or drain. The subject is the constraint's id. */
         CONSTRAINT_END,
+        /** A seek removes members, or repeats a request to the brokers. */
+        SEEK,
         CLAIM_HEARTBEAT,
         CLAIM_RETRY,
         CLAIM_RELEASE,

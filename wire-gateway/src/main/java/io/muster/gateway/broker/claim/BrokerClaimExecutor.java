@@ -35,7 +35,8 @@ public final class BrokerClaimExecutor implements ClaimExecutor, AutoCloseable {
     /** @param joinConnections the most connections for first joins, per broker; at least 1 */
     public BrokerClaimExecutor(BrokerNetwork network, KnownBrokers known, String claimName, int joinConnections) {
         this.network = network;
-        this.shared = new BrokerClaims.Shared(network, claimName, new SessionTimeouts(), joinConnections);
+        this.shared = new BrokerClaims.Shared(
+                network, claimName, new SessionTimeouts(), joinConnections, new SeekRequests(network));
         this.coordinators = new CoordinatorLookup(network, known);
     }
 

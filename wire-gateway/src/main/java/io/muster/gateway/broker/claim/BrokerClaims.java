@@ -33,6 +33,7 @@ final class BrokerClaims {
     /** Up to this many deferred joins at once are never a burst of new groups. */
     private static final int BURST_JOINS = 16;
 
+    private final Node broker;
     private final Shared shared;
     private final ConnectionPool joins;
     private final ConnectionPool others;
@@ -45,10 +46,16 @@ final class BrokerClaims {
      *
      * @param joinConnections the most connections for first joins, per broker
      */
-    record Shared(BrokerNetwork network, String claimName, SessionTimeouts timeouts, int joinConnections) {}
+    record Shared(
+            BrokerNetwork network,
+            String claimName,
+            SessionTimeouts timeouts,
+            int joinConnections,
+            SeekRequests seeks) {}
 
     /** Opens no connection yet. */
     BrokerClaims(Node broker, Shared shared) {
+        this.broker = broker;
         this.shared = shared;
         this.joins = new ConnectionPool(shared.network(), broker, shared.joinConnections());
         this.others = new ConnectionPool(shared.network(), broker, OTHER_CONNECTIONS);
@@ -113,6 +120,16 @@ final class BrokerClaims {
             @Override
             public CompletableFuture<ClaimOutcome> on(ClaimOperation.TakeOver takeOver) {
                 return migrate(task, new MemberSwap(takeOver, shared.claimName()));
+            }
+
+            @Override
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.ReadOffsets read) {
+                return shared.seeks().read(broker, task.groupId(), read);
+            }
+
+            @Override
+            public CompletableFuture<ClaimOutcome> on(ClaimOperation.SetOffsets set) {
+                return shared.seeks().set(broker, task, set);
             }
         });
     }

@@ -1,0 +1,166 @@
+package io.muster.admin.explain;
+
+import io.muster.core.claim.ClaimStatus;
+import io.muster.core.limit.ClientText;
+import io.muster.core.seek.SeekMessages;
+import io.muster.core.state.Group;
+import io.muster.core.state.GroupMember;
+import io.muster.core.state.HistoryMessages;
+import io.muster.core.streams.TaskInputs;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.MemberOrigin;
+import io.muster.core.value.OffsetMove;
+import io.muster.core.value.PartitionOffsets;
+import io.muster.core.value.Seek;
+import io.muster.core.value.SeekRequest;
+import io.muster.rpc.proto.AdminWire.Finding;
+import io.muster.rpc.proto.AdminWire.SeekReport;
+import io.muster.runtime.query.LeaderSnapshot;
+import java.util.List;
+import java.util.Optional;
+
+/** Tells what a seek would do, or how far it has come. Costs O(partitions), so it does not belong on a shard's thread. */
+public final class SeekReports {
+    /** After this long, a seek needs an operator. */
+    private static final long STUCK_MILLIS = 60_000;
+
+    private static final String STATE_STAYS =
+            "State stores are not rewound. Records that are read again change the state and produce"
+                    + " output a second time, unless a closed window drops them.";
+
+    private final LeaderSnapshot leader;
+    private final Group group;
+    private final Optional<TaskInputs> tasks;
+
+    /** The group must exist. */
+    public SeekReports(LeaderSnapshot leader) {
+        this.leader = leader;
+        this.group = leader.snapshot().group();
+        this.tasks = group.is(GroupType.STREAMS) ? Optional.of(new TaskInputs(group)) : Optional.empty();
+    }
+
+    /** What a seek that is under way waits for. */
+    static Optional<Finding.Builder> waitOf(LeaderSnapshot leader) {
+        return leader.snapshot()
+                .group()
+                .seek()
+                .filter(Seek::isRunning)
+                .map(seek -> new SeekReports(leader).finding(seek));
+    }
+
+    private Finding.Builder finding(Seek seek) {
+        SeekReport report = status(seek);
+        String text = "A seek of " + report.getSummary() + " is under way. " + report.getText();
+        String command = "muster groups seek " + ClientText.shellWord(group.id());
+        Finding.Builder finding = leader.atMillis() - seek.startedAtMillis() < STUCK_MILLIS
+                ? FindingKind.SEEK.info(text)
+                : FindingKind.SEEK.problem(text);
+        return finding.setSinceMillis(seek.startedAtMillis())
+                .addAllMemberIds(report.getMemberIdsList())
+                .setAdvice("To give it up: " + command + " --cancel."
+                        + (seek.stage() == Seek.Stage.REVOKING
+                                        && !seek.request().force()
+                                ? " To remove the members that it waits for: " + command + " --force."
+                                : ""));
+    }
+
+    /** @param offsets of the request's partitions, on which its position has no obstacle */
+    public SeekReport preview(SeekRequest request, List<PartitionOffsets> offsets) {
+        List<MemberOrigin> holders = holders(request);
+        SeekReport.Builder report = of(request)
+                .setStage(SeekReport.Stage.STAGE_PREVIEW)
+                .addAllMemberIds(FindingKind.ids(holders))
+                .setText(
+                        holders.isEmpty()
+                                ? "No member reads these partitions."
+                                : Phrases.capitalize(Phrases.names(holders))
+                                        + " would give up these partitions first, and may commit them until then.");
+        offsets.forEach(
+                each -> report.addPartitions(partition(request.position().move(each))
+                        .setEarliestOffset(each.earliest())
+                        .setEndOffset(each.end())));
+        List<String> beyond = offsets.stream()
+                .filter(request.position()::isOutOfRange)
+                .map(each -> each.topic() + "-" + each.partition())
+                .toList();
+        if (!beyond.isEmpty()) {
+            report.addWarnings("The position is outside the log of " + HistoryMessages.abbreviated(beyond)
+                    + ", so the seek stops at the earliest offset or at the end.");
+        }
+        return report.build();
+    }
+
+    /** @param seek the group's latest */
+    public SeekReport status(Seek seek) {
+        List<MemberOrigin> holders = seek.stage() == Seek.Stage.REVOKING ? holders(seek.request()) : List.of();
+        SeekReport.Builder report = of(seek.request())
+                .setSeekId(seek.request().id())
+                .setStage(SeekReport.Stage.valueOf("STAGE_" + seek.stage().name()))
+                .setStartedAtMillis(seek.startedAtMillis())
+                .addAllMemberIds(FindingKind.ids(holders))
+                .setText(text(seek, holders));
+        if (!seek.isRunning()) {
+            report.setEndedAtMillis(seek.endedAtMillis());
+        }
+        if (seek.moves().isEmpty()) {
+            seek.partitions().forEach((topic, number) -> report.addPartitions(partition(topic, number)));
+        }
+        seek.moves().forEach(move -> report.addPartitions(partition(move)));
+        return report.build();
+    }
+
+    private String text(Seek seek, List<MemberOrigin> holders) {
+        return switch (seek.stage()) {
+            case REVOKING -> "Waiting for " + Phrases.names(holders) + " to give up the partitions.";
+            case READING -> "Reading the offsets, once earlier commits have finished." + trouble();
+            case COMMITTING -> "Committing the new offsets." + trouble();
+            case DONE -> "The offsets are set.";
+            case CANCELLED, FAILED ->
+                seek.reason()
+                        + (seek.moves().isEmpty() ? " No offset was changed." : " Some offsets may have been changed.");
+        };
+    }
+
+    private String trouble() {
+        String failure = leader.snapshot().context().memory().seek().failure();
+        if (!failure.isEmpty()) {
+            return " The last try failed: " + failure + ".";
+        }
+        return leader.claim() == ClaimStatus.HELD ? "" : " Muster must hold the group at the brokers first.";
+    }
+
+    private SeekReport.Builder of(SeekRequest request) {
+        SeekReport.Builder report = SeekReport.newBuilder()
+                .setSummary(SeekMessages.of(request))
+                .setForce(request.force())
+                .setSetBy(request.setBy())
+                .setNote(request.note());
+        tasks.ifPresent(present -> report.addWarnings(STATE_STAYS));
+        List<String> unread = request.partitions().byKey().keySet().stream()
+                .filter(topic -> !group.typed().isEmpty() && !group.typed().consumes(topic))
+                .toList();
+        if (!unread.isEmpty()) {
+            report.addWarnings("The members do not read " + HistoryMessages.abbreviated(unread) + ".");
+        }
+        return report;
+    }
+
+    private SeekReport.Partition.Builder partition(OffsetMove move) {
+        SeekReport.Partition.Builder partition =
+                partition(move.topic(), move.partition()).setNewOffset(move.to());
+        return move.from() == PartitionOffsets.NONE ? partition : partition.setOldOffset(move.from());
+    }
+
+    private SeekReport.Partition.Builder partition(String topic, int number) {
+        SeekReport.Partition.Builder partition =
+                SeekReport.Partition.newBuilder().setTopic(topic).setPartition(number);
+        tasks.ifPresent(inputs -> inputs.readers(topic).forEach(id -> partition.addTasks(id + "_" + number)));
+        return partition;
+    }
+
+    private List<MemberOrigin> holders(SeekRequest request) {
+        return leader.snapshot().holders(request.partitions()::contains).stream()
+                .map(GroupMember::origin)
+                .toList();
+    }
+}

@@ -1,0 +1,83 @@
+package io.muster.codec;
+
+import io.muster.codec.proto.Records;
+import io.muster.codec.proto.Values;
+import io.muster.core.value.OffsetMove;
+import io.muster.core.value.Seek;
+import io.muster.core.value.SeekPosition;
+import io.muster.core.value.SeekRequest;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Translates a seek and its parts. */
+public final class SeekCodec {
+    private SeekCodec() {}
+
+    static Records.SeekSet encode(Seek seek) {
+        return Records.SeekSet.newBuilder()
+                .setRequest(encode(seek.request()))
+                .setStage(seek.stage().name())
+                .setHoldId(seek.holdId())
+                .setStartedAtMillis(seek.startedAtMillis())
+                .setEndedAtMillis(seek.endedAtMillis())
+                .addAllMoves(encodeMoves(seek.moves()))
+                .setReason(seek.reason())
+                .build();
+    }
+
+    static Seek decode(Records.SeekSet message) {
+        return new Seek(
+                decode(message.getRequest()),
+                Seek.Stage.valueOf(message.getStage()),
+                message.getHoldId(),
+                message.getStartedAtMillis(),
+                message.getEndedAtMillis(),
+                decodeMoves(message.getMovesList()),
+                message.getReason());
+    }
+
+    public static Values.SeekRequest encode(SeekRequest request) {
+        return Values.SeekRequest.newBuilder()
+                .setId(request.id())
+                .setPartitions(ValueCodec.encodeNames(request.partitions()))
+                .setPositionKind(request.position().kind().name())
+                .setPositionValue(request.position().value())
+                .setForce(request.force())
+                .setSetBy(request.setBy())
+                .setNote(request.note())
+                .build();
+    }
+
+    /** Throws {@link UnknownRecordException} for an unknown kind of position. */
+    public static SeekRequest decode(Values.SeekRequest message) {
+        SeekPosition.Kind kind = Stream.of(SeekPosition.Kind.values())
+                .filter(known -> known.name().equals(message.getPositionKind()))
+                .findFirst()
+                .orElseThrow(() -> new UnknownRecordException("a seek to a kind of position that is not known here"));
+        return new SeekRequest(
+                message.getId(),
+                ValueCodec.decodeNames(message.getPartitions()),
+                new SeekPosition(kind, message.getPositionValue()),
+                message.getForce(),
+                message.getSetBy(),
+                message.getNote());
+    }
+
+    public static List<Values.OffsetMove> encodeMoves(List<OffsetMove> moves) {
+        return moves.stream()
+                .map(move -> Values.OffsetMove.newBuilder()
+                        .setTopic(move.topic())
+                        .setPartition(move.partition())
+                        .setFromOffset(move.from())
+                        .setToOffset(move.to())
+                        .build())
+                .toList();
+    }
+
+    public static List<OffsetMove> decodeMoves(List<Values.OffsetMove> messages) {
+        return messages.stream()
+                .map(move ->
+                        new OffsetMove(move.getTopic(), move.getPartition(), move.getFromOffset(), move.getToOffset()))
+                .toList();
+    }
+}

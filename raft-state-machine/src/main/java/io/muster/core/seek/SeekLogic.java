@@ -1,0 +1,222 @@
+package io.muster.core.seek;
+
+import io.muster.core.group.GroupLogic;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.CurrentAssignment;
+import io.muster.core.message.Effect;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.InternalCommand;
+import io.muster.core.message.Response;
+import io.muster.core.state.ClaimRules;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.GroupMember;
+import io.muster.core.state.SeekProgress;
+import io.muster.core.value.ClaimIdentity;
+import io.muster.core.value.GroupError;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.HistoryEntry.Reason;
+import io.muster.core.value.PartitionOffsets;
+import io.muster.core.value.PartitionScope;
+import io.muster.core.value.Seek;
+import io.muster.core.value.Seek.Stage;
+import io.muster.core.value.SeekPosition;
+import io.muster.core.value.SeekRequest;
+import io.muster.core.value.TimerKey;
+import io.muster.support.Backoff;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Takes a group's {@link Seek} through its stages. The log keeps the stage, and the new offsets before any is committed. So a new leader
+ * repeats at most the current step, and a shift is never applied twice.
+ *
+ * @param logic of the group's type
+ */
+public record SeekLogic(ClaimRules claims, GroupLogic<?, ?> logic, GroupDraft draft) {
+    /** Removes members while the seek is {@link Stage#REVOKING}, and ends a back-off afterwards. */
+    private static final TimerKey TIMER = new TimerKey(TimerKey.Kind.SEEK, "");
+
+    private static final Backoff BACKOFF = new Backoff(100, 3_200);
+
+    /** A live member learns of a revocation within one interval, and has another to confirm it. */
+    private static final int HEARTBEATS_BEFORE_FORCE = 2;
+
+    /** Pauses the partitions, and answers. A repeated request changes nothing. */
+    public void start(int index, SeekRequest request) {
+        if (latest().filter(seek -> seek.request().id().equals(request.id())).isPresent()) {
+            draft.reply(index, new Response.Done());
+            return;
+        }
+        Optional<Response.Refused> refusal = SeekValidation.refusal(draft, request);
+        if (refusal.isPresent()) {
+            draft.reply(index, refusal.get());
+            return;
+        }
+        long holdId =
+                logic.steering().hold(draft, PartitionScope.of(request.partitions()), SeekValidation.terms(request));
+        Seek seek = Seek.started(request, holdId, draft.clock().wallMillis());
+        store(seek);
+        draft.history(Reason.SEEK_STARTED, "", SeekMessages.ofStart(request));
+        armForce(seek);
+        draft.reply(index, new Response.Done());
+    }
+
+    /** Forces or cancels the seek, and answers. One that is over stays as it is. */
+    public void control(int index, GroupCommand.ControlSeek command) {
+        Optional<Seek> named = latest().filter(seek -> seek.request().id().equals(command.seekId()));
+        if (named.isEmpty()) {
+            draft.refuse(index, GroupError.INVALID_REQUEST, "The group's latest seek is not " + command.seekId() + ".");
+            return;
+        }
+        Seek seek = named.get();
+        if (command.action() == GroupCommand.ControlSeek.Action.CANCEL && seek.isRunning()) {
+            end(seek, Stage.CANCELLED, SeekMessages.ofCancellation(command.setBy()));
+        } else if (seek.stage() == Stage.REVOKING && !seek.request().force()) {
+            draft.emit(new CommonRecord.SeekSet(seek.forced()));
+            armForce(seek.forced());
+        }
+        draft.reply(index, new Response.Done());
+    }
+
+    /** Members may have been without a leader, so their time to revoke starts again. */
+    public void onLoaded() {
+        latest().ifPresent(this::armForce);
+    }
+
+    public void onTimer() {
+        Optional<Seek> running = latest().filter(Seek::isRunning);
+        if (running.isEmpty() || draft.supersedes(TIMER)) {
+            return;
+        }
+        Seek seek = running.get();
+        if (seek.stage() != Stage.REVOKING) {
+            remember(progress().afterBackoff());
+        } else if (seek.request().force()) {
+            logic.remove(draft, holders(seek), Reason.REMOVED_BY_OPERATOR, SeekMessages.ofForce(seek.request()));
+        }
+    }
+
+    /** Applies the brokers' answer. Ignores the report of any operation that the seek does not wait for. */
+    public void onReport(InternalCommand.ClaimReported report) {
+        Optional<Seek> running = latest().filter(Seek::isRunning);
+        if (running.isEmpty() || !progress().operation().equals(Optional.of(report.operation()))) {
+            return;
+        }
+        Seek seek = running.get();
+        if (report.outcome() instanceof ClaimOutcome.OffsetsRead read) {
+            decideOffsets(seek, read.partitions());
+        } else if (report.outcome() instanceof ClaimOutcome.OffsetsSet) {
+            claims.settleOwnCommit(draft);
+            end(seek, Stage.DONE, "");
+        } else if (report.outcome() instanceof ClaimOutcome.OffsetsRefused refused) {
+            end(seek, Stage.FAILED, refused.detail());
+        } else if (report.outcome() instanceof ClaimOutcome.Unavailable unavailable) {
+            // A commit may still reach the broker. Its admission stays, so a fence comes before the next try or owner.
+            remember(progress().failed(unavailable.detail()));
+            draft.arm(TIMER, BACKOFF.delayMillis(progress().failures()), 0);
+        } else {
+            throw new IllegalStateException(report.operation() + " cannot end as " + report.outcome());
+        }
+    }
+
+    private void decideOffsets(Seek seek, List<PartitionOffsets> partitions) {
+        SeekPosition position = seek.request().position();
+        position.obstacle(partitions)
+                .ifPresentOrElse(
+                        obstacle -> end(seek, Stage.FAILED, obstacle),
+                        () -> store(seek.committing(
+                                partitions.stream().map(position::move).toList())));
+    }
+
+    /** Takes the next step if it is due. Called at the end of each decision, before the claim concludes. */
+    public void advance() {
+        latest().filter(seek -> seek.stage() == Stage.REVOKING && !isHolderUnchanged())
+                .ifPresent(this::checkRevocation);
+        latest().filter(seek -> seek.excludesCommits() && progress().isReady()).ifPresent(this::sendIfExclusive);
+    }
+
+    /** Looking up the holders visits every member, so it waits until one that is known to be a holder has changed. */
+    private boolean isHolderUnchanged() {
+        String id = progress().holderId();
+        Optional<CurrentAssignment> current = draft.findMember(id).map(GroupMember::current);
+        return current.isPresent()
+                && current.equals(draft.before().typed().find(id).map(GroupMember::current));
+    }
+
+    private void checkRevocation(Seek seek) {
+        List<GroupMember> holders = holders(seek);
+        if (holders.isEmpty()) {
+            store(seek.reading());
+        } else {
+            remember(SeekProgress.waitingFor(holders.get(0).id()));
+        }
+    }
+
+    private void sendIfExclusive(Seek seek) {
+        claims.awaitExclusive(draft, seek.partitions())
+                .ifPresent(identity -> send(seek.stage() == Stage.READING ? read(seek) : commit(seek, identity)));
+    }
+
+    private static ClaimOperation read(Seek seek) {
+        return new ClaimOperation.ReadOffsets(
+                seek.request().id(),
+                PartitionScope.of(seek.partitions()),
+                seek.request().position().timestampMillis(),
+                true);
+    }
+
+    /** Streams keeps a task's stream time in the metadata, which is state like its stores. A consumer's describes the old offset. */
+    private ClaimOperation commit(Seek seek, ClaimIdentity identity) {
+        claims.admitOwnCommit(draft, seek.partitions());
+        return new ClaimOperation.SetOffsets(
+                identity, seek.moves(), draft.group().is(GroupType.STREAMS));
+    }
+
+    private void send(ClaimOperation operation) {
+        remember(progress().started(operation));
+        draft.effect(new Effect.ClaimUpstream(draft.group().id(), operation));
+    }
+
+    private void end(Seek seek, Stage end, String reason) {
+        Seek ended = seek.ended(end, draft.clock().wallMillis(), reason);
+        store(ended);
+        logic.steering().release(draft, seek.holdId());
+        draft.history(Reason.SEEK_ENDED, "", SeekMessages.ofEnd(ended));
+    }
+
+    /** Enters a stage. The request and the timer of the last one no longer count. */
+    private void store(Seek seek) {
+        draft.emit(new CommonRecord.SeekSet(seek));
+        remember(SeekProgress.IDLE);
+        draft.cancel(TIMER);
+    }
+
+    private void armForce(Seek seek) {
+        if (seek.stage() == Stage.REVOKING && seek.request().force()) {
+            int intervalMillis = draft.config(
+                    draft.group().is(GroupType.STREAMS)
+                            ? GroupConfigs.STREAMS_HEARTBEAT_INTERVAL
+                            : GroupConfigs.CONSUMER_HEARTBEAT_INTERVAL);
+            draft.arm(TIMER, (long) HEARTBEATS_BEFORE_FORCE * intervalMillis, 0);
+        }
+    }
+
+    private List<GroupMember> holders(Seek seek) {
+        return logic.steering().holders(draft.group(), seek.partitions()::contains);
+    }
+
+    private Optional<Seek> latest() {
+        return draft.group().seek();
+    }
+
+    private SeekProgress progress() {
+        return draft.memory().seek();
+    }
+
+    private void remember(SeekProgress next) {
+        draft.remember(draft.memory().withSeek(next));
+    }
+}

@@ -1,0 +1,12 @@
+package io.muster.core.value;
+
+/**
+ * What the brokers said of one partition, for a seek.
+ *
+ * @param committed the group's offset; {@link #NONE} if it has none
+ * @param end the high watermark
+ * @param atTime the first offset at or after the time that was asked for; {@link #NONE} if there is none
+ */
+public record PartitionOffsets(String topic, int partition, long committed, long earliest, long end, long atTime) {
+    public static final long NONE = -1;
+}

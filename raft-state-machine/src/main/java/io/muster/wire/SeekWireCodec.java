@@ -1,0 +1,105 @@
+package io.muster.wire;
+
+import io.muster.codec.SeekCodec;
+import io.muster.codec.UnknownRecordException;
+import io.muster.codec.ValueCodec;
+import io.muster.codec.proto.Values;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.GroupCommand.ControlSeek;
+import io.muster.core.value.PartitionOffsets;
+import io.muster.rpc.proto.Wire;
+
+/** Translates a seek's commands, and what it asks of the brokers. */
+final class SeekWireCodec {
+    private SeekWireCodec() {}
+
+    static GroupCommand decode(String groupId, Values.SeekRequest message) {
+        try {
+            return new GroupCommand.StartSeek(groupId, SeekCodec.decode(message));
+        } catch (UnknownRecordException e) {
+            throw new InvalidFrameException("unknown position of a seek");
+        }
+    }
+
+    static Wire.ControlSeek encode(ControlSeek command) {
+        return Wire.ControlSeek.newBuilder()
+                .setSeekId(command.seekId())
+                .setCancels(command.action() == ControlSeek.Action.CANCEL)
+                .setSetBy(command.setBy())
+                .build();
+    }
+
+    static GroupCommand decode(String groupId, Wire.ControlSeek message) {
+        ControlSeek.Action action = message.getCancels() ? ControlSeek.Action.CANCEL : ControlSeek.Action.FORCE;
+        return new ControlSeek(groupId, message.getSeekId(), action, message.getSetBy());
+    }
+
+    static Wire.ReadOffsets encode(ClaimOperation.ReadOffsets read) {
+        return Wire.ReadOffsets.newBuilder()
+                .setSeekId(read.seekId())
+                .setScope(ValueCodec.encode(read.scope()))
+                .setTimestampMillis(read.timestampMillis())
+                .setRequireStable(read.requireStable())
+                .build();
+    }
+
+    static ClaimOperation decode(Wire.ReadOffsets message) {
+        return new ClaimOperation.ReadOffsets(
+                message.getSeekId(),
+                ValueCodec.decode(message.getScope()),
+                message.getTimestampMillis(),
+                message.getRequireStable());
+    }
+
+    static Wire.SetOffsets encode(ClaimOperation.SetOffsets set) {
+        return Wire.SetOffsets.newBuilder()
+                .setIdentity(ValueCodec.encode(set.identity()))
+                .addAllMoves(SeekCodec.encodeMoves(set.moves()))
+                .setKeepsMetadata(set.keepsMetadata())
+                .build();
+    }
+
+    static ClaimOperation decode(Wire.SetOffsets message) {
+        return new ClaimOperation.SetOffsets(
+                ValueCodec.decode(message.getIdentity()),
+                SeekCodec.decodeMoves(message.getMovesList()),
+                message.getKeepsMetadata());
+    }
+
+    static void encode(ClaimOutcome.OfSeek outcome, Wire.ClaimOutcome.Builder message) {
+        if (outcome instanceof ClaimOutcome.OffsetsRead read) {
+            message.setOffsetsRead(encode(read));
+        } else if (outcome instanceof ClaimOutcome.OffsetsRefused refused) {
+            message.setOffsetsRefused(refused.detail());
+        } else {
+            message.setOffsetsSet(Wire.Nothing.getDefaultInstance());
+        }
+    }
+
+    private static Wire.OffsetsRead encode(ClaimOutcome.OffsetsRead read) {
+        Wire.OffsetsRead.Builder message = Wire.OffsetsRead.newBuilder();
+        read.partitions()
+                .forEach(each -> message.addPartitionsBuilder()
+                        .setTopic(each.topic())
+                        .setPartition(each.partition())
+                        .setCommitted(each.committed())
+                        .setEarliest(each.earliest())
+                        .setEnd(each.end())
+                        .setAtTime(each.atTime()));
+        return message.build();
+    }
+
+    static ClaimOutcome decode(Wire.OffsetsRead message) {
+        return new ClaimOutcome.OffsetsRead(message.getPartitionsList().stream()
+                .map(each -> new PartitionOffsets(
+                        each.getTopic(),
+                        each.getPartition(),
+                        each.getCommitted(),
+                        each.getEarliest(),
+                        each.getEnd(),
+                        each.getAtTime()))
+                .toList());
+    }
+}

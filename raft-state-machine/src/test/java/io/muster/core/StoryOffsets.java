@@ -1,0 +1,28 @@
+package io.muster.core;
+
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.value.PartitionOffsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** What the brokers tell a seek in a story. Every partition has the offsets 5 to 100, and the group is at 10 unless the topic is "fresh". */
+final class StoryOffsets {
+    private final Map<String, Long> committed = new HashMap<>();
+
+    ClaimOutcome read(ClaimOperation.ReadOffsets read) {
+        List<PartitionOffsets> all = new ArrayList<>();
+        read.scope().partitions().forEach((topic, number) -> {
+            long offset = committed.getOrDefault(topic + number, topic.equals("fresh") ? PartitionOffsets.NONE : 10);
+            all.add(new PartitionOffsets(topic, number, offset, 5, 100, PartitionOffsets.NONE));
+        });
+        return new ClaimOutcome.OffsetsRead(all);
+    }
+
+    ClaimOutcome set(ClaimOperation.SetOffsets set) {
+        set.moves().forEach(move -> committed.put(move.topic() + move.partition(), move.to()));
+        return new ClaimOutcome.OffsetsSet();
+    }
+}
