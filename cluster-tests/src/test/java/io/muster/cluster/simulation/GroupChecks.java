@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** What must hold of each group as its entries are applied, and of what members are told of it. */
@@ -44,6 +45,7 @@ final class GroupChecks {
     /** By group and member id: when it was removed, virtual milliseconds. */
     private final Map<List<String>, List<Long>> removals = new HashMap<>();
 
+    private final List<BiConsumer<GroupBatch, Group>> observers = new ArrayList<>();
     private final VirtualTime time;
     private final SimulatedTopics topics;
     private final ClaimChecks claims;
@@ -57,6 +59,11 @@ final class GroupChecks {
         this.time = time;
         this.topics = topics;
         this.claims = claims;
+    }
+
+    /** Adds an observer of each batch that is applied for the first time, and of the group after it. */
+    void observe(BiConsumer<GroupBatch, Group> observer) {
+        observers.add(observer);
     }
 
     int deletions() {
@@ -121,6 +128,7 @@ final class GroupChecks {
         }
         oneOwnerEach(group.id(), holders);
         RollChecks.noneIsShared(runners(group));
+        observers.forEach(observer -> observer.accept(batch, group));
     }
 
     /** The members that run one of several releases, with their tasks pending revocation. */

@@ -10,7 +10,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
  * What must hold of the offsets that the broker stores: they never go back, but for a member that commits again what it has fetched
@@ -20,6 +22,9 @@ import java.util.Set;
 final class OffsetChecks implements OffsetsModel.Listener {
     /** Writes while the group is not Muster's, and may commit what it likes. */
     static final String OTHERS = "others";
+
+    /** Writes what an operator has asked for, which may go back. */
+    static final String SEEK = "seek";
 
     /**
      * @param order rises with each offset that any client commits
@@ -40,6 +45,9 @@ final class OffsetChecks implements OffsetsModel.Listener {
     private final Set<String> delayed = new HashSet<>();
 
     private final Set<String> committingProducers = new HashSet<>();
+    private BiConsumer<Committed, OptionalLong> seeks = (offset, replaced) -> {
+        throw new AssertionError("nobody has asked for " + offset);
+    };
     private boolean delayedBehindGateway;
     private int commitsStored;
     private int transactions;
@@ -69,6 +77,11 @@ final class OffsetChecks implements OffsetsModel.Listener {
     /** The order of the offset with this metadata; 0 if there is no offset. */
     static int orderOf(String label) {
         return label.isEmpty() ? 0 : Integer.parseInt(label);
+    }
+
+    /** Sets who checks each offset of a seek. It also gets the offset that is replaced, if that is a member's. */
+    void observeSeeks(BiConsumer<Committed, OptionalLong> observer) {
+        seeks = observer;
     }
 
     void othersCame() {
@@ -134,6 +147,12 @@ final class OffsetChecks implements OffsetsModel.Listener {
         commitsStored++;
         Committed before = stored.put(List.of(offset.groupId(), offset.partition()), offset);
         Origin origin = originOf(offset);
+        if (origin.writer().equals(SEEK)) {
+            boolean isOfMember = before != null
+                    && !Set.of(OTHERS, SEEK).contains(originOf(before).writer());
+            seeks.accept(offset, isOfMember ? OptionalLong.of(before.offset()) : OptionalLong.empty());
+            return;
+        }
         if (before == null
                 || origin.writer().equals(OTHERS)
                 || isOfADeletedGroup(offset)

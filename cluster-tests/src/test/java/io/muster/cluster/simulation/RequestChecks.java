@@ -70,7 +70,12 @@ final class RequestChecks {
         if (!(response instanceof Refused refusal) || refusal.error() != GroupError.INVALID_REQUEST) {
             return;
         }
-        if (command instanceof GroupCommand.Freeze && refusal.message().contains("has no members")) {
+        if (command instanceof GroupCommand.Freeze && refusal.message().matches(".*has (no|drained) members.*")) {
+            return;
+        }
+        if ((command instanceof GroupCommand.Drain && refusal.message().contains("is frozen"))
+                || (command instanceof GroupCommand.ControlSeek
+                        && refusal.message().contains("latest seek"))) {
             return;
         }
         if (command instanceof StreamsCommand.RollBackTopology || command instanceof StreamsCommand.ApproveTopology) {

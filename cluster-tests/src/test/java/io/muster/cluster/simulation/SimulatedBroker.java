@@ -24,6 +24,8 @@ final class SimulatedBroker {
     /** A request that takes longer from the gateway into the broker is late by no fault of the gateway. */
     private static final long ON_TIME_MILLIS = 100;
 
+    private static final Node ADDRESS = new Node(0, "broker", 9092);
+
     private final VirtualTime time;
     private final Checks checks;
     private final CommitPrompts prompts;
@@ -39,7 +41,7 @@ final class SimulatedBroker {
         long initialDelayMillis = time.pick(2) == 0 ? 3_000 : 0;
         this.model = new BrokerModel(
                 new VirtualTimers(time, Runnable::run),
-                new BrokerModel.Settings(new Node(0, "broker", 9092), initialDelayMillis, fences),
+                new BrokerModel.Settings(ADDRESS, initialDelayMillis, fences),
                 checks.offsets());
         time.after(3_000 + time.pick(10_000), this::disturb);
     }
@@ -52,11 +54,13 @@ final class SimulatedBroker {
     void handle(ApiMessage request, short version, long writtenAtMillis, Runnable drop, Consumer<ApiMessage> respond) {
         if (time.isCalm() || time.now() >= awayUntil) {
             observe(request, time.now() - writtenAtMillis > ON_TIME_MILLIS);
-            model.handle(request, version, response -> {
+            Consumer<ApiMessage> observed = response -> {
                 time.trace("the broker answers %s with %s", request, response);
                 observe(response);
                 respond.accept(response);
-            });
+            };
+            PartitionLogs.answer(request, ADDRESS)
+                    .ifPresentOrElse(observed, () -> model.handle(request, version, observed));
         } else if (time.chance(33)) {
             drop.run();
         } else if (time.chance(50) || isOfTransactionCoordinator(request)) {

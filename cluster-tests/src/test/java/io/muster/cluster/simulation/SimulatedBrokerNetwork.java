@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.MessageUtil;
@@ -65,6 +66,17 @@ final class SimulatedBrokerNetwork implements BrokerNetwork {
         return connected;
     }
 
+    /** Muster itself commits only for a seek. */
+    private ApiMessage labelled(ApiMessage request) {
+        if (request instanceof OffsetCommitRequestData commit) {
+            commit.topics().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .forEach(each -> each.setCommittedMetadata(
+                            cluster.checks().offsets().label(OffsetChecks.SEEK, 0, time.now())));
+        }
+        return request;
+    }
+
     private final class OwnConnection implements BrokerConnection {
         private final BrokerSocket socket = new BrokerSocket(cluster, process);
 
@@ -74,7 +86,7 @@ final class SimulatedBrokerNetwork implements BrokerNetwork {
             short version = (short) Math.min(builder.latestAllowedVersion(), BrokerModel.maxVersion(api));
             socket.stall(time.chance(2) ? time.pick(MAX_STALL_MILLIS) : stalledUntil - time.now());
             CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
-            socket.send(builder.build(version).data(), version, answer);
+            socket.send(labelled(builder.build(version).data()), version, answer);
             Future<?> timeout = timers.after(time.chance(2) ? 1 : timeoutMillis, socket::close);
             CompletableFuture<AbstractResponse> result = new CompletableFuture<>();
             var unused = answer.whenComplete((response, failure) -> execute(() -> {

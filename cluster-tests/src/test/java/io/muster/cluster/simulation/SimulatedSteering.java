@@ -1,0 +1,134 @@
+package io.muster.cluster.simulation;
+
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.GroupCommand.ControlSeek;
+import io.muster.core.state.Group;
+import io.muster.core.value.ConstraintRequest;
+import io.muster.core.value.MemberSelector;
+import io.muster.core.value.PartitionScope;
+import io.muster.core.value.Seek;
+import io.muster.core.value.SeekPosition;
+import io.muster.core.value.SeekRequest;
+import io.muster.runtime.log.GroupBatch;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** An operator who pauses, drains and seeks in one group at random. The leader often dies in the middle of a seek. */
+final class SimulatedSteering {
+    private static final String NAME = "ops";
+
+    private final SimulatedCluster cluster;
+    private final VirtualTime time;
+    private final SteeringChecks checks;
+    private final String groupId;
+    private final List<String> topics;
+    private final List<String> members;
+    private int seeks;
+
+    SimulatedSteering(
+            SimulatedCluster cluster,
+            SteeringChecks checks,
+            String groupId,
+            List<String> topics,
+            List<String> members) {
+        this.cluster = cluster;
+        this.time = cluster.time();
+        this.checks = checks;
+        this.groupId = groupId;
+        this.topics = topics;
+        this.members = members;
+        cluster.checks().groups().observe(this::maybeKillLeader);
+        time.after(4_000 + time.pick(5_000), this::act);
+    }
+
+    /** Ends all pauses and drains. */
+    void letGo() {
+        cluster.leader().map(ShardProcess::node).ifPresent(leader -> {
+            leader.submit(new GroupCommand.Resume(groupId, PartitionScope.ALL, NAME));
+            leader.submit(new GroupCommand.Undrain(groupId, new MemberSelector("", ""), NAME));
+        });
+    }
+
+    private void act() {
+        if (time.isCalm()) {
+            return;
+        }
+        GroupCommand command = someCommand();
+        time.trace("the operator asks for %s", command);
+        cluster.submit(command);
+        if (command instanceof GroupCommand.StartSeek && time.chance(20)) {
+            time.after(time.pick(1_000), () -> cluster.submit(command));
+        }
+        time.after(500 + time.pick(7_000), this::act);
+    }
+
+    private GroupCommand someCommand() {
+        ConstraintRequest terms = new ConstraintRequest(NAME, time.chance(70) ? 1 + time.pick(15_000) : 0, "");
+        MemberSelector member = new MemberSelector(members.get(time.pick(members.size())), "");
+        return switch (time.pick(12)) {
+            case 0 -> new GroupCommand.Pause(groupId, someScope(), terms);
+            case 1 -> new GroupCommand.Resume(groupId, someScope(), NAME);
+            case 2 -> new GroupCommand.Drain(groupId, member, terms);
+            case 3 -> new GroupCommand.Undrain(groupId, member, NAME);
+            case 4 -> new ControlSeek(groupId, seekId(), ControlSeek.Action.CANCEL, NAME);
+            case 5 -> new ControlSeek(groupId, seekId(), ControlSeek.Action.FORCE, NAME);
+            default -> someSeek();
+        };
+    }
+
+    private GroupCommand someSeek() {
+        seeks++;
+        SeekPosition position = switch (time.pick(8)) {
+            case 0 -> new SeekPosition(SeekPosition.Kind.EARLIEST, 0);
+            case 1 -> new SeekPosition(SeekPosition.Kind.LATEST, 0);
+            case 2 -> new SeekPosition(SeekPosition.Kind.OFFSET, time.pick(500));
+            case 3 -> new SeekPosition(SeekPosition.Kind.TIME, time.pick(500));
+            default -> new SeekPosition(SeekPosition.Kind.SHIFT, time.pick(41) - 20L);
+        };
+        return new GroupCommand.StartSeek(
+                groupId, new SeekRequest(groupId + "-" + seeks, somePartitions(), position, time.chance(30), NAME, ""));
+    }
+
+    private String seekId() {
+        return cluster.leader()
+                .flatMap(leader -> leader.group(groupId).seek())
+                .map(seek -> seek.request().id())
+                .orElse("none");
+    }
+
+    private PartitionScope someScope() {
+        return switch (time.pick(4)) {
+            case 0 -> PartitionScope.ALL;
+            case 1 -> new PartitionScope(false, new TreeSet<>(Set.of(someTopic())), Partitions.none());
+            default -> PartitionScope.of(somePartitions());
+        };
+    }
+
+    private Partitions<String> somePartitions() {
+        return Partitions.of(someTopic(), time.pick(3), time.pick(3));
+    }
+
+    private String someTopic() {
+        return topics.get(time.pick(topics.size()));
+    }
+
+    private void maybeKillLeader(GroupBatch batch, Group group) {
+        boolean entersStage = batch.records().stream().anyMatch(CommonRecord.SeekSet.class::isInstance);
+        if (group.id().equals(groupId) && entersStage && group.isSeeking() && time.chance(6)) {
+            time.after(time.pick(40), () -> cluster.leader().ifPresent(this::kill));
+        }
+    }
+
+    private void kill(ShardProcess leader) {
+        if (leader.group(groupId)
+                .seek()
+                .filter(seek -> seek.stage() == Seek.Stage.COMMITTING)
+                .isPresent()) {
+            checks.count(SteeringChecks.Reached.LEADERS_KILLED_WHILE_A_SEEK_COMMITS);
+        }
+        cluster.crash(leader.node());
+    }
+}
