@@ -1,11 +1,12 @@
 # Usage: librdkafka.py consume|transact TOPIC SETTING=VALUE...
 #        librdkafka.py copy FROM,TO SETTING=VALUE...
+#        librdkafka.py stop-at-poison TOPIC,... SETTING=VALUE...
 # Prints one event per line, as Librdkafka.Event names them. Ends when its input does.
 import os
 import sys
 import threading
 import time
-from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
+from confluent_kafka import Consumer, KafkaError, KafkaException, Producer, TopicPartition
 
 PERIOD = 0.1
 CALL_TIMEOUT = 120
@@ -37,6 +38,47 @@ def consume(topic, settings):
             report_error(record.error())
         elif record is not None:
             report("READ", record.partition())
+
+
+def stop_at_poison(topics, settings):
+    stopped = set()
+
+    # One at a time: librdkafka repeats an automatic commit that has failed, even after a later one.
+    def commit():
+        try:
+            consumer.commit(asynchronous=False)
+        except KafkaException as e:
+            if e.args[0].code() != KafkaError._NO_OFFSET:
+                report_error(e.args[0])
+
+    def give_up(event, partitions):
+        for each in partitions:
+            stopped.discard((each.topic, each.partition))
+            report(event, each.topic, each.partition)
+
+    def on_revoke(_, partitions):
+        commit()
+        give_up("REVOKED", partitions)
+
+    consumer = Consumer({"group.protocol": "consumer", "auto.offset.reset": "earliest", "enable.auto.commit": False,
+                         "enable.auto.offset.store": False} | settings)
+    consumer.subscribe(topics.split(","), on_revoke=on_revoke, on_lost=lambda _, partitions: give_up("LOST", partitions))
+    commit_due = 0
+    while True:
+        if time.monotonic() > commit_due:
+            commit()
+            commit_due = time.monotonic() + 2 * PERIOD
+        record = consumer.poll(PERIOD)
+        if record is not None and record.error():
+            report_error(record.error())
+        elif record is None or (record.topic(), record.partition()) in stopped:
+            continue
+        elif record.value() == b"poison":
+            stopped.add((record.topic(), record.partition()))
+            report("ERROR", "POISON")
+        else:
+            report("READ", record.topic(), record.partition(), record.offset())
+            consumer.store_offsets(record)
 
 
 def retrying(call):
@@ -95,7 +137,7 @@ def end_with_input():
 role, topic, *pairs = sys.argv[1:]
 threading.Thread(target=end_with_input, daemon=True).start()
 try:
-    {"consume": consume, "transact": transact, "copy": copy}[role](topic, dict(pair.split("=", 1) for pair in pairs))
+    {"consume": consume, "transact": transact, "copy": copy, "stop-at-poison": stop_at_poison}[role](topic, dict(pair.split("=", 1) for pair in pairs))
 except KafkaException as e:
     report("FATAL", e.args[0].name(), e.args[0].str())
     os._exit(1)

@@ -91,6 +91,20 @@ public final class Librdkafka implements AutoCloseable {
                 settings);
     }
 
+    /**
+     * Processes nothing of a partition from a record with the value {@code poison} on, and reports that as an error. Its events name the topic
+     * before the partition, and a read has the offset last. The group has the consumer protocol.
+     */
+    public static Librdkafka stoppingAtPoison(String bootstrap, String group, List<String> topics) {
+        return new Librdkafka(
+                group,
+                List.of(
+                        "stop-at-poison",
+                        String.join(",", topics),
+                        "bootstrap.servers=" + bootstrap,
+                        "group.id=" + group));
+    }
+
     /** Commits up to ten transactions a second, each with a record for every partition. Retries and aborts as librdkafka's errors demand. */
     public static Librdkafka transactionalProducer(
             String bootstrap, String transactionalId, String topic, String... settings) {
