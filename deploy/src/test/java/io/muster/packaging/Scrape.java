@@ -23,7 +23,7 @@ public record Scrape(String text) {
     private static final Pattern SELECTOR = Pattern.compile("\\b([a-z][\\w:]*+)(?!\\s*\\()(\\{[^}]*}|)");
 
     private static final Pattern MATCHER = Pattern.compile("(\\w+)(?:=~?|![=~])\"([^\"]*)\"");
-    private static final String GROUPING = "\\b(?:by|on) \\(([^)]*)\\)";
+    private static final String GROUPING = "\\b(?:by|on|without) \\(([^)]*)\\)";
     private static final Set<String> OF_PROMETHEUS =
             Set.of("up", "job", "instance", "namespace", "sum", "max", "min", "count", "and", "or", "unless", "offset");
     /** A scrape shows only some values of these labels, or too many for a table. */
