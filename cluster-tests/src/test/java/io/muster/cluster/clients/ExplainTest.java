@@ -19,10 +19,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InconsistentGroupProtocolException;
 import org.apache.kafka.common.errors.OffsetMetadataTooLarge;
+import org.apache.kafka.common.errors.UnsupportedAssignorException;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
@@ -63,6 +67,8 @@ class ExplainTest {
                 awaitOutput(
                         muster.follower(), "groups what-if copier --add 1", "With sticky, 6 of 12 tasks would move");
             }
+            fencedTransaction_isTheCauseOfFlapping(muster);
+            refusal_thatStopsTheClient_isAProblem(muster);
             brokersRefusal_ofAClassicGroup_isFound(muster);
             freezeAndRefusals_outliveTheLeader(muster);
         }
@@ -80,6 +86,48 @@ class ExplainTest {
                     slow.poll(POLL) != null && run(asked, "groups explain slow").contains("left and came back"));
             awaitOutput(asked, "groups explain slow -o json", "FLAPPING", "max.poll.interval.ms", "durationMillis");
         }
+    }
+
+    /** Does what a stream thread does when its transaction is fenced. */
+    private void fencedTransaction_isTheCauseOfFlapping(MusterCluster muster) {
+        MusterNode asked = muster.follower();
+        try (KafkaConsumer<String, String> reader = consumer(muster, "fenced", Map.of("client.id", "billing"));
+                KafkaProducer<String, String> zombie = transactionalProducer(muster)) {
+            await().until(() -> reader.poll(POLL) != null && reader.assignment().size() == 6);
+            Map<TopicPartition, OffsetAndMetadata> offsets =
+                    Map.of(new TopicPartition(TOPIC, 0), new OffsetAndMetadata(0));
+            zombie.beginTransaction();
+            zombie.sendOffsetsToTransaction(offsets, reader.groupMetadata());
+            transactionalProducer(muster).close();
+            assertThatThrownBy(() -> zombie.sendOffsetsToTransaction(offsets, reader.groupMetadata()))
+                    .isInstanceOf(KafkaException.class);
+            reader.unsubscribe();
+            reader.subscribe(List.of(TOPIC));
+            await().until(() -> reader.poll(POLL) != null && reader.assignment().size() == 6);
+
+            awaitOutput(asked, "groups explain fenced", "Member billing (", "had fenced its transaction");
+            assertThat(run(asked, "groups explain fenced")).doesNotContain("max.poll.interval.ms");
+            awaitOutput(asked, "groups describe fenced", TOPIC + "[0-5]");
+            awaitOutput(asked, "members remove fenced billing", "Member billing is removed");
+        }
+    }
+
+    private void refusal_thatStopsTheClient_isAProblem(MusterCluster muster) {
+        try (KafkaConsumer<String, String> refused =
+                consumer(muster, "refused", Map.of("group.remote.assignor", "missing"))) {
+            assertThatThrownBy(() -> refused.poll(Duration.ofMinutes(1)))
+                    .isInstanceOf(UnsupportedAssignorException.class);
+        }
+        awaitOutput(muster.follower(), "groups explain refused", "problem Client", "A client stops on this error");
+    }
+
+    private static KafkaProducer<String, String> transactionalProducer(MusterCluster muster) {
+        KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", muster.bootstrap(), "transactional.id", "explained"),
+                new StringSerializer(),
+                new StringSerializer());
+        producer.initTransactions();
+        return producer;
     }
 
     private void brokersRefusal_ofAClassicGroup_isFound(MusterCluster muster) {
