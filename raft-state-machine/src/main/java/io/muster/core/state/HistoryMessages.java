@@ -63,7 +63,7 @@ public final class HistoryMessages {
                 changes.add(name + change(old, now));
             }
         }
-        return String.join(", ", changes);
+        return abbreviated(changes);
     }
 
     private static String change(@Nullable TopicInfo old, @Nullable TopicInfo now) {
