@@ -35,7 +35,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
     private static final Logger LOG = LoggerFactory.getLogger(BenchmarkCommand.class);
     private static final Path TABLES = Path.of("target", "benchmark", "tables.md");
 
-    @Option(names = "--short", description = "Fewer and shorter rounds: under ten minutes on two cores.")
+    @Option(names = "--short", description = "Fewer and shorter rounds.")
     boolean brief;
 
     @Option(names = "--smoke", description = "Tiny sizes, only to see that the scenarios work.")

@@ -74,7 +74,7 @@ public final class AdminService implements BindableService, AutoCloseable {
                 topologies,
                 new LagCalls(environment.offsets(), lagHistory, threads),
                 new ClassicGroups(environment.sampler().classicGroups(), gateways.upstreamClaims(), threads));
-        this.samples = new SampledGroups(shards);
+        this.samples = new SampledGroups(shards, node::leader);
         startSampler(environment.sampler(), gateways, lagHistory);
         Scheduler watchThread = new Scheduler("admin-watch");
         pools.add(watchThread);

@@ -46,7 +46,7 @@ record DoctorCalls(
                         .setKind(kind)
                         .setExpiresAtMillis(expiry.toEpochMilli())));
         if (environment.sampler().config().enabled()) {
-            facts.setGroups(HealthTotals.of(sampledGroups.all()));
+            facts.setGroups(sampledGroups.counts());
         }
         return facts.build();
     }

@@ -77,7 +77,7 @@ record ListGroupsCalls(int shards, LocalNode node, LeaderCalls leaders, SampledG
         ListGroupsResponse.Builder part =
                 ListGroupsResponse.newBuilder().addAllGroups(next(byId.values().stream(), request));
         if (needsHealth(request)) {
-            part.setCounts(HealthTotals.of(sampled).toBuilder().clearWorst());
+            part.setCounts(HealthTotals.of(sampled).toBuilder().clearWorst().setUnsampled(samples.unsampled(shard)));
         }
         return part.build();
     }

@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -68,11 +69,24 @@ public final class GroupLoad implements AutoCloseable {
     public Duration start() {
         long start = System.nanoTime();
         List<LoadMember> members = members();
+        startTimers(members);
+        await("an answer to each member", () -> members.stream().allMatch(member -> member.wasAnsweredAfter(start)));
+        return awaitStable(start);
+    }
+
+    /** The members of paused groups send their heartbeats for this long. Returns the latencies in nanoseconds. */
+    public Histogram heartbeatFor(Duration duration) {
+        timers.latencyNanos().reset();
+        startTimers(members());
+        loop.runFor(duration);
+        pause();
+        return timers.latencyNanos().copy();
+    }
+
+    private void startTimers(List<LoadMember> members) {
         for (int i = 0; i < members.size(); i++) {
             timers.start(members.get(i), interval.multipliedBy(i).dividedBy(members.size()));
         }
-        await("an answer to each member", () -> members.stream().allMatch(member -> member.wasAnsweredAfter(start)));
-        return awaitStable(start);
     }
 
     /** Stops the heartbeats, and waits for the last answers. */
@@ -145,6 +159,11 @@ public final class GroupLoad implements AutoCloseable {
             throw new IllegalStateException(
                     "timed out waiting for " + what + "; failed heartbeats: " + timers.errors());
         }
+    }
+
+    /** Closes the connections without leaving, for servers that end too. */
+    public void abandon() {
+        loop.close();
     }
 
     /** All members leave, so that no session expires during a later measurement. */

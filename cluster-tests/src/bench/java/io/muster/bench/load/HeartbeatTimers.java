@@ -6,10 +6,13 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.HdrHistogram.Histogram;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Lets members send heartbeats as clients do: at an interval, at once to acknowledge an assignment, and after a backoff on an error. */
 final class HeartbeatTimers {
+    private static final int SIGNIFICANT_DIGITS = 3;
+
     private final EventLoop loop;
     private final Duration interval;
 
@@ -18,6 +21,9 @@ final class HeartbeatTimers {
 
     private final Set<LoadMember> inFlight = new HashSet<>();
     private final Map<Errors, Integer> errors = new TreeMap<>();
+
+    /** Of the answers since it was last reset. */
+    private final Histogram latencyNanos = new Histogram(SIGNIFICANT_DIGITS);
 
     HeartbeatTimers(EventLoop loop, Duration interval) {
         this.loop = loop;
@@ -44,12 +50,18 @@ final class HeartbeatTimers {
         return errors;
     }
 
+    Histogram latencyNanos() {
+        return latencyNanos;
+    }
+
     private void heartbeat(LoadMember member, Object token) {
         if (!token.equals(running.get(member))) {
             return;
         }
         inFlight.add(member);
+        long sent = System.nanoTime();
         member.heartbeat(error -> {
+            latencyNanos.recordValue(System.nanoTime() - sent);
             inFlight.remove(member);
             if (error != Errors.NONE) {
                 errors.merge(error, 1, Integer::sum);

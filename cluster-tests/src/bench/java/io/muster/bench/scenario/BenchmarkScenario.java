@@ -5,7 +5,7 @@ import java.util.List;
 
 /** One table of docs/performance.md. */
 public interface BenchmarkScenario {
-    /** In the order in which they run. The fail-over is last, because it leaves servers dead. */
+    /** In the order in which they run. The fail-over leaves servers dead, so only a scenario with its own follows it. */
     static List<BenchmarkScenario> all() {
         return List.of(
                 new HeartbeatsScenario(),
@@ -14,7 +14,8 @@ public interface BenchmarkScenario {
                 new RebalancesScenario(),
                 new FirstCommitScenario(),
                 new NewGroupsScenario(),
-                new FailoverScenario());
+                new FailoverScenario(),
+                new SamplingScenario());
     }
 
     /** What {@code --only} takes. */

@@ -26,4 +26,9 @@ public record Effort(
 
     /** Shows that every scenario works. Its figures mean nothing. */
     public static final Effort SMOKE = new Effort(1, 0, 1, Duration.ofMillis(200), 20, 20, false, false);
+
+    /** The groups whose lag is sampled. */
+    int sampledGroups() {
+        return 10 * largeGroup;
+    }
 }

@@ -22,6 +22,8 @@ import org.awaitility.core.ConditionFactory;
 
 /** A Kafka cluster under measurement, with the topics that scenarios make on it. */
 public final class MeasuredKafka implements AutoCloseable {
+    static final String INITIAL_DELAY = "group.initial.rebalance.delay.ms";
+
     private final String name;
     private final KafkaBrokers brokers;
     private final Admin admin;
@@ -31,7 +33,7 @@ public final class MeasuredKafka implements AutoCloseable {
         this.name = name;
         this.brokers = KafkaBrokers.start(setup
                 // Kafka's default, which the tests turn off.
-                .property("group.initial.rebalance.delay.ms", "3000")
+                .property(INITIAL_DELAY, setup.properties().getOrDefault(INITIAL_DELAY, "3000"))
                 // A deleted topic's files would otherwise go a minute later, during another measurement.
                 .property("log.segment.delete.delay.ms", "0"));
         this.admin = Admin.create(Map.of("bootstrap.servers", brokers.bootstrap()));

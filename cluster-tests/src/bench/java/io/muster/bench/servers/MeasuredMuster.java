@@ -59,7 +59,7 @@ public final class MeasuredMuster implements AutoCloseable {
                 cluster.nodes().stream().map(MeasuredMuster::process).toList());
     }
 
-    private static ProcessHandle process(MusterNode node) {
+    static ProcessHandle process(MusterNode node) {
         String config = node.configFile().toString();
         return ProcessHandle.current()
                 .children()

@@ -116,7 +116,8 @@ class UpgradeTest {
             assertThat(muster.nodes()).flatMap(UpgradeTest::levelsOf).containsOnly(FeatureLevel.SUPPORTED);
             await().atMost(LIMIT)
                     .untilAsserted(
-                            () -> assertThat(first.run("doctor").output()).doesNotContain(" note "));
+                            () -> assertThat(first.run("doctor --skip-groups").output())
+                                    .doesNotContain(" note "));
         }
     }
 
@@ -135,7 +136,7 @@ class UpgradeTest {
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofSeconds(1))
                     .untilAsserted(() -> {
-                        AdminRun doctor = node.run("doctor");
+                        AdminRun doctor = node.run("doctor --skip-groups");
                         assertThat(doctor.exit()).as(doctor.output()).isZero();
                         assertThat(shardsOf(node))
                                 .extracting(ShardState::getLeaderId)

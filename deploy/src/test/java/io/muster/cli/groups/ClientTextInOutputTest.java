@@ -21,10 +21,12 @@ class ClientTextInOutputTest {
 
     static Stream<Named<Output>> outputs() {
         AdminWire.GroupDetails group = filled(AdminWire.GroupDetails.getDefaultInstance());
+        AdminWire.GroupListing listing = filled(AdminWire.GroupListing.getDefaultInstance());
         return Stream.of(
                 Named.of("describe", new Output(GroupText.describe(group), GroupJson.describe(group))),
                 Named.of("history", new Output(GroupText.history(TEXT, group.getHistoryList()), TEXT)),
                 Named.of("explain", ExplainOutput.of(filled(AdminWire.GroupExplanation.getDefaultInstance()))),
+                Named.of("list", new Output(GroupTable.of(List.of(listing)), GroupJson.listing(listing))),
                 Named.of("lag", LagOutput.of(TEXT, filled(AdminWire.GroupLagResponse.getDefaultInstance()))),
                 Named.of("what-if", WhatIfOutput.of(filled(AdminWire.WhatIfResponse.getDefaultInstance()))),
                 Named.of("refusals", RefusalOutput.of(TEXT, List.of(filled(AdminWire.Refusal.getDefaultInstance())))),

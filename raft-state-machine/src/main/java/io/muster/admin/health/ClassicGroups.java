@@ -41,7 +41,7 @@ public record ClassicGroups(Optional<BrokerClassicGroups> brokers, UpstreamClaim
     }
 
     /**
-     * Empty unless a gateway has seen one of the members that the broker lists. Fails if the broker does not describe such a group.
+     * Empty unless a gateway has seen one of the members that the broker lists. Fails if the gateways or the broker cannot tell.
      *
      * @param absent the leader's snapshot of a group that Muster does not have
      */
@@ -54,13 +54,15 @@ public record ClassicGroups(Optional<BrokerClassicGroups> brokers, UpstreamClaim
         CompletableFuture<ClaimOutcome> answer = new CompletableFuture<>();
         gateways.start(groupId, QUESTION, answer::complete);
         return answer.thenCompose(outcome -> {
-            if (!(outcome instanceof ClaimOutcome.Observed seen)
-                    || seen.group().members().isEmpty()) {
-                return completedFuture(Optional.empty());
+            ObservedGroup seen = outcome instanceof ClaimOutcome.Observed answered ? answered.group() : ObservedGroup.UNKNOWN;
+            if (seen.members().isEmpty()) {
+                return seen.conclusive()
+                        ? completedFuture(Optional.empty())
+                        : CompletableFuture.failedFuture(new IllegalStateException("a gateway may have missed its members"));
             }
             return brokers.orElseThrow()
                     .describe(groupId)
-                    .thenApplyAsync(described -> details(absent, described, seen.group()), thread);
+                    .thenApplyAsync(described -> details(absent, described, seen), thread);
         });
     }
 

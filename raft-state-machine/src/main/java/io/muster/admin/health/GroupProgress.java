@@ -66,8 +66,8 @@ final class GroupProgress {
             progress.onSample(position, !lag.getMemberId().isEmpty(), nowMillis);
             if (lag.hasEndOffset()) {
                 progress.describe(lag, nowMillis);
-                lag.setStuck(commits && progress.isStalledFor(stuckAfterMillis, nowMillis));
-                if (progress.mayBeDrained() && progress.isStalledFor(stuckAfterMillis / 4, nowMillis)) {
+                lag.setStuck(commits && progress.isStalledFor(stuckAfterMillis));
+                if (progress.mayBeDrained() && progress.isStalledFor(stuckAfterMillis / 4)) {
                     mayBeDrained.add(position);
                 }
             }
@@ -79,6 +79,10 @@ final class GroupProgress {
     /** The partitions of the last reading that will be called stuck, though only transaction markers may wait in them. */
     synchronized List<Position> mayBeDrained() {
         return List.copyOf(mayBeDrained);
+    }
+
+    synchronized void onFailedSample() {
+        partitions.values().forEach(topic -> topic.values().forEach(PartitionProgress::onFailedSample));
     }
 
     synchronized void onChecked(Position position, boolean drained) {

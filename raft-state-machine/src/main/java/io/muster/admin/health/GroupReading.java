@@ -116,8 +116,6 @@ record GroupReading(GroupListing listing, long term, PartitionOwners owners, Gro
         }
         if (lag.hasLagMillis()) {
             health.setLagMillis(lag.getLagMillis()).setLagMillisIsLowerBound(lag.getLagMillisIsLowerBound());
-        } else if (health.hasLag() && lag.getTrouble().isEmpty()) {
-            health.setLagTrouble("the leader's heap has no room for its past, so stuck partitions go unnoticed");
         }
     }
 

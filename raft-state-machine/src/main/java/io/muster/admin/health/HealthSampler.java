@@ -1,5 +1,6 @@
 package io.muster.admin.health;
 
+import java.util.Comparator;
 import io.muster.cluster.ShardRouter;
 import io.muster.core.GroupSnapshot;
 import io.muster.rpc.proto.AdminWire.GroupListing;
@@ -51,6 +52,10 @@ public final class HealthSampler {
     private static final int GROUPS_PER_STEP = 25;
 
     private static final int MAX_CLASSIC_GROUPS = 10_000;
+
+    /** The brokers may have far more classic groups than use a gateway. Those not known to do so take turns. */
+    private static final int CANDIDATES_PER_ROUND = 500;
+
     private static final long SHARD_TIMEOUT_MILLIS = 2_000;
     private static final long BATCH_TIMEOUT_MILLIS = 60_000;
     private static final Logger LOG = LoggerFactory.getLogger(HealthSampler.class);
@@ -74,6 +79,7 @@ public final class HealthSampler {
     private int ticksInRound = BATCHES_PER_INTERVAL;
     private int inFlight;
     private boolean listingClassic;
+    private String lastCandidate = "";
 
     private record Step(int shard, List<String> groupIds) {}
 
@@ -113,8 +119,8 @@ public final class HealthSampler {
 
     /** Begins the next batch, if one is due. Waits for shards, but for no broker. */
     public void tick() {
-        ticksInRound++;
-        if (steps.isEmpty() && ticksInRound >= BATCHES_PER_INTERVAL) {
+        ticksInRound = Math.min(ticksInRound + 1, BATCHES_PER_INTERVAL);
+        if (steps.isEmpty() && ticksInRound == BATCHES_PER_INTERVAL) {
             beginRound();
         }
         if (steps.isEmpty() || inFlight == MAX_BATCHES_IN_FLIGHT) {
@@ -131,7 +137,10 @@ public final class HealthSampler {
 
     /** With the sampler off, this only forgets the past of what operators have asked for and is gone. */
     private void beginRound() {
-        ticksInRound = 0;
+        boolean leadsAny = IntStream.range(0, shards.count()).anyMatch(this::leads);
+        if (leadsAny) {
+            ticksInRound = 0;
+        }
         inRound = new HashSet<>();
         IntStream.range(0, shards.count())
                 .filter(this::leads)
@@ -142,7 +151,7 @@ public final class HealthSampler {
         history.retain(inRound);
         if (!config.enabled()) {
             steps.clear();
-        } else if (!listingClassic && IntStream.range(0, shards.count()).anyMatch(this::leads)) {
+        } else if (leadsAny && !listingClassic) {
             listClassic();
         }
     }
@@ -154,10 +163,23 @@ public final class HealthSampler {
                 (groupIds, failure) -> {
                     listingClassic = false;
                     if (failure == null && knownClassicIds().size() < MAX_CLASSIC_GROUPS) {
-                        enqueueByShard(groupIds);
+                        enqueueByShard(nextCandidates(groupIds));
                     }
                 },
                 thread);
+    }
+
+    private List<String> nextCandidates(List<String> live) {
+        ShardRouter router = new ShardRouter(shards.count());
+        String last = lastCandidate;
+        List<String> next = live.stream()
+                .filter(groupId -> !inRound.contains(groupId) && leads(router.shardOf(groupId)))
+                .sorted(Comparator.comparing((String groupId) -> groupId.compareTo(last) <= 0)
+                        .thenComparing(Comparator.naturalOrder()))
+                .limit(CANDIDATES_PER_ROUND)
+                .toList();
+        lastCandidate = next.isEmpty() ? last : next.get(next.size() - 1);
+        return next;
     }
 
     private List<String> knownClassicIds() {
@@ -234,7 +256,7 @@ public final class HealthSampler {
         }
     }
 
-    /** A group that its broker does not describe keeps its last sample, whose time shows its age. */
+    /** A group about which a gateway or its broker cannot tell keeps its last sample, whose time shows its age. */
     private CompletableFuture<Optional<GroupReading>> readClassic(GroupSnapshot absent, ShardLeadership leadership) {
         String groupId = absent.group().id();
         return classicGroups

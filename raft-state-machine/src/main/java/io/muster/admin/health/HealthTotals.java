@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 /** Counts groups by their health. */
 public final class HealthTotals {
     private static final int MAX_NAMED = 5;
+    private static final String NO_ROOM =
+            "the leader's heap has no room for its past, so stuck partitions go unnoticed";
 
     private HealthTotals() {}
 
@@ -23,8 +25,9 @@ public final class HealthTotals {
             counts.setProblems(counts.getProblems() + (severity == Severity.SEVERITY_PROBLEM ? 1 : 0))
                     .setWarnings(counts.getWarnings() + (severity == Severity.SEVERITY_WARNING ? 1 : 0))
                     .setClassic(counts.getClassic() + (group.getType() == GroupType.GROUP_TYPE_CLASSIC ? 1 : 0));
-            if (!health.getLagTrouble().isEmpty()) {
-                counts.setUnknownLag(counts.getUnknownLag() + 1).setLagTrouble(health.getLagTrouble());
+            String trouble = health.hasLag() && !health.hasLagMillis() ? NO_ROOM : health.getLagTrouble();
+            if (!trouble.isEmpty()) {
+                counts.setUnknownLag(counts.getUnknownLag() + 1).setLagTrouble(trouble);
             }
         }
         return counts.addAllWorst(worst(sampled.stream())).build();
@@ -37,6 +40,7 @@ public final class HealthTotals {
             sum.setSampled(sum.getSampled() + part.getSampled())
                     .setProblems(sum.getProblems() + part.getProblems())
                     .setWarnings(sum.getWarnings() + part.getWarnings())
+                    .setUnsampled(sum.getUnsampled() + part.getUnsampled())
                     .setClassic(sum.getClassic() + part.getClassic())
                     .setUnknownLag(sum.getUnknownLag() + part.getUnknownLag())
                     .setLagTrouble(part.getLagTrouble().isEmpty() ? sum.getLagTrouble() : part.getLagTrouble());

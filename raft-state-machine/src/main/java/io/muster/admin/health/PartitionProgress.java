@@ -25,7 +25,12 @@ final class PartitionProgress {
     private long checkedEnd = NONE;
 
     private long stalledSinceMillis = NONE;
-    private long heldSinceMillis = NONE;
+
+    /** The time of the last sample, if that had an end offset and a member held the partition. */
+    private long heldAtMillis = NONE;
+
+    /** How much of the stall lay between two such samples. A consumer that a record crashes again and again adds up. */
+    private long heldStalledMillis;
 
     /** @param held whether a member has the partition; which one does not matter, since a poison record stops them all */
     void onSample(Position position, boolean held, long nowMillis) {
@@ -36,12 +41,19 @@ final class PartitionProgress {
             checkedEnd = NONE;
             stalledSinceMillis = NONE;
         }
-        if (!held) {
-            heldSinceMillis = NONE;
-        } else if (heldSinceMillis == NONE) {
-            heldSinceMillis = nowMillis;
+        long heldBeforeMillis = heldAtMillis;
+        heldAtMillis = held && position.end().isPresent() ? nowMillis : NONE;
+        if (stalledSinceMillis == NONE) {
+            heldStalledMillis = 0;
+        } else if (heldBeforeMillis != NONE && heldAtMillis != NONE) {
+            heldStalledMillis += Math.max(0, nowMillis - heldBeforeMillis);
         }
         position.end().ifPresent(nowEnd -> onEnd(nowEnd, nowMillis));
+    }
+
+    /** While Muster cannot read the offsets, members probably cannot commit them. */
+    void onFailedSample() {
+        heldAtMillis = NONE;
     }
 
     private void onEnd(long nowEnd, long nowMillis) {
@@ -66,11 +78,9 @@ final class PartitionProgress {
         }
     }
 
-    /** Whether members have held it for this long, while records waited and nothing was committed. */
-    boolean isStalledFor(long millis, long nowMillis) {
-        return stalledSinceMillis != NONE
-                && heldSinceMillis != NONE
-                && nowMillis - Math.max(stalledSinceMillis, heldSinceMillis) >= millis;
+    /** Whether a member holds it, and members have done so for this long while records waited and nothing was committed. */
+    boolean isStalledFor(long millis) {
+        return stalledSinceMillis != NONE && heldAtMillis != NONE && heldStalledMillis >= millis;
     }
 
     /** Whether what waits is short, is not growing, and has not been looked at. */

@@ -65,7 +65,7 @@ record SampleBatch(
             GroupReading group, CompletableFuture<Reading> reading, List<RefusalTally> refused) {
         return reading.handleAsync(
                         (read, failure) ->
-                                failure == null ? history.add(group.groupId(), read, group.owners()) : unknown(failure),
+                                failure == null ? history.add(group.groupId(), read, group.owners()) : unknown(group.groupId(), failure),
                         thread)
                 .thenAccept(lag -> store(group, lag, refused))
                 .handle((stored, failure) -> {
@@ -76,7 +76,8 @@ record SampleBatch(
                 });
     }
 
-    private GroupLagResponse unknown(Throwable failure) {
+    private GroupLagResponse unknown(String groupId, Throwable failure) {
+        history.find(groupId).ifPresent(GroupProgress::onFailedSample);
         return GroupLagResponse.newBuilder()
                 .setSampledAtMillis(clock.millis())
                 .setTrouble("the committed offsets cannot be read: "

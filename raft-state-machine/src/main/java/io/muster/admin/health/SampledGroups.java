@@ -1,5 +1,8 @@
 package io.muster.admin.health;
 
+import io.muster.rpc.proto.AdminWire.HealthCounts;
+import io.muster.runtime.query.GroupQueries;
+import java.util.function.IntFunction;
 import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.session.LocalShards;
 import io.muster.session.ShardLeadership;
@@ -13,6 +16,7 @@ import java.util.stream.IntStream;
 /** The last sample of each group. It counts only as long as the leadership in which it was taken. Thread-safe; nothing blocks. */
 public final class SampledGroups {
     private final LocalShards shards;
+    private final IntFunction<GroupQueries> leaders;
     private final Map<String, Sample> samples = new ConcurrentSkipListMap<>();
 
     /** @param countedSequence the last history entry whose rebalance is among the listing's ended ones */
@@ -22,8 +26,9 @@ public final class SampledGroups {
         }
     }
 
-    public SampledGroups(LocalShards shards) {
+    public SampledGroups(LocalShards shards, IntFunction<GroupQueries> leaders) {
         this.shards = shards;
+        this.leaders = leaders;
     }
 
     /** Ordered by id. */
@@ -34,6 +39,22 @@ public final class SampledGroups {
                 .filter(sample -> sample.isOf(leaderships.get(sample.listing().getShard())))
                 .map(Sample::listing)
                 .toList();
+    }
+
+    /** Of all shards that this node leads. */
+    public HealthCounts counts() {
+        int unsampled = IntStream.range(0, shards.count()).map(this::unsampled).sum();
+        return HealthTotals.of(all()).toBuilder().setUnsampled(unsampled).build();
+    }
+
+    /** How many of the shard's groups have no sample; 0 if this node does not lead it. */
+    public int unsampled(int shard) {
+        ShardLeadership leadership = shards.leadership(shard);
+        return leadership.here()
+                ? (int) leaders.apply(shard).groupIds().stream()
+                        .filter(groupId -> find(groupId, leadership.term()).isEmpty())
+                        .count()
+                : 0;
     }
 
     Optional<Sample> find(String groupId, long term) {

@@ -100,10 +100,10 @@ class DiagnosisTest {
         assertThat(remarks())
                 .containsExactly("NOTE groups: of 2 group(s), 0 have a problem and 1 a warning: slow (LAGGING)");
 
-        facts.get("b").setGroups(groups("stuck", "STALLED", Finding.Severity.SEVERITY_PROBLEM));
+        facts.get("b").setGroups(groups("stuck", "STUCK", Finding.Severity.SEVERITY_PROBLEM));
         assertThat(remarks())
                 .containsExactly(
-                        "WARNING groups: of 4 group(s), 1 have a problem and 1 a warning: stuck (STALLED), slow (LAGGING)");
+                        "WARNING groups: of 4 group(s), 1 have a problem and 1 a warning: stuck (STUCK), slow (LAGGING)");
     }
 
     private static HealthCounts groups(String illId, String kind, Finding.Severity severity) {

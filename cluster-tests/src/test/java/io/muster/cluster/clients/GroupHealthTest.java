@@ -1,0 +1,232 @@
+package io.muster.cluster.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.cluster.kafka.KafkaSetup;
+import io.muster.cluster.kafka.KafkaVersion;
+import io.muster.cluster.kafka.RawKafka;
+import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.nodes.AdminRun;
+import io.muster.cluster.nodes.MusterCluster;
+import io.muster.cluster.nodes.MusterNode;
+import io.muster.rpc.proto.AdminWire.GroupListing;
+import io.muster.rpc.proto.AdminWire.ListGroupsRequest;
+import io.muster.rpc.proto.AdminWire.ListGroupsResponse;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Among 500 groups, an operator finds the one that flaps, the one that is stuck and the one that reads nothing. */
+@Tag("full")
+class GroupHealthTest {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupHealthTest.class);
+    private static final Duration POLL = Duration.ofMillis(50);
+    private static final int GROUPS = 500;
+
+    // The ids of the ill groups come last in the alphabet.
+    private static final String FLAPPING = "health-x-flapping";
+    private static final String STUCK = "health-y-stuck";
+    private static final String READS_NOTHING = "health-z-reads-nothing";
+    private static final String CLASSIC = "health-classic";
+    private static final String DRAINED = "health-drained";
+
+    private static final String IDLE_TOPIC = "health-idle";
+    private static final String BUSY_TOPIC = "health-busy";
+    private static final String ABORTED_TOPIC = "health-aborted";
+    private static final String CONFIG = """
+    coordinator:
+      consumer: {heartbeatInterval: 2s, minHeartbeatInterval: 2s}
+    health: {interval: 1s, stuckAfter: 4s}
+    """;
+
+    @RegisterExtension
+    static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
+
+    /** The next heartbeats of the groups that are well and idle. */
+    private final List<ConsumerGroupHeartbeatRequestData> crowd = IntStream.range(0, GROUPS - 5)
+            .mapToObj(number -> new ConsumerGroupHeartbeatRequestData()
+                    .setGroupId("health-app-" + number)
+                    .setMemberId("member")
+                    .setRebalanceTimeoutMs(60_000)
+                    .setSubscribedTopicNames(List.of(IDLE_TOPIC))
+                    .setTopicPartitions(List.of()))
+            .toList();
+
+    @Test
+    void illGroups_areAtTheTopOfTheList_andCountedByTheDoctor() throws Exception {
+        String brokers = KAFKA.brokers().bootstrap();
+        NumberedTopic.create(brokers, IDLE_TOPIC, 1, 1);
+        writeAbortedRecords(brokers);
+        try (MusterCluster muster = MusterCluster.startOne(KAFKA.brokers(), CONFIG);
+                NumberedTopic busy = new NumberedTopic(brokers, BUSY_TOPIC, 1);
+                RawKafka gateway = new RawKafka(muster.nodes().get(0).gatewayPort());
+                ConsumingMember classic = new ConsumingMember(
+                        Map.of("bootstrap.servers", muster.bootstrap(), "group.protocol", "classic"),
+                        CLASSIC,
+                        BUSY_TOPIC,
+                        new ConcurrentHashMap<>());
+                var drained = consumer(muster, DRAINED, ABORTED_TOPIC, Map.of());
+                var stuck = consumer(muster, STUCK, BUSY_TOPIC, Map.of());
+                var flapping = consumer(muster, FLAPPING, IDLE_TOPIC, Map.of("max.poll.interval.ms", 500));
+                var misspelt = consumer(muster, READS_NOTHING, "health-bsuy", Map.of())) {
+            // Given
+            MusterNode node = muster.nodes().get(0);
+            commitZero(drained, ABORTED_TOPIC);
+            commitZero(stuck, BUSY_TOPIC);
+            busy.write(50);
+
+            // When
+            await().untilAsserted(() -> {
+                flapping.poll(POLL);
+                misspelt.poll(POLL);
+                crowd.forEach(request -> heartbeat(gateway, request));
+                JsonNode ill = json(node, "groups list --ill --sort id").get("groups");
+                assertThat(ill.findValuesAsText("groupId")).containsExactly(FLAPPING, STUCK, READS_NOTHING);
+                assertThat(List.of("/0/health/flapping", "/1/health/stuck", "/2/health/readsNothing"))
+                        .as("%s", ill)
+                        .allMatch(symptom -> ill.at(symptom).asBoolean());
+
+                // Then
+                assertTheIllComeFirst(node);
+                assertTheDoctorCountsThem(node);
+                assertTheClassicGroupIsKnown(node);
+            });
+            assertThat(classic.failure()).isNull();
+            assertThat(json(node, "groups lag " + DRAINED).get("totalLag").asInt())
+                    .isEqualTo(4);
+            assertThat(output(node, "groups lag " + STUCK)).contains(", stuck", "Total lag: 50", "Before:");
+            assertThat(json(node, "groups list").get("groups").findValuesAsText("groupId"))
+                    .as("what programs of earlier releases expect")
+                    .hasSize(GROUPS - 1)
+                    .isSorted();
+        }
+    }
+
+    private static void assertTheIllComeFirst(MusterNode node) {
+        assertThat(output(node, "groups list --limit 5").lines().skip(1).limit(3))
+                .map(row -> row.split(" ")[0])
+                .containsExactlyInAnyOrder(FLAPPING, STUCK, READS_NOTHING);
+        ListGroupsRequest.Builder request = ListGroupsRequest.newBuilder()
+                .setOrder(ListGroupsRequest.Order.ORDER_HEALTH)
+                .setIncludeClassic(true)
+                .setPageSize(200);
+        List<GroupListing> listed = new ArrayList<>();
+        do {
+            ListGroupsResponse page = node.admin().listGroups(request.build());
+            listed.addAll(page.getGroupsList());
+            request.setPageToken(page.getNextPageToken());
+        } while (!request.getPageToken().isEmpty());
+        assertThat(listed).hasSize(GROUPS).allMatch(GroupListing::hasHealth);
+        assertThat(listed.subList(0, 3)).map(GroupListing::getGroupId).contains(FLAPPING, STUCK, READS_NOTHING);
+    }
+
+    private static void assertTheDoctorCountsThem(MusterNode node) {
+        AdminRun doctor = node.run("doctor");
+        LOG.info("muster doctor\n{}", doctor.output());
+        assertThat(doctor.output()).contains("of 500 group(s), 3 have a problem", FLAPPING, STUCK, READS_NOTHING);
+        assertThat(doctor.exit()).isEqualTo(4);
+        assertThat(node.run("doctor --skip-groups").output()).doesNotContain(STUCK);
+    }
+
+    private static void assertTheClassicGroupIsKnown(MusterNode node) throws IOException {
+        assertThat(output(node, "groups list --sort lag --type classic")).contains(CLASSIC, "ok, can migrate");
+        assertThat(json(node, "groups lag " + CLASSIC)
+                        .at("/partitions/0/committedOffset")
+                        .asInt())
+                .isEqualTo(50);
+        assertThat(output(node, "groups describe " + CLASSIC)).contains("It can migrate", BUSY_TOPIC);
+        assertThat(output(node, "groups explain " + CLASSIC)).contains("uses the classic protocol");
+    }
+
+    /** Three records and their marker, which no {@code read_committed} reader has to commit. */
+    private static void writeAbortedRecords(String brokers) throws Exception {
+        NumberedTopic.create(brokers, ABORTED_TOPIC, 1, 1);
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", brokers, "transactional.id", ABORTED_TOPIC),
+                new StringSerializer(),
+                new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            for (int i = 0; i < 3; i++) {
+                producer.send(new ProducerRecord<>(ABORTED_TOPIC, "aborted")).get();
+            }
+            producer.abortTransaction();
+        }
+    }
+
+    private static void heartbeat(RawKafka gateway, ConsumerGroupHeartbeatRequestData request) {
+        ConsumerGroupHeartbeatResponseData response =
+                gateway.call(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, request, ConsumerGroupHeartbeatResponseData.class);
+        if (response.errorCode() == 0) {
+            request.setMemberEpoch(response.memberEpoch())
+                    .setRebalanceTimeoutMs(-1)
+                    .setSubscribedTopicNames(null)
+                    .setTopicPartitions(null);
+        }
+    }
+
+    private static void commitZero(KafkaConsumer<String, String> consumer, String topic) {
+        await().until(() ->
+                consumer.poll(POLL) != null && !consumer.assignment().isEmpty());
+        consumer.commitSync(Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(0)));
+    }
+
+    private static KafkaConsumer<String, String> consumer(
+            MusterCluster muster, String group, String topic, Map<String, Object> more) {
+        Map<String, Object> config = new HashMap<>(more);
+        config.put("bootstrap.servers", muster.bootstrap());
+        config.put("group.id", group);
+        config.put("group.protocol", "consumer");
+        config.put("enable.auto.commit", false);
+        config.put("allow.auto.create.topics", false);
+        KafkaConsumer<String, String> consumer =
+                new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+        consumer.subscribe(List.of(topic));
+        return consumer;
+    }
+
+    private static String output(MusterNode node, String command) {
+        String output = node.run(command).output();
+        LOG.info("muster {}\n{}", command, output);
+        return output;
+    }
+
+    private static JsonNode json(MusterNode node, String command) throws IOException {
+        AdminRun run = node.run(command + " -o json");
+        assertThat(run.exit()).as(run.output()).isZero();
+        return new ObjectMapper().readTree(run.output());
+    }
+
+    /** The pause between two checks exceeds the flapping consumer's {@code max.poll.interval.ms}. */
+    private static ConditionFactory await() {
+        return Awaitility.await()
+                .atMost(Duration.ofSeconds(90))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(1))
+                .pollInSameThread();
+    }
+}

@@ -1,0 +1,186 @@
+package io.muster.admin.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.rpc.proto.AdminWire.GroupDetails;
+import io.muster.rpc.proto.AdminWire.GroupLagResponse;
+import io.muster.rpc.proto.AdminWire.LagSample;
+import io.muster.rpc.proto.AdminWire.PartitionLag;
+import io.muster.session.BrokerOffsets.Position;
+import io.muster.session.BrokerOffsets.Reading;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** One partition is sampled every ten seconds, and is stuck after a minute. */
+class LagHistoryTest {
+    private static final long NEVER = -1;
+
+    private long nowMillis;
+    private boolean held = true;
+    private LagHistory history = history(Long.MAX_VALUE);
+
+    @Test
+    void lagTime_ofAGroupThatFallsBehind_isTheAgeOfItsOldestRecord() {
+        sample(0, 0);
+        sample(0, 100);
+        sample(0, 200);
+
+        GroupLagResponse lag = sample(148, 300);
+
+        assertThat(lag.getTotalLag()).isEqualTo(152);
+        assertThat(lag.getLagMillis()).isEqualTo(15_000);
+        assertThat(lag.getLagMillisIsLowerBound()).isFalse();
+        assertThat(sample(300, 300).getLagMillis()).isZero();
+    }
+
+    @Test
+    void lagTime_ofRecordsFromBeforeTheFirstSample_isALowerBound() {
+        sample(0, 100);
+
+        GroupLagResponse lag = sample(10, 100);
+
+        assertThat(lag.getLagMillis()).isEqualTo(10_000);
+        assertThat(lag.getLagMillisIsLowerBound()).isTrue();
+    }
+
+    @Test
+    void partition_isStuck_afterAMinuteWithoutACommit_andNoLongerAfterOne() {
+        assertThat(after(6, 5, 50).getStuck()).isFalse();
+        assertThat(after(1, 5, 50).getStuck()).isTrue();
+        assertThat(after(1, 6, 50).getStuck()).isFalse();
+    }
+
+    @Test
+    void partition_withoutAnOwner_isNotStuck_untilOneHasHeldItForAMinute() {
+        held = false;
+        assertThat(after(20, 5, 50).getStuck()).isFalse();
+
+        held = true;
+        assertThat(after(6, 5, 50).getStuck()).isFalse();
+        assertThat(after(1, 5, 50).getStuck()).isTrue();
+    }
+
+    @Test
+    void partition_whoseReaderCrashesAgainAndAgain_getsStuck() {
+        after(4, 5, 50);
+        held = false;
+        after(1, 5, 50);
+        held = true;
+
+        assertThat(after(3, 5, 50).getStuck()).isFalse();
+        assertThat(after(1, 5, 50).getStuck()).isTrue();
+    }
+
+    @Test
+    void outageOfTheBrokers_makesNoPartitionStuck() {
+        after(1, 5, 50);
+        history.find("g").orElseThrow().onFailedSample();
+        nowMillis += 600_000;
+
+        assertThat(after(1, 5, 50).getStuck()).isFalse();
+    }
+
+    @Test
+    void group_thatNeverCommitted_stallsOnlyOnceRecordsCome_andIsNeverStuck() {
+        assertThat(after(20, NEVER, 50).hasStalledSinceMillis()).isFalse();
+
+        PartitionLag lag = after(20, NEVER, 60);
+
+        assertThat(lag.hasStalledSinceMillis()).isTrue();
+        assertThat(lag.getStuck()).isFalse();
+    }
+
+    @Test
+    void transactionMarkers_areLookedAtOnce_andStallNothingUntilRecordsFollow() {
+        after(3, 5, 9);
+        GroupProgress group = history.find("g").orElseThrow();
+        assertThat(group.mayBeDrained()).containsExactly(position(5, 9));
+
+        group.onChecked(position(5, 9), true);
+
+        assertThat(after(20, 5, 9).getStuck()).isFalse();
+        assertThat(group.mayBeDrained()).isEmpty();
+        assertThat(after(7, 5, 12).getStuck()).isTrue();
+    }
+
+    @Test
+    void topicThatIsCreatedAnew_andAClockThatIsSetBack_giveNoNegativeTime() {
+        after(5, 500, 900);
+        nowMillis -= 3_600_000;
+
+        assertThat(after(1, 500, 900).getLagMillis()).isNotNegative();
+        assertThat(after(1, 2, 10).getLagMillis()).isNotNegative();
+    }
+
+    @Test
+    void past_ofTwoDays_coversTheLastDayAndTheLastMinutes_inFewPoints() {
+        after(2 * 8_640, 5, 50);
+
+        List<LagSample> past = sample(5, 50).getPastList();
+
+        assertThat(past).hasSizeBetween(40, 48);
+        assertThat(nowMillis - past.get(0).getAtMillis())
+                .isBetween(Duration.ofHours(12).toMillis(), Duration.ofDays(1).toMillis());
+        assertThat(past)
+                .filteredOn(each -> each.getAtMillis() >= nowMillis - 300_000)
+                .hasSizeGreaterThan(8);
+    }
+
+    @Test
+    void group_withoutRoom_getsItsLagInRecordsOnly_untilAnotherIsGone() {
+        history = history(2_000);
+        history.add("other", reading(0, 0), owners());
+
+        GroupLagResponse lag = sample(5, 50);
+        assertThat(lag.getTotalLag()).isEqualTo(45);
+        assertThat(lag.hasLagMillis()).isFalse();
+
+        history.retain(Set.of("g"));
+        assertThat(sample(5, 50).hasLagMillis()).isTrue();
+    }
+
+    private LagHistory history(long bytes) {
+        return new LagHistory(
+                new SamplerSetup(SamplerConfig.OFF, Optional.empty(), Optional.empty(), bytes),
+                () -> Instant.ofEpochMilli(nowMillis));
+    }
+
+    private PartitionLag after(int samples, long committed, long end) {
+        for (int i = 1; i < samples; i++) {
+            sample(committed, end);
+        }
+        return sample(committed, end).getPartitions(0);
+    }
+
+    private GroupLagResponse sample(long committed, long end) {
+        nowMillis += 10_000;
+        return history.add("g", reading(committed, end), owners());
+    }
+
+    private PartitionOwners owners() {
+        GroupDetails.Builder group = GroupDetails.newBuilder();
+        if (held) {
+            group.addMembersBuilder()
+                    .setMemberId("m")
+                    .getCurrentBuilder()
+                    .addPartitionsBuilder()
+                    .setTopic("t")
+                    .addPartitions(0);
+        }
+        return new PartitionOwners(group.build(), List.of());
+    }
+
+    private static Reading reading(long committed, long end) {
+        return new Reading(List.of(position(committed, end)), Optional.empty());
+    }
+
+    private static Position position(long committed, long end) {
+        return new Position(
+                "t", 0, committed == NEVER ? OptionalLong.empty() : OptionalLong.of(committed), OptionalLong.of(end));
+    }
+}

@@ -1,0 +1,319 @@
+package io.muster.runtime;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.admin.health.HealthSampler;
+import io.muster.admin.health.LagHistory;
+import io.muster.admin.health.SampledGroups;
+import io.muster.admin.health.SamplerConfig;
+import io.muster.admin.health.SamplerSetup;
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.ObservedGroup;
+import io.muster.core.migration.ClassicConversion;
+import io.muster.core.value.ClassicProfile;
+import io.muster.core.value.ClassicSubscription;
+import io.muster.core.value.ClientInfo;
+import io.muster.rpc.proto.AdminWire.GroupListing;
+import io.muster.rpc.proto.AdminWire.GroupType;
+import io.muster.rpc.proto.AdminWire.MigrationCheck.Verdict;
+import io.muster.runtime.query.GroupObservation;
+import io.muster.runtime.query.GroupQueries;
+import io.muster.runtime.query.GroupSelection;
+import io.muster.runtime.query.GroupSummary;
+import io.muster.runtime.query.LeaderSnapshot;
+import io.muster.session.BatchedOffsets;
+import io.muster.session.BrokerClassicGroups;
+import io.muster.session.BrokerOffsets.Position;
+import io.muster.session.BrokerOffsets.Reading;
+import io.muster.session.OneShard;
+import io.muster.session.RefusalTable;
+import io.muster.session.ShardLeadership;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The sampler over a real shard's leader, in virtual time. Each partition is ten records behind. */
+class SampledShardTest {
+    private static final int TICKS_PER_INTERVAL = 4;
+
+    private final ShardFixture shard = new ShardFixture();
+    private final Shards shards = new Shards();
+    private final Brokers brokers = new Brokers();
+    private final SampledGroups samples = new SampledGroups(shards);
+    private final Queue<Runnable> samplerThread = new ArrayDeque<>();
+    private final List<ObservedGroup.Member> seenByGateways = new ArrayList<>();
+    private HealthSampler sampler = sampler(true);
+
+    @BeforeEach
+    void lead() {
+        shard.lead();
+    }
+
+    @Test
+    void manyGroups_makeARoundLonger_andNoBatchLarger_andWriteNothing() {
+        join(1_100);
+        int entries = shard.entries();
+
+        tick(6);
+
+        assertThat(brokers.batches).containsExactly(250, 250, 250, 250, 100, 250);
+        assertThat(samples.all())
+                .hasSize(1_100)
+                .allMatch(group -> group.getHealth().getLag() == 30);
+        assertThat(shard.entries()).isEqualTo(entries);
+    }
+
+    @Test
+    void fewGroups_areSampledOncePerInterval() {
+        join(3);
+
+        tick(3 * TICKS_PER_INTERVAL);
+
+        assertThat(brokers.batches).containsExactly(3, 3, 3);
+        assertThat(brokers.listings).isEqualTo(3);
+    }
+
+    @Test
+    void silentBrokers_getFourBatchesAtMost_andTheirFailureIsShown() {
+        join(1);
+        brokers.answer = new CompletableFuture<>();
+
+        tick(10 * TICKS_PER_INTERVAL);
+        brokers.answer.completeExceptionally(new IOException("no answer"));
+        runSamplerThread();
+
+        assertThat(brokers.batches).hasSize(4);
+        assertThat(only().getHealth().hasLag()).isFalse();
+        assertThat(only().getHealth().getLagTrouble()).endsWith("no answer");
+    }
+
+    @Test
+    void follower_asksNothing_showsNothing_andBeginsAtOnceWhenItLeads() {
+        join(1);
+        tick(1);
+
+        shards.leadership = new ShardLeadership(0, 2, "node2", false);
+        assertThat(samples.all()).isEmpty();
+        tick(2 * TICKS_PER_INTERVAL);
+        assertThat(brokers.batches).hasSize(1);
+        assertThat(brokers.listings).isEqualTo(1);
+
+        shards.leadership = new ShardLeadership(0, 3, "node1", true);
+        tick(1);
+        assertThat(samples.all()).hasSize(1);
+    }
+
+    @Test
+    void samplerThatIsOff_asksNothing() {
+        sampler = sampler(false);
+        join(1);
+
+        tick(2 * TICKS_PER_INTERVAL);
+
+        assertThat(brokers.batches).isEmpty();
+        assertThat(brokers.listings).isZero();
+    }
+
+    @Test
+    void endedRebalances_areCountedOnce_andADeletedGroupIsForgotten() {
+        join(1);
+        tick(TICKS_PER_INTERVAL);
+
+        shard.ask(SampleHeartbeats.beat("g0", "m", MemberHeartbeat.LEAVE_EPOCH));
+        tick(2 * TICKS_PER_INTERVAL);
+        assertThat(only().getHealth().getEndedRebalances()).isEqualTo(1);
+
+        shard.ask(new GroupCommand.Delete("g0"));
+        shard.run(1_000);
+        tick(TICKS_PER_INTERVAL);
+        assertThat(samples.all()).isEmpty();
+    }
+
+    @Test
+    void classicGroup_isListedWhileAMemberUsesAGateway_andCanMigrateOnceAllDo() {
+        brokers.classicMembers = List.of("a", "b");
+        tick(TICKS_PER_INTERVAL);
+        assertThat(samples.all()).isEmpty();
+
+        seenByGateways.add(new ObservedGroup.Member("a", 1, null, null, false));
+        tick(TICKS_PER_INTERVAL);
+        assertThat(only().getType()).isEqualTo(GroupType.GROUP_TYPE_CLASSIC);
+        assertThat(only().getHealth().getLag()).isEqualTo(20);
+        assertThat(only().getMigration().getVerdict()).isEqualTo(Verdict.VERDICT_BLOCKED);
+        assertThat(only().getMigration().getText()).contains("do not use a gateway of Muster: b");
+
+        seenByGateways.add(new ObservedGroup.Member("b", 1, null, null, false));
+        tick(TICKS_PER_INTERVAL);
+        assertThat(only().getMigration().getVerdict()).isEqualTo(Verdict.VERDICT_READY);
+
+        brokers.classicMembers = List.of();
+        tick(TICKS_PER_INTERVAL);
+        assertThat(samples.all()).isEmpty();
+    }
+
+    private GroupListing only() {
+        assertThat(samples.all()).hasSize(1);
+        return samples.all().get(0);
+    }
+
+    private void join(int groups) {
+        IntStream.range(0, groups).forEach(number -> shard.joined("g" + number, "m"));
+        shard.run(3_000);
+    }
+
+    private void tick(int times) {
+        for (int i = 0; i < times; i++) {
+            sampler.tick();
+            runSamplerThread();
+        }
+    }
+
+    private void runSamplerThread() {
+        while (!samplerThread.isEmpty()) {
+            samplerThread.remove().run();
+        }
+    }
+
+    private HealthSampler sampler(boolean enabled) {
+        SamplerSetup setup = new SamplerSetup(
+                new SamplerConfig(enabled, Duration.ofSeconds(10), Duration.ofMinutes(1)),
+                Optional.of(brokers),
+                Optional.of(brokers),
+                Long.MAX_VALUE);
+        InstantSource clock = () -> Instant.ofEpochMilli(shard.wallMillis());
+        return new HealthSampler(
+                setup,
+                shards,
+                number -> new RunningLeader(),
+                (groupId, question, report) ->
+                        report.accept(new ClaimOutcome.Observed(new ObservedGroup(seenByGateways, true))),
+                new RefusalTable(),
+                new LagHistory(setup, clock),
+                samples,
+                clock,
+                samplerThread::add);
+    }
+
+    private static final class Shards extends OneShard {
+        ShardLeadership leadership = new ShardLeadership(0, 1, "node1", true);
+
+        @Override
+        public ShardLeadership leadership(int number) {
+            return leadership;
+        }
+    }
+
+    /** Runs the shard's thread while the sampler waits for it. */
+    private final class RunningLeader implements GroupQueries {
+        @Override
+        public CompletableFuture<List<Supplier<Optional<LeaderSnapshot>>>> peek(List<String> groupIds) {
+            CompletableFuture<List<Supplier<Optional<LeaderSnapshot>>>> peeked =
+                    shard.leader().peek(groupIds);
+            shard.run(0);
+            return peeked;
+        }
+
+        @Override
+        public List<String> groupIds() {
+            return shard.leader().groupIds();
+        }
+
+        @Override
+        public CompletableFuture<List<GroupSummary>> listGroups(GroupSelection selection) {
+            throw new AssertionError("would confirm the leadership");
+        }
+
+        @Override
+        public CompletableFuture<GroupObservation> observe(String groupId) {
+            throw new AssertionError("would load the group");
+        }
+
+        @Override
+        public CompletableFuture<Optional<LeaderSnapshot>> snapshot(String groupId) {
+            throw new AssertionError("would load the group");
+        }
+
+        @Override
+        public Runnable watch(String groupId, Runnable changed) {
+            throw new AssertionError("would burden each change");
+        }
+    }
+
+    private static final class Brokers implements BatchedOffsets, BrokerClassicGroups {
+        final List<Integer> batches = new ArrayList<>();
+        CompletableFuture<Boolean> answer = completedFuture(true);
+        List<String> classicMembers = List.of();
+        int listings;
+
+        @Override
+        public Map<String, CompletableFuture<Reading>> readAll(Map<String, Partitions<String>> assigned) {
+            if (!assigned.isEmpty()) {
+                batches.add(assigned.size());
+            }
+            Map<String, CompletableFuture<Reading>> readings = new HashMap<>();
+            assigned.forEach((groupId, partitions) -> readings.put(groupId, answer.thenApply(any -> read(partitions))));
+            return readings;
+        }
+
+        private static Reading read(Partitions<String> partitions) {
+            List<Position> positions = new ArrayList<>();
+            partitions.forEach((topic, number) ->
+                    positions.add(new Position(topic, number, OptionalLong.of(5), OptionalLong.of(15))));
+            return new Reading(positions, Optional.empty());
+        }
+
+        @Override
+        public CompletableFuture<Map<Position, Boolean>> areDrained(Set<Position> positions) {
+            return completedFuture(Map.of());
+        }
+
+        @Override
+        public CompletableFuture<List<String>> listLive() {
+            listings++;
+            return completedFuture(classicMembers.isEmpty() ? List.of() : List.of("classic"));
+        }
+
+        @Override
+        public CompletableFuture<Description> describe(String groupId) {
+            return completedFuture(new Description(
+                    ClassicConversion.State.STABLE,
+                    "range",
+                    false,
+                    classicMembers.stream().map(this::member).toList()));
+        }
+
+        private ClassicConversion.Listed member(String id) {
+            return new ClassicConversion.Listed(
+                    id,
+                    null,
+                    new ClientInfo("client", "/127.0.0.1"),
+                    new ClassicSubscription(
+                            new ClassicProfile(45_000, List.of("range"), 3),
+                            30_000,
+                            List.of("orders"),
+                            null,
+                            Partitions.none()),
+                    Partitions.copyOf(Map.of("orders", List.of(classicMembers.indexOf(id)))),
+                    false);
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package io.muster.gateway.broker.metadata;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.muster.core.collection.Partitions;
+import io.muster.gateway.StandInBroker;
+import io.muster.gateway.broker.BrokerClient;
+import io.muster.gateway.config.UpstreamConfig;
+import io.muster.gateway.kafka.message.MalformedRequestException;
+import io.muster.session.BrokerOffsets.Position;
+import io.muster.session.BrokerOffsets.Reading;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.OffsetFetchResponseData;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartitions;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+
+/** What a batch of the sampler costs a broker. */
+class BatchedOffsetReaderTest {
+    private static final String DENIED = "denied";
+    private static final String WITH_LOST_TOPIC = "lost";
+
+    private final List<ApiKeys> requests = new CopyOnWriteArrayList<>();
+
+    @Test
+    void batchOf250Groups_costsFourRequests_andEachFailureStaysWithItsGroup() throws Exception {
+        // Given
+        Map<String, Partitions<String>> assigned = new HashMap<>(
+                Map.of(DENIED, Partitions.none(), WITH_LOST_TOPIC, Partitions.copyOf(Map.of("gone", List.of(0)))));
+        IntStream.range(0, 248).forEach(number -> assigned.put("g" + number, Partitions.none()));
+        try (StandInBroker broker = new StandInBroker();
+                BrokerClient client =
+                        new BrokerClient(new UpstreamConfig(List.of("127.0.0.1:" + broker.port()), "test", Map.of()))) {
+            answer(
+                    broker,
+                    FindCoordinatorRequestData.class,
+                    ApiKeys.FIND_COORDINATOR,
+                    asked -> found(asked, broker.port()));
+            answer(broker, OffsetFetchRequestData.class, ApiKeys.OFFSET_FETCH, BatchedOffsetReaderTest::committed);
+            answer(broker, MetadataRequestData.class, ApiKeys.METADATA, asked -> metadata(broker.port()));
+            answer(broker, ListOffsetsRequestData.class, ApiKeys.LIST_OFFSETS, BatchedOffsetReaderTest::ends);
+
+            // When
+            Map<String, CompletableFuture<Reading>> read = new BatchedOffsetReader(client).readAll(assigned);
+
+            // Then
+            assertThat(read.get("g247").get(60, TimeUnit.SECONDS))
+                    .isEqualTo(new Reading(
+                            List.of(new Position("t", 0, OptionalLong.of(7), OptionalLong.of(10))), Optional.empty()));
+            assertThat(read.get(WITH_LOST_TOPIC).join().warning()).isPresent();
+            assertThatThrownBy(read.get(DENIED)::join).hasMessageContaining("GROUP_AUTHORIZATION_FAILED");
+            assertThat(requests)
+                    .containsExactly(
+                            ApiKeys.FIND_COORDINATOR, ApiKeys.OFFSET_FETCH, ApiKeys.METADATA, ApiKeys.LIST_OFFSETS);
+        }
+    }
+
+    private <T extends ApiMessage> void answer(
+            StandInBroker broker, Class<T> type, ApiKeys api, Function<T, ApiMessage> answer) {
+        broker.answers(api, request -> {
+            requests.add(api);
+            try {
+                return Optional.of(answer.apply(request.body(type)));
+            } catch (MalformedRequestException e) {
+                throw new IOException(e);
+            }
+        });
+    }
+
+    private static ApiMessage found(FindCoordinatorRequestData asked, int port) {
+        return new FindCoordinatorResponseData()
+                .setCoordinators(asked.coordinatorKeys().stream()
+                        .map(key -> new Coordinator()
+                                .setKey(key)
+                                .setHost("127.0.0.1")
+                                .setPort(port))
+                        .toList());
+    }
+
+    private static ApiMessage committed(OffsetFetchRequestData asked) {
+        List<OffsetFetchResponseTopics> offsets = List.of(new OffsetFetchResponseTopics()
+                .setName("t")
+                .setPartitions(List.of(new OffsetFetchResponsePartitions().setCommittedOffset(7))));
+        return new OffsetFetchResponseData()
+                .setGroups(asked.groups().stream()
+                        .map(group -> new OffsetFetchResponseGroup().setGroupId(group.groupId()))
+                        .map(group -> group.groupId().equals(DENIED)
+                                ? group.setErrorCode(Errors.GROUP_AUTHORIZATION_FAILED.code())
+                                : group.setTopics(offsets))
+                        .toList());
+    }
+
+    private static ApiMessage metadata(int port) {
+        MetadataResponseData answer = new MetadataResponseData();
+        answer.topics()
+                .add(new MetadataResponseTopic().setName("t").setPartitions(List.of(new MetadataResponsePartition())));
+        answer.brokers().add(new MetadataResponseBroker().setHost("127.0.0.1").setPort(port));
+        return answer;
+    }
+
+    /** The end is ten only if the partition is named once. */
+    private static ApiMessage ends(ListOffsetsRequestData asked) {
+        long named = asked.topics().stream()
+                .mapToLong(topic -> topic.partitions().size())
+                .sum();
+        return new ListOffsetsResponseData()
+                .setTopics(List.of(new ListOffsetsTopicResponse()
+                        .setName("t")
+                        .setPartitions(List.of(new ListOffsetsPartitionResponse().setOffset(10 * named)))));
+    }
+}
