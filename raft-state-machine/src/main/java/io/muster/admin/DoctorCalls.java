@@ -4,7 +4,6 @@ import io.grpc.Status;
 import io.muster.admin.doctor.ClusterReport;
 import io.muster.admin.doctor.ClusterReport.Sample;
 import io.muster.admin.doctor.Diagnosis;
-import io.muster.admin.health.HealthTotals;
 import io.muster.admin.health.SampledGroups;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminServiceGrpc;

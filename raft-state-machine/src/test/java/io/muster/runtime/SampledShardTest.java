@@ -58,9 +58,10 @@ class SampledShardTest {
     private final ShardFixture shard = new ShardFixture();
     private final Shards shards = new Shards();
     private final Brokers brokers = new Brokers();
-    private final SampledGroups samples = new SampledGroups(shards);
+    private final SampledGroups samples = new SampledGroups(shards, number -> shard.leader());
     private final Queue<Runnable> samplerThread = new ArrayDeque<>();
     private final List<ObservedGroup.Member> seenByGateways = new ArrayList<>();
+    private final List<String> askedOfGateways = new ArrayList<>();
     private HealthSampler sampler = sampler(true);
 
     @BeforeEach
@@ -73,7 +74,9 @@ class SampledShardTest {
         join(1_100);
         int entries = shard.entries();
 
-        tick(6);
+        tick(2);
+        assertThat(samples.counts().getUnsampled()).isEqualTo(600);
+        tick(4);
 
         assertThat(brokers.batches).containsExactly(250, 250, 250, 250, 100, 250);
         assertThat(samples.all())
@@ -170,6 +173,18 @@ class SampledShardTest {
         assertThat(samples.all()).isEmpty();
     }
 
+    @Test
+    void classicGroupsThatUseNoGateway_takeTurns_andDoNotDelayTheOthers() {
+        join(1);
+        brokers.foreign =
+                IntStream.range(0, 1_200).mapToObj(number -> "foreign" + number).toList();
+
+        tick(3 * TICKS_PER_INTERVAL);
+
+        assertThat(brokers.batches).containsExactly(1, 1, 1);
+        assertThat(askedOfGateways).hasSize(1_500).containsAll(brokers.foreign);
+    }
+
     private GroupListing only() {
         assertThat(samples.all()).hasSize(1);
         return samples.all().get(0);
@@ -204,8 +219,10 @@ class SampledShardTest {
                 setup,
                 shards,
                 number -> new RunningLeader(),
-                (groupId, question, report) ->
-                        report.accept(new ClaimOutcome.Observed(new ObservedGroup(seenByGateways, true))),
+                (groupId, question, report) -> {
+                    askedOfGateways.add(groupId);
+                    report.accept(new ClaimOutcome.Observed(new ObservedGroup(seenByGateways, true)));
+                },
                 new RefusalTable(),
                 new LagHistory(setup, clock),
                 samples,
@@ -262,6 +279,7 @@ class SampledShardTest {
         final List<Integer> batches = new ArrayList<>();
         CompletableFuture<Boolean> answer = completedFuture(true);
         List<String> classicMembers = List.of();
+        List<String> foreign = List.of();
         int listings;
 
         @Override
@@ -289,7 +307,7 @@ class SampledShardTest {
         @Override
         public CompletableFuture<List<String>> listLive() {
             listings++;
-            return completedFuture(classicMembers.isEmpty() ? List.of() : List.of("classic"));
+            return completedFuture(classicMembers.isEmpty() ? foreign : List.of("classic"));
         }
 
         @Override

@@ -82,8 +82,8 @@ final class GroupList {
         }
     }
 
-    /** Groups in order, and whether there are more than the limit allowed. */
-    record Listing(List<GroupListing> groups, Set<Integer> missingShards, boolean more) {}
+    /** Groups in order, whether there are more than the limit allowed, and how many {@code --ill} could not judge. */
+    record Listing(List<GroupListing> groups, Set<Integer> missingShards, boolean more, int unsampled) {}
 
     /** The values of {@code --type}. */
     static final class TypeNames implements Iterable<String> {
@@ -146,6 +146,7 @@ final class GroupList {
         List<GroupListing> groups = new ArrayList<>();
         Set<Integer> missing = new TreeSet<>();
         String token = "";
+        int unsampled;
         do {
             AdminWire.ListGroupsResponse page =
                     stub.listGroups(asked.toBuilder().setPageToken(token).build());
@@ -153,11 +154,15 @@ final class GroupList {
                     .filter(group -> AdminGroupCodec.passes(group, first))
                     .forEach(groups::add);
             missing.addAll(page.getMissingShardsList());
+            unsampled = first.getIllOnly() ? page.getCounts().getUnsampled() : 0;
             token = page.getNextPageToken();
         } while (!token.isEmpty() && groups.size() < wanted);
         groups.sort(GroupOrder.of(first.getOrder()));
         return new Listing(
-                groups.subList(0, Math.min(limit, groups.size())), missing, !token.isEmpty() || groups.size() > limit);
+                groups.subList(0, Math.min(limit, groups.size())),
+                missing,
+                !token.isEmpty() || groups.size() > limit,
+                unsampled);
     }
 
     private static Output show(Listing listing) {
@@ -167,6 +172,9 @@ final class GroupList {
         if (listing.more()) {
             text += System.lineSeparator() + "Not shown: the groups beyond --limit.";
         }
+        if (listing.unsampled() > 0) {
+            text += System.lineSeparator() + "Not shown: " + listing.unsampled() + " group(s) that have no sample yet.";
+        }
         if (!missing.isEmpty()) {
             text += System.lineSeparator() + "Not shown: the groups of shard(s) " + missing
                     + ", whose leaders could not be asked.";
@@ -174,7 +182,8 @@ final class GroupList {
         Json json = new Json()
                 .putEach("groups", groups, GroupJson::listing)
                 .put("missingShards", missing)
-                .put("more", listing.more());
+                .put("more", listing.more())
+                .putIf(listing.unsampled() > 0, "unsampled", listing.unsampled());
         return new Output(text, json, missing.isEmpty() ? 0 : INCOMPLETE_EXIT);
     }
 

@@ -24,7 +24,7 @@ public final class Diagnosis {
             new Check("memory", false, ShardChecks::memory),
             new Check("claims", false, ClusterChecks::claims),
             new Check("upstream", false, ClusterChecks::upstream),
-            new Check(GROUPS, true, GroupChecks::groups),
+            new Check(GROUPS, true, HealthChecks::groups),
             new Check("disk", true, MachineChecks::disk),
             new Check("certificates", true, MachineChecks::certificates),
             new Check("clocks", true, MachineChecks::clocks),

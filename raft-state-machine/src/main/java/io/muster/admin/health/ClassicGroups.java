@@ -54,11 +54,13 @@ public record ClassicGroups(Optional<BrokerClassicGroups> brokers, UpstreamClaim
         CompletableFuture<ClaimOutcome> answer = new CompletableFuture<>();
         gateways.start(groupId, QUESTION, answer::complete);
         return answer.thenCompose(outcome -> {
-            ObservedGroup seen = outcome instanceof ClaimOutcome.Observed answered ? answered.group() : ObservedGroup.UNKNOWN;
+            ObservedGroup seen =
+                    outcome instanceof ClaimOutcome.Observed answered ? answered.group() : ObservedGroup.UNKNOWN;
             if (seen.members().isEmpty()) {
                 return seen.conclusive()
                         ? completedFuture(Optional.empty())
-                        : CompletableFuture.failedFuture(new IllegalStateException("a gateway may have missed its members"));
+                        : CompletableFuture.failedFuture(
+                                new IllegalStateException("a gateway may have missed its members"));
             }
             return brokers.orElseThrow()
                     .describe(groupId)

@@ -1,6 +1,5 @@
 package io.muster.admin.health;
 
-import java.util.Comparator;
 import io.muster.cluster.ShardRouter;
 import io.muster.core.GroupSnapshot;
 import io.muster.rpc.proto.AdminWire.GroupListing;
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -64,8 +64,9 @@ record SampleBatch(
     private CompletableFuture<String> complete(
             GroupReading group, CompletableFuture<Reading> reading, List<RefusalTally> refused) {
         return reading.handleAsync(
-                        (read, failure) ->
-                                failure == null ? history.add(group.groupId(), read, group.owners()) : unknown(group.groupId(), failure),
+                        (read, failure) -> failure == null
+                                ? history.add(group.groupId(), read, group.owners())
+                                : unknown(group.groupId(), failure),
                         thread)
                 .thenAccept(lag -> store(group, lag, refused))
                 .handle((stored, failure) -> {

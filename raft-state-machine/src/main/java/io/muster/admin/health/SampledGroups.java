@@ -1,9 +1,8 @@
 package io.muster.admin.health;
 
+import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.rpc.proto.AdminWire.HealthCounts;
 import io.muster.runtime.query.GroupQueries;
-import java.util.function.IntFunction;
-import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.session.LocalShards;
 import io.muster.session.ShardLeadership;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** The last sample of each group. It counts only as long as the leadership in which it was taken. Thread-safe; nothing blocks. */

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Counts the groups that need attention. Their faults are mostly their applications', so none is a problem of the cluster. */
-final class GroupChecks {
+final class HealthChecks {
     private static final String ADVICE =
             "muster groups list --ill lists them, and muster groups explain GROUP says why.";
 
-    private GroupChecks() {}
+    private HealthChecks() {}
 
     static void groups(ClusterReport report, CheckResults results) {
         List<HealthCounts> parts = report.facts().values().stream()
@@ -20,8 +20,9 @@ final class GroupChecks {
                 .map(NodeFactsResponse::getGroups)
                 .toList();
         HealthCounts counts = HealthTotals.sum(parts);
+        String unsampled = counts.getUnsampled() == 0 ? "" : "; " + counts.getUnsampled() + " more have no sample yet";
         String ill = "of " + counts.getSampled() + " group(s), " + counts.getProblems() + " have a problem and "
-                + counts.getWarnings() + " a warning: " + worst(counts);
+                + counts.getWarnings() + " a warning: " + worst(counts) + unsampled;
         if (counts.getProblems() > 0) {
             results.warning(ill, ADVICE);
         } else if (counts.getWarnings() > 0) {
@@ -36,7 +37,7 @@ final class GroupChecks {
         results.okIfEmpty(
                 parts.isEmpty()
                         ? "no node samples its groups"
-                        : "none of " + counts.getSampled() + " sampled group(s) needs attention");
+                        : "none of " + counts.getSampled() + " sampled group(s) needs attention" + unsampled);
     }
 
     private static String worst(HealthCounts counts) {
