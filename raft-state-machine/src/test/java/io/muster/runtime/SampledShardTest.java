@@ -3,6 +3,7 @@ package io.muster.runtime;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.muster.admin.health.HealthSampler;
 import io.muster.admin.health.LagHistory;
 import io.muster.admin.health.SampledGroups;
@@ -69,6 +70,7 @@ class SampledShardTest {
         shard.lead();
     }
 
+    @Tag("full")
     @Test
     void manyGroups_makeARoundLonger_andNoBatchLarger_andWriteNothing() {
         join(1_100);

@@ -103,7 +103,8 @@ class GroupHealthTest {
             await().untilAsserted(() -> {
                 flapping.poll(POLL);
                 misspelt.poll(POLL);
-                crowd.forEach(request -> heartbeat(gateway, request));
+                crowd.forEach(request -> gateway.send(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, request));
+                crowd.forEach(request -> receiveResponse(gateway, request));
                 JsonNode ill = json(node, "groups list --ill --sort id").get("groups");
                 assertThat(ill.findValuesAsText("groupId")).containsExactly(FLAPPING, STUCK, READS_NOTHING);
                 assertThat(List.of("/0/health/flapping", "/1/health/stuck", "/2/health/readsNothing"))
@@ -178,9 +179,9 @@ class GroupHealthTest {
         }
     }
 
-    private static void heartbeat(RawKafka gateway, ConsumerGroupHeartbeatRequestData request) {
+    private static void receiveResponse(RawKafka gateway, ConsumerGroupHeartbeatRequestData request) {
         ConsumerGroupHeartbeatResponseData response =
-                gateway.call(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, request, ConsumerGroupHeartbeatResponseData.class);
+                (ConsumerGroupHeartbeatResponseData) gateway.receive(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1);
         if (response.errorCode() == 0) {
             request.setMemberEpoch(response.memberEpoch())
                     .setRebalanceTimeoutMs(-1)
