@@ -53,7 +53,7 @@ class FirstReleaseUpgradeTest {
             }
             muster.launchAll();
             muster.awaitSpreadLeaders();
-            await().atMost(LIMIT).untilAsserted(() -> assertSucceeds(asked.run("doctor --skip-groups")));
+            await().atMost(LIMIT).untilAsserted(() -> assertSucceeds(asked.run("doctor")));
             workload.awaitProcessed();
             Workload.Groups migrated = workload.groups();
             assertThat(asked.run("cluster raise-level").output()).contains("level " + FeatureLevel.SUPPORTED);

@@ -136,7 +136,7 @@ class UpgradeTest {
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofSeconds(1))
                     .untilAsserted(() -> {
-                        AdminRun doctor = node.run("doctor --skip-groups");
+                        AdminRun doctor = node.run("doctor");
                         assertThat(doctor.exit()).as(doctor.output()).isZero();
                         assertThat(shardsOf(node))
                                 .extracting(ShardState::getLeaderId)
