@@ -75,8 +75,7 @@ record HealthCalls(
     private CompletableFuture<GroupDetails> describeClassic(String groupId, Throwable notFound) {
         return groups.queries(groupId)
                 .snapshot(groupId)
-                .thenComposeAsync(
-                        leader -> classicGroups.find(leader.orElseThrow().snapshot()), classicGroups.thread())
+                .thenComposeAsync(leader -> classicGroups.find(leader.orElseThrow()), classicGroups.thread())
                 .orTimeout(CallDeadlines.partMillis(CLASSIC_TIMEOUT_MILLIS), TimeUnit.MILLISECONDS)
                 .exceptionally(failure -> Optional.empty())
                 .thenApply(found -> found.orElseThrow(() -> AdminErrors.errorOf(notFound)).toBuilder()

@@ -16,6 +16,7 @@ import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.MigrationCheck;
 import io.muster.rpc.proto.AdminWire.MigrationCheck.Verdict;
 import io.muster.runtime.port.UpstreamClaims;
+import io.muster.runtime.query.LeaderSnapshot;
 import io.muster.session.BrokerClassicGroups;
 import io.muster.session.BrokerClassicGroups.Description;
 import java.util.List;
@@ -43,9 +44,10 @@ public record ClassicGroups(Optional<BrokerClassicGroups> brokers, UpstreamClaim
     /**
      * Empty unless a gateway has seen one of the members that the broker lists. Fails if the gateways or the broker cannot tell.
      *
-     * @param absent the leader's snapshot of a group that Muster does not have
+     * @param leader the leader's snapshot of a group that Muster does not have
      */
-    public CompletableFuture<Optional<GroupDetails>> find(GroupSnapshot absent) {
+    public CompletableFuture<Optional<GroupDetails>> find(LeaderSnapshot leader) {
+        GroupSnapshot absent = leader.snapshot();
         // A gateway of an older level would not understand the question.
         if (brokers.isEmpty() || absent.context().featureLevel() < FeatureLevel.CLASSIC_MEMBERS) {
             return completedFuture(Optional.empty());
@@ -64,11 +66,12 @@ public record ClassicGroups(Optional<BrokerClassicGroups> brokers, UpstreamClaim
             }
             return brokers.orElseThrow()
                     .describe(groupId)
-                    .thenApplyAsync(described -> details(absent, described, seen), thread);
+                    .thenApplyAsync(described -> details(leader, described, seen), thread);
         });
     }
 
-    private static Optional<GroupDetails> details(GroupSnapshot absent, Description described, ObservedGroup seen) {
+    private static Optional<GroupDetails> details(LeaderSnapshot leader, Description described, ObservedGroup seen) {
+        GroupSnapshot absent = leader.snapshot();
         Set<String> seenIds =
                 seen.members().stream().map(ObservedGroup.Member::memberId).collect(Collectors.toSet());
         if (described.members().stream().noneMatch(member -> seenIds.contains(member.memberId()))) {
@@ -80,7 +83,7 @@ public record ClassicGroups(Optional<BrokerClassicGroups> brokers, UpstreamClaim
                 .setType(AdminWire.GroupType.GROUP_TYPE_CLASSIC)
                 .setState((stable ? GroupState.STABLE : GroupState.RECONCILING).name())
                 .setAssignor(described.assignor())
-                .setObservedAtMillis(absent.context().wallMillis())
+                .setObservedAtMillis(leader.atMillis())
                 .setClaim(GroupDetails.Claim.newBuilder()
                         .setState(GroupDetails.Claim.State.STATE_NONE)
                         .setSummary("The brokers coordinate this group; Muster only passes its requests on."))

@@ -251,14 +251,14 @@ public final class HealthSampler {
             batch.owned.add(group);
             batch.partitions += Math.max(lastRead, group.owners().size());
         } else {
-            batch.classic.add(readClassic(snapshot, leadership));
+            batch.classic.add(readClassic(leader, leadership));
             batch.partitions += lastRead;
         }
     }
 
     /** A group about which a gateway or its broker cannot tell keeps its last sample, whose time shows its age. */
-    private CompletableFuture<Optional<GroupReading>> readClassic(GroupSnapshot absent, ShardLeadership leadership) {
-        String groupId = absent.group().id();
+    private CompletableFuture<Optional<GroupReading>> readClassic(LeaderSnapshot absent, ShardLeadership leadership) {
+        String groupId = absent.snapshot().group().id();
         return classicGroups
                 .find(absent)
                 .thenApplyAsync(
