@@ -53,7 +53,7 @@ final class ConstraintOutput {
             }
         }
         if (!list.getPaused().equals(GroupDetails.Assignment.getDefaultInstance())) {
-            remarks.add(0, Printable.line("Paused now: " + GroupText.assignment(list.getPaused())));
+            remarks.add(0, Printable.line("Paused now: " + String.join(" ", GroupText.assignment(list.getPaused()))));
         }
         return remarks.isEmpty() ? table.toString() : table + NL + NL + String.join(NL, remarks);
     }

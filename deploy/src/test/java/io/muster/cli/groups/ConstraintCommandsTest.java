@@ -93,6 +93,17 @@ class ConstraintCommandsTest {
         run("members drain g m").assertFailed(1, "the drain has ended before it was done");
     }
 
+    @Test
+    void table_isFollowedByWhatIsPaused() {
+        ListConstraintsResponse.Builder list = ListConstraintsResponse.newBuilder();
+        list.addConstraintsBuilder().getConstraintBuilder().getScopeBuilder().addTopics("a");
+        list.getPausedBuilder().addPartitionsBuilder().setTopic("a").addAllPartitions(List.of(0, 1, 2, 3));
+
+        assertThat(ConstraintOutput.of("g", list.build()).text())
+                .contains("topic a")
+                .endsWith("Paused now: a[0-3]");
+    }
+
     private CommandRun run(String command) {
         return CommandRun.of(command + " --timeout 60 --admin 127.0.0.1:" + node.port());
     }

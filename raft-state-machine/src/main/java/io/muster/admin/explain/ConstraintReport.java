@@ -135,7 +135,7 @@ public final class ConstraintReport {
         if (facts.typed().assignmentEpoch() < facts.typed().groupEpoch() && !kept.isEmpty()) {
             return waiting(State.STATE_UNDER_WAY, origins, "Waiting for the new target assignment.");
         }
-        TaskAssignment leaving = sum(busy.stream().map(member -> member.held().minus(member.target())));
+        TaskAssignment leaving = sum(busy.stream().map(this::leaving));
         if (!leaving.isEmpty()) {
             return waiting(
                     State.STATE_UNDER_WAY,
@@ -149,6 +149,12 @@ public final class ConstraintReport {
                         State.STATE_UNDER_WAY,
                         origins,
                         "Waiting for the warm-up of " + facts.share(active(warming)) + ".");
+    }
+
+    /** A task that only changes its role stays. */
+    private TaskAssignment leaving(MemberFacts member) {
+        Partitions<String> staying = wholeTarget(member).all();
+        return member.held().filter((key, partition) -> !staying.contains(key, partition));
     }
 
     /** The tasks of these members that others are warming up. Versions may number a task differently. */
