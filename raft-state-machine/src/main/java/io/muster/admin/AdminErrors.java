@@ -35,6 +35,15 @@ final class AdminErrors {
         return response;
     }
 
+    /** NOT_FOUND for a group that was to be steered. It may be a classic group, which {@code groups list} shows too. */
+    static StatusRuntimeException notSteerable(String groupId) {
+        return ErrorDetails.error(
+                Status.NOT_FOUND.withDescription("Group " + groupId
+                        + " not found in Muster. A classic group can be steered once it has migrated."),
+                GroupError.GROUP_ID_NOT_FOUND.name(),
+                ErrorDetails.resource("group", groupId));
+    }
+
     /** INVALID_ARGUMENT that names the request's field. */
     static StatusRuntimeException invalid(String field, String message) {
         BadRequest.Builder detail = BadRequest.newBuilder();

@@ -1,9 +1,9 @@
 package io.muster.admin;
 
-import io.grpc.Status;
 import io.muster.admin.explain.ConstraintReport;
 import io.muster.core.group.MemberSelection;
 import io.muster.core.message.GroupCommand;
+import io.muster.core.message.Response;
 import io.muster.core.state.Group;
 import io.muster.core.value.ConstraintRequest;
 import io.muster.core.value.GroupError;
@@ -75,16 +75,14 @@ record ConstraintCalls(LocalShards shards, LocalNode node, LeaderCalls leaders, 
     private CompletableFuture<ListConstraintsResponse> list(AdminWire.GroupRequest request) {
         String groupId = request.getGroupId();
         return withSnapshot(
-                groupId,
-                leader -> ConstraintReport.list(leader)
-                        .orElseThrow(() -> ErrorDetails.error(
-                                Status.NOT_FOUND.withDescription("Group " + groupId + " not found."),
-                                GroupError.GROUP_ID_NOT_FOUND.name(),
-                                ErrorDetails.resource("group", groupId))));
+                groupId, leader -> ConstraintReport.list(leader).orElseThrow(() -> AdminErrors.notSteerable(groupId)));
     }
 
     private CompletableFuture<GroupResponse> change(GroupCommand command) {
         return shards.submit(command).thenApply(response -> {
+            if (response instanceof Response.Refused refused && refused.error() == GroupError.GROUP_ID_NOT_FOUND) {
+                throw AdminErrors.notSteerable(command.groupId());
+            }
             AdminErrors.requireDone(response, ErrorDetails.resource("group", command.groupId()));
             return GroupResponse.getDefaultInstance();
         });

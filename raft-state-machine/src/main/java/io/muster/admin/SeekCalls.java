@@ -8,7 +8,6 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.GroupCommand.ControlSeek;
 import io.muster.core.message.Response;
 import io.muster.core.state.Group;
-import io.muster.core.value.GroupError;
 import io.muster.core.value.PartitionOffsets;
 import io.muster.core.value.PartitionScope;
 import io.muster.core.value.SeekPosition;
@@ -131,10 +130,7 @@ record SeekCalls(LocalShards shards, LocalNode node, LeaderCalls leaders, Upstre
     private static LeaderSnapshot existing(LeaderSnapshot leader) {
         Group group = leader.snapshot().group();
         if (!group.exists()) {
-            throw ErrorDetails.error(
-                    Status.NOT_FOUND.withDescription("Group " + group.id() + " not found."),
-                    GroupError.GROUP_ID_NOT_FOUND.name(),
-                    ErrorDetails.resource("group", group.id()));
+            throw AdminErrors.notSteerable(group.id());
         }
         return leader;
     }
