@@ -70,6 +70,8 @@ final class StreamsCounter implements Application {
         public void process(Record<String, String> record) {
             if (record.value().equals(Traffic.POISON)) {
                 poisoned = true;
+                // Streams silences only its first threads. A replacement's end would fail whichever test is waiting.
+                Thread.currentThread().setUncaughtExceptionHandler((thread, thrown) -> {});
                 throw new IllegalArgumentException("a poison record");
             }
             KeyValueStore<String, Long> counts = context().getStateStore(topic);
