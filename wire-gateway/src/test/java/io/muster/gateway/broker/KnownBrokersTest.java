@@ -45,6 +45,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
@@ -253,8 +254,11 @@ class KnownBrokersTest {
     }
 
     @Test
-    void brokerThatFailed_isAskedLast_untilItAnswers() throws Exception {
-        learnTheBrokers();
+    void brokerThatFailed_isAskedLast_untilItAnswers() {
+        // No watch runs, because its calls report their own failures and answers even after it is closed.
+        Map<Integer, BrokerAddress> brokers = Map.of(
+                0, new BrokerAddress("127.0.0.1", first.port()), 1, new BrokerAddress("127.0.0.1", second.port()));
+        known.update(new ClusterView("test", brokers, Map.of(), new ApiVersionsResponseData()), brokers);
         Node broker = known.candidates().get(0);
 
         known.onFailure(broker);
