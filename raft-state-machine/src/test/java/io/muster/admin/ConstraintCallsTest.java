@@ -90,6 +90,15 @@ final class ConstraintCallsTest {
     }
 
     @Test
+    void pause_ofAGroupThatMusterLacks_saysThatItMayBeClassic() {
+        play("> leave m1 & leave m2\n> delete");
+
+        assertThatThrownBy(
+                        () -> a.stub().pauseGroup(pause(partitions(List.of(0))).build()))
+                .hasMessageContainingAll("NOT_FOUND", "A classic group can be steered once it has migrated");
+    }
+
+    @Test
     void pause_withoutAScope_isRefused() {
         assertThatThrownBy(() -> a.stub()
                         .pauseGroup(pause(PartitionScope.getDefaultInstance()).build()))
