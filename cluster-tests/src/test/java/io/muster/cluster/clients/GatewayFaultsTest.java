@@ -158,7 +158,7 @@ class GatewayFaultsTest {
                 .collect(Collectors.toSet());
     }
 
-    private static Map<Integer, Integer> portsNamedBy(MusterNode node) {
+    static Map<Integer, Integer> portsNamedBy(MusterNode node) {
         try (RawKafka gateway = new RawKafka(node.gatewayPort()).waitAtMost(SPREAD_LIMIT)) {
             return gateway
                     .call(
