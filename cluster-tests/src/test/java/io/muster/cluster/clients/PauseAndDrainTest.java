@@ -91,36 +91,36 @@ class PauseAndDrainTest {
         MusterNode leader = muster.awaitLeader(muster.nodes());
         MusterNode asked = muster.follower();
         try (NumberedTopic payments = new NumberedTopic(KAFKA.brokers().bootstrap(), "payments", 4);
-                ConsumingMember stays = member(muster, "billing-1");
-                ConsumingMember goes = member(muster, "billing-3")) {
+                ConsumingMember stays = member(muster, "payouts-1");
+                ConsumingMember goes = member(muster, "payouts-3")) {
             await().until(() -> stays.partitions() == 2 && goes.partitions() == 2);
 
-            run(asked, 0, "members drain billing billing-3 --timeout 60");
+            run(asked, 0, "members drain payouts payouts-3 --timeout 60");
             await().until(() -> stays.partitions() == 4 && goes.partitions() == 0);
-            run(asked, 0, "members undrain billing");
+            run(asked, 0, "members undrain payouts");
             await().until(() -> stays.partitions() == 2 && goes.partitions() == 2);
 
-            run(asked, 0, "groups pause billing --topic payments --for 30m --note bank --timeout 60");
+            run(asked, 0, "groups pause payouts --topic payments --for 30m --note bank --timeout 60");
             payments.write(200);
             leader.kill();
-            assertThat(run(asked, 0, "groups constraints billing")).contains("topic payments", "done", "bank");
-            assertThat(run(asked, 0, "groups describe billing -o json")).contains("\"kind\" : \"PAUSE\"");
+            assertThat(run(asked, 0, "groups constraints payouts")).contains("topic payments", "done", "bank");
+            assertThat(run(asked, 0, "groups describe payouts -o json")).contains("\"kind\" : \"PAUSE\"");
             assertThat(seen).isEmpty();
 
-            run(asked, 0, "groups resume billing --topic payments:0-2");
+            run(asked, 0, "groups resume payouts --topic payments:0-2");
             await().until(() -> stays.partitions() + goes.partitions() == 3 && !seen.isEmpty());
             assertThat(seen).hasSizeLessThan(200);
-            run(asked, 0, "groups resume billing");
+            run(asked, 0, "groups resume payouts");
 
             await().until(() -> seen.equals(payments.eachOnce()));
-            run(asked, 0, "groups history billing");
+            run(asked, 0, "groups history payouts");
             assertThat(stays.timesLost() + goes.timesLost()).isZero();
         }
     }
 
     private ConsumingMember member(MusterCluster muster, String clientId) {
         return new ConsumingMember(
-                Map.of("bootstrap.servers", muster.bootstrap(), "client.id", clientId), "billing", "payments", seen);
+                Map.of("bootstrap.servers", muster.bootstrap(), "client.id", clientId), "payouts", "payments", seen);
     }
 
     private static String run(MusterNode node, int exitCode, String command) {
