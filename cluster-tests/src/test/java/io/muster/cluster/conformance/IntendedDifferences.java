@@ -88,6 +88,7 @@ final class IntendedDifferences {
             Map.entry("streams-shutdown-on-join", QUIRK),
             Map.entry("streams-shutdown-two-members", SHUTDOWN),
             Map.entry("streams-static-connection-closed", CLOSED_CONNECTION),
+            Map.entry("streams-static-standby", LOST_ANSWER),
             Map.entry("streams-static-thread-replaced", REPLACED_THREAD),
             Map.entry("streams-task-offsets-founding", FOUNDING),
             Map.entry("streams-topology-negative-epoch", QUIRK),

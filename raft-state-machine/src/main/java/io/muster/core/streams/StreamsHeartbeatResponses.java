@@ -148,17 +148,22 @@ final class StreamsHeartbeatResponses {
         return EndOffsets.request(draft);
     }
 
-    /** Whether the member's owned tasks show that it missed its last assignment. Kafka would not resend it. */
+    /**
+     * Whether the member's owned tasks show that it missed its last assignment. Kafka would not resend it. A task that another member has
+     * released comes without a new epoch, so the epoch alone does not tell.
+     */
     private static boolean isBehind(StreamsHeartbeat heartbeat, StreamsMember before) {
         TaskAssignment has = before.current().assigned();
         TaskAssignment givesUp = before.current().pendingRevocation();
         boolean isOfEpochBefore = heartbeat.memberEpoch() < before.epoch();
+        boolean changedWithinEpoch = before.current().previousMemberEpoch() == before.epoch();
         return heartbeat
                 .tasks()
                 .known()
                 .filter(owned -> isOfEpochBefore
                         ? !owned.equals(has)
-                        : !owned.intersect(givesUp).isEmpty())
+                        : (changedWithinEpoch && !has.minus(owned).isEmpty())
+                                || !owned.intersect(givesUp).isEmpty())
                 .isPresent();
     }
 }
