@@ -38,6 +38,7 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -45,12 +46,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 import picocli.CommandLine;
 
 /** One browser in front of three nodes. No test reloads the page in order to see a change. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("full")
+@Isolated
 class ConsoleTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int CONNECTIONS = 20;
@@ -82,17 +85,23 @@ class ConsoleTest {
                     """.formatted(consolePorts.get(node.id())));
         });
         shown = muster.follower();
+    }
+
+    /** A gateway that stands still under one test's load closes its connections. */
+    @BeforeEach
+    void connectAnew() {
         gateway = connect();
     }
 
     @AfterEach
     void noScriptFailedAndNoPolicyWasViolated() {
+        gateway.close();
         assertThat(browser.errors()).isEmpty();
     }
 
     @AfterAll
     void stop() throws Exception {
-        for (AutoCloseable started : new AutoCloseable[] {gateway, muster, browser}) {
+        for (AutoCloseable started : new AutoCloseable[] {muster, browser}) {
             if (started != null) {
                 started.close();
             }
