@@ -32,11 +32,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** An operator steers Java consumers, a librdkafka consumer and a Streams application that work all the while. */
 @Tag("full")
+@Isolated
 @SuppressWarnings("NullAway.Init")
 class SteeringTest {
     private static final Logger LOG = LoggerFactory.getLogger(SteeringTest.class);
