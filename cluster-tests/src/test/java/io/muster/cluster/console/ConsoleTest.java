@@ -361,6 +361,7 @@ class ConsoleTest {
                 .hasSize(50)
                 .startsWith("paged-00")
                 .endsWith("paged-49"));
+        awaitText("[aria-label='Next groups'][aria-disabled=false]", "Next");
         browser.focus("[aria-label='Next groups']");
         browser.press(Browser.ENTER);
         await(() -> assertThat(browser.texts("#groups a")).hasSize(10).startsWith("paged-50"));

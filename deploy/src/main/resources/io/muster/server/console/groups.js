@@ -25,10 +25,14 @@ export class GroupsPage {
   /** The token of each page up to the one that is shown. */
   #tokens = [''];
   #list;
+  #draw;
+  /** The answer to an earlier request, whose token for the next page does not fit the present one. */
+  #outdated;
   #typing;
 
   constructor(parameters, draw) {
     this.#filters = Object.fromEntries(['contains', 'states', 'type', 'ill', 'order'].map(key => [key, parameters.get(key) ?? '']));
+    this.#draw = draw;
     this.#list = new Query('api/groups', this.#request(), draw);
     this.queries = [this.#list];
   }
@@ -68,7 +72,7 @@ export class GroupsPage {
     const none = Object.values({...this.#filters, order: ''}).some(Boolean) || this.#tokens.length > 1
       ? 'No group matches.'
       : 'There is no group yet. One appears when a consumer joins through a gateway.';
-    const more = page.nextPageToken !== '' && page.nextPageToken !== this.#tokens.at(-1);
+    const more = page.nextPageToken !== '' && page !== this.#outdated;
     return html`
       ${page.missingShards.length ? warning(`The groups of shard ${page.missingShards.join(', ')} are missing.`) : nothing}
       ${page.groups.length ? groupTable(page.groups, this.#request().order, order => this.#filter('order', order)) : note(none)}
@@ -94,7 +98,9 @@ export class GroupsPage {
 
   #show(tokens) {
     this.#tokens = tokens;
+    this.#outdated = this.#list.value;
     this.#list.restart(this.#request());
+    this.#draw();
   }
 
   #request() {
