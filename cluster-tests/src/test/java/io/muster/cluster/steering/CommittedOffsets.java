@@ -25,7 +25,8 @@ final class CommittedOffsets {
 
     private CommittedOffsets() {}
 
-    static List<StepBack> stepsBack(String brokers) {
+    /** Only of these groups, because other tests reset theirs at the same brokers. */
+    static List<StepBack> stepsBack(String brokers, List<String> groupIds) {
         CommittedOffsets offsets = new CommittedOffsets();
         Map<String, Object> config = Map.of("bootstrap.servers", brokers, "isolation.level", "read_committed");
         try (var consumer = new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
@@ -39,7 +40,9 @@ final class CommittedOffsets {
                 consumer.poll(Duration.ofMillis(100)).forEach(offsets::add);
             }
         }
-        return offsets.stepsBack;
+        return offsets.stepsBack.stream()
+                .filter(each -> groupIds.contains(each.groupId()))
+                .toList();
     }
 
     private void add(ConsumerRecord<byte[], byte[]> record) {

@@ -109,12 +109,18 @@ class SteeringTest {
             ends.forEach((partition, end) -> assertAllProcessed(application, partition, end, poison));
             assertNoStall(application);
         }
-        assertThat(CommittedOffsets.stepsBack(KAFKA.brokers().bootstrap())).isEmpty();
+        assertThat(stepsBack()).isEmpty();
 
         rewind(librdkafka, ends.get(UNTOUCHED));
         skipARecordWhoseHandlerHangs();
-        assertThat(CommittedOffsets.stepsBack(KAFKA.brokers().bootstrap()))
+        assertThat(stepsBack())
                 .containsExactly(new CommittedOffsets.StepBack(librdkafka.groupId(), UNTOUCHED, ends.get(UNTOUCHED)));
+    }
+
+    private List<CommittedOffsets.StepBack> stepsBack() {
+        return CommittedOffsets.stepsBack(
+                KAFKA.brokers().bootstrap(),
+                all.stream().map(Application::groupId).toList());
     }
 
     private void pauseAndResumeATopic() {
