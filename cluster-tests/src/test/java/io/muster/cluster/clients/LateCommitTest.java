@@ -21,13 +21,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,6 +61,13 @@ class LateCommitTest {
               staleAfter: 10m
             """;
 
+    /** While a follower is paused, the leader keeps its place only as long as the other one answers within the timeout. */
+    private static final String LONG_ELECTION_TIMEOUT = """
+            raft:
+              electionTimeoutMin: 5s
+              electionTimeoutMax: 10s
+            """;
+
     private final Map<Integer, RpcProxy> toNodes = new ConcurrentHashMap<>();
     private BrokerProxy toBroker;
     private KafkaBrokers brokers;
@@ -77,8 +88,14 @@ class LateCommitTest {
         });
         muster = MusterCluster.startPinned(
                 brokers,
-                SHORT_SESSIONS,
+                LONG_ELECTION_TIMEOUT + SHORT_SESSIONS,
                 port -> toNodes.computeIfAbsent(port, RpcProxy::new).port());
+    }
+
+    /** A test that fails must not leave its node paused for the next. */
+    @AfterEach
+    void resume() {
+        muster.nodes().forEach(MusterNode::resume);
     }
 
     @AfterAll
@@ -122,7 +139,7 @@ class LateCommitTest {
     void plainCommit_ofAMemberThatWentOnByAnotherGateway_takesNothingBack(Place place)
             throws ExecutionException, InterruptedException {
         String name = "elsewhere-" + place;
-        NumberedTopic.create(brokers.bootstrap(), name, 1, 1);
+        createForARawMember(name);
         MusterNode stopped = stoppable();
         try (GroupConnection first = connection(stopped, name)) {
             // Given
@@ -149,7 +166,7 @@ class LateCommitTest {
 
     @Test
     void reusedAdmission_endsWithTheMembersLeave() throws ExecutionException, InterruptedException {
-        NumberedTopic.create(brokers.bootstrap(), "left", 1, 1);
+        createForARawMember("left");
         try (GroupConnection member = connection(stoppable(), "left")) {
             // Given
             int epoch = joinAndCommitOften(member);
@@ -165,7 +182,7 @@ class LateCommitTest {
     @Test
     void reusedAdmission_ofARemovedMember_doesNotOverwriteAnOffsetReset()
             throws ExecutionException, InterruptedException {
-        NumberedTopic.create(brokers.bootstrap(), "reset", 1, 1);
+        createForARawMember("reset");
         MusterNode node = stoppable();
         try (GroupConnection member = connection(node, "reset");
                 GroupConnection operator = connection(muster.others(node).get(0), "reset")) {
@@ -179,6 +196,19 @@ class LateCommitTest {
             assertThat(answers).map(GroupConnection::errorOf).containsOnly(Errors.NONE);
             assertThat(commit(member, epoch, 99)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
             assertThat(operator.committed()).isEqualTo(3);
+        }
+    }
+
+    /** A topic, and a group of that name with a long session, because its member sends no heartbeats. */
+    private void createForARawMember(String name) throws ExecutionException, InterruptedException {
+        NumberedTopic.create(brokers.bootstrap(), name, 1, 1);
+        AlterConfigOp longSession =
+                new AlterConfigOp(new ConfigEntry("consumer.session.timeout.ms", "60000"), AlterConfigOp.OpType.SET);
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", muster.bootstrap()))) {
+            admin.incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.GROUP, name), List.of(longSession)))
+                    .all()
+                    .get();
         }
     }
 

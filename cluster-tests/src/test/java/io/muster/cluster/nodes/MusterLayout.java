@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -190,13 +191,12 @@ record MusterLayout(
         }
     }
 
-    /** The text of a node's configuration file. The last of the extra sections may add keys to {@code gateway}. */
+    /** The text of a node's configuration file. The extra sections may add keys to {@code gateway} and {@code raft}. */
     String config(Place place) {
         String nodes = places.stream()
                 .map(each -> "  - {id: %s, raft: '%s', rpc: '%s'}%n"
                         .formatted(each.id(), each.raft(), rpcSeenBy(place, each)))
                 .collect(Collectors.joining());
-        String[] sections = extra.split("(?m)^gateway:\n", 2);
         return """
                 cluster:
                   name: tests
@@ -213,7 +213,7 @@ record MusterLayout(
                   advertise: %s
                 %sraft:
                   warmUp: %b
-                upstream:
+                %supstream:
                   bootstrapServers: [%s]
                 %s""".formatted(
                         shards,
@@ -225,10 +225,23 @@ record MusterLayout(
                         place.gatewayPort(),
                         place.host().address(),
                         advertise,
-                        sections.length > 1 ? sections[1] : "",
+                        extraKeys("gateway"),
                         Benchmark.isOn(),
+                        extraKeys("raft"),
                         quoted(upstream),
-                        sections[0]);
+                        section("(?:gateway|raft)").matcher(extra).replaceAll(""));
+    }
+
+    private String extraKeys(String section) {
+        return section(section)
+                .matcher(extra)
+                .results()
+                .map(found -> found.group(1))
+                .collect(Collectors.joining());
+    }
+
+    private static Pattern section(String name) {
+        return Pattern.compile("(?m)^" + name + ":\n((?: .*\n?)*)");
     }
 
     private String rpcSeenBy(Place viewer, Place seen) {
