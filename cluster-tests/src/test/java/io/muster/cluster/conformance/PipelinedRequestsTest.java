@@ -35,7 +35,7 @@ class PipelinedRequestsTest {
     static void start() {
         upstream = KafkaBrokers.start(
                 KafkaSetup.withoutModernGroups(KafkaVersion.V4_4).property("group.initial.rebalance.delay.ms", "3000"));
-        muster = MusterCluster.startOne(upstream, MusterCluster.NEVER_STALE);
+        muster = MusterCluster.startOne(upstream);
     }
 
     @AfterAll

@@ -22,7 +22,10 @@ import org.awaitility.Awaitility;
  * stay in {@code target/muster}.
  */
 public final class MusterCluster implements AutoCloseable {
-    /** The last extra section of a test whose clients close at once: their requests are carried out however slow the machine is. */
+    /**
+     * The extra section of a test whose clients close at once, or never reconnect. A gateway that a busy machine has held up for
+     * seconds then keeps their connections.
+     */
     public static final String NEVER_STALE = "gateway:\n  staleAfter: 10m\n";
 
     private static final int NODES = 3;
@@ -88,9 +91,9 @@ public final class MusterCluster implements AutoCloseable {
         return start(cluster);
     }
 
-    /** Starts a single node in this JVM, for what depends neither on the number of nodes nor on a process. */
+    /** Starts a single node in this JVM, for what depends neither on the number of nodes nor on a process. It is {@link #NEVER_STALE}. */
     public static MusterCluster startOne(KafkaBrokers upstream) {
-        return startOne(upstream, "");
+        return startOne(upstream, NEVER_STALE);
     }
 
     /** @param extra more sections of the configuration, in YAML; may be empty */

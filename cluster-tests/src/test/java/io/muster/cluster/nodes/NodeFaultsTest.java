@@ -51,7 +51,7 @@ class NodeFaultsTest {
 
     @BeforeAll
     void start() {
-        muster = MusterCluster.start(KAFKA.brokers(), LONG_SESSIONS);
+        muster = MusterCluster.start(KAFKA.brokers(), LONG_SESSIONS + MusterCluster.NEVER_STALE);
         join("nodes-first", muster.nodes().get(0));
     }
 

@@ -35,7 +35,7 @@ class ConnectionsThroughFailOverTest {
 
     @BeforeAll
     void start() throws Exception {
-        muster = MusterCluster.start(KAFKA.brokers(), "");
+        muster = MusterCluster.start(KAFKA.brokers(), MusterCluster.NEVER_STALE);
         clients = new OrdinaryClients(KAFKA.brokers().bootstrap(), muster.bootstrap());
         topic = "through-fail-over";
         topicId = clients.create(topic);

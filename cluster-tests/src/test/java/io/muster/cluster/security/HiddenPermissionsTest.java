@@ -106,7 +106,8 @@ class HiddenPermissionsTest {
                 .atMost(LIMIT)
                 .until(() ->
                         admin.describeAcls(AclBindingFilter.ANY).values().get().size() == acls.size());
-        muster = MusterCluster.startOne(brokers, USERS.upstreamProperties(Users.ADMINISTRATOR));
+        muster = MusterCluster.startOne(
+                brokers, USERS.upstreamProperties(Users.ADMINISTRATOR) + MusterCluster.NEVER_STALE);
         join("app-readers", "app-in", "secret");
     }
 

@@ -68,7 +68,7 @@ class PermissionsOnKafkaTest {
                 withSessions(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4)).withUsers(USERS));
         Places.prepare(stock.bootstrap(), USERS);
         Places.prepare(upstream.bootstrap(), USERS);
-        muster = MusterCluster.startOne(upstream, Places.musterConfig(USERS));
+        muster = MusterCluster.startOne(upstream, Places.musterConfig(USERS) + MusterCluster.NEVER_STALE);
         onKafka = new Requests(stock.port(0));
         throughMuster = new Requests(muster.nodes().get(0).gatewayPort());
         onKafka.found();

@@ -78,7 +78,8 @@ class StreamsTopicsTest {
                 admin.describeAcls(AclBindingFilter.ANY).values().get().size() == acls.size());
         muster = MusterCluster.startOne(
                 brokers,
-                USERS.upstreamProperties(MUSTER) + "coordinator:\n  streams:\n    initialRebalanceDelay: 0ms\n");
+                USERS.upstreamProperties(MUSTER) + "coordinator:\n  streams:\n    initialRebalanceDelay: 0ms\n"
+                        + MusterCluster.NEVER_STALE);
     }
 
     @AfterAll
