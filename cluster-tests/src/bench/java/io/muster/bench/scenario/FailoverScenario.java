@@ -15,6 +15,7 @@ import io.muster.bench.servers.Testbed;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.DoubleStream;
 
 /** How long members go without an answer when their coordinator's process ends. */
@@ -30,6 +31,11 @@ final class FailoverScenario implements BenchmarkScenario {
     /** Members are watched for so long after the process has ended, lest an answer that was on its way counts as the recovery. */
     private static final Duration AFTERMATH = Duration.ofSeconds(1);
 
+    /** The other groups of a large shard send their heartbeats at the default interval. */
+    private static final Duration CROWD_INTERVAL = Duration.ofSeconds(5);
+
+    private static final int CROWD_CONNECTIONS = 96;
+
     @Override
     public String name() {
         return "failover";
@@ -43,10 +49,12 @@ final class FailoverScenario implements BenchmarkScenario {
     @Override
     public ResultTable measure(ScenarioRun run) throws Exception {
         int rounds = run.effort().failovers();
+        int manyGroups = run.effort().manyGroups();
         ResultTable table = new ResultTable(
                 ("%d groups of %d consumers send a heartbeat every %d ms. The figure is the longest gap between two "
-                                + "answers to a member that loses its coordinator. Rounds: %d.")
-                        .formatted(GROUPS, MEMBERS, INTERVAL.toMillis(), rounds),
+                                + "answers to a member that loses its coordinator. In the last rows, other groups of one consumer "
+                                + "fill the shard, and send a heartbeat every %d s. Rounds: %d.")
+                        .formatted(GROUPS, MEMBERS, INTERVAL.toMillis(), CROWD_INTERVAL.toSeconds(), rounds),
                 Figure.of("median member, ms", Contender.THREE_BROKERS),
                 Figure.of("worst member, ms"),
                 Figure.of("fenced"));
@@ -60,7 +68,35 @@ final class FailoverScenario implements BenchmarkScenario {
                     rounds,
                     List.of(() -> endBroker(testbed, onThree, orderly), () -> endLeader(testbed, onOne, orderly)));
         }
+        testbed.muster().recover();
+        GroupLoad crowd = new GroupLoad(MemberCodec.CONSUMER, onOne, CROWD_INTERVAL);
+        try {
+            crowd.addGroups(testbed.muster().atFollower().bootstrap(), manyGroups - GROUPS, 1, CROWD_CONNECTIONS);
+            crowd.start();
+            crowd.commitOnce();
+            run.interleave(
+                    table,
+                    "kill -9, " + ResultTable.format(manyGroups) + " groups",
+                    rounds,
+                    List.of(() -> killLeaderOf(crowd, testbed, onOne)));
+        } finally {
+            crowd.abandon();
+        }
         return table;
+    }
+
+    /** The crowd has a thread of its own meanwhile. */
+    private static List<Reading> killLeaderOf(GroupLoad crowd, Testbed testbed, LoadTopic topic)
+            throws InterruptedException {
+        AtomicBoolean over = new AtomicBoolean();
+        CompletableFuture<Void> heartbeats = CompletableFuture.runAsync(
+                () -> crowd.await("the end of the round", over::get), task -> new Thread(task, "crowd").start());
+        try {
+            return endLeader(testbed, topic, false);
+        } finally {
+            over.set(true);
+            heartbeats.join();
+        }
     }
 
     private static List<Reading> endBroker(Testbed testbed, LoadTopic topic, boolean orderly)

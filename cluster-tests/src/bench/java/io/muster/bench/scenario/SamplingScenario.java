@@ -35,7 +35,7 @@ final class SamplingScenario implements BenchmarkScenario {
 
     @Override
     public ResultTable measure(ScenarioRun run) throws Exception {
-        int groups = run.effort().sampledGroups();
+        int groups = run.effort().manyGroups();
         ResultTable table = new ResultTable(
                 ("%s groups of one consumer on %d partitions send a heartbeat every %d s through a follower's gateway. A round lasts %d s."
                                 + " Two nodes take turns to lead, and one of them samples.")
