@@ -268,11 +268,16 @@ public final class Gateway implements AutoCloseable {
      * that their clients do not queue up at the other gateways. Returns when all are closed, or after {@code timeout}.
      */
     public void drain(Duration timeout) {
+        drain(timeout, DRAIN_STEP);
+    }
+
+    /** @param maxStep the longest time between the ends of two connections */
+    void drain(Duration timeout, Duration maxStep) {
         withdraw();
         ports.stopListening();
         List<ClientConnection> connections = List.copyOf(unfinished);
         for (int i = 0; i < connections.size(); i++) {
-            long stepNanos = Math.min(DRAIN_STEP.toNanos(), timeout.toNanos() / 2 / connections.size());
+            long stepNanos = Math.min(maxStep.toNanos(), timeout.toNanos() / 2 / connections.size());
             connections.get(i).drainAfter(Duration.ofNanos(i * stepNanos));
         }
         var unusedClients = channels.newCloseFuture().awaitUninterruptibly(timeout.toMillis());

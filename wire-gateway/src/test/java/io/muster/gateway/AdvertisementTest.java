@@ -1,6 +1,7 @@
 package io.muster.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.muster.gateway.config.GatewayConfig.Advertise;
 import io.muster.gateway.config.GatewayLocation;
@@ -8,13 +9,19 @@ import io.muster.gateway.config.GatewayLocation.BootstrapPort;
 import io.muster.gateway.coordinator.AdvertisedGateway;
 import io.muster.session.GatewayPresence;
 import io.muster.session.GatewayPresence.Details;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -77,6 +84,42 @@ class AdvertisementTest {
             gateway.gateway().drain(Duration.ofSeconds(10));
 
             assertThat(announced).isEmpty();
+        }
+    }
+
+    @Test
+    void drainingGateway_endsAConnectionThatLooksForACoordinator_beforeItsTurn() throws Exception {
+        try (StandInBroker broker = new StandInBroker();
+                OpenGateway gateway = OpenGateway.before(broker, cluster, config -> config.with(Advertise.SELF));
+                RawClient one = new RawClient(gateway.port(0));
+                RawClient other = new RawClient(gateway.port(0))) {
+            // Given
+            broker.answers(ApiKeys.FIND_COORDINATOR, request -> Optional.of(new FindCoordinatorResponseData()));
+            assertThat(List.of(isAnswered(one), isAnswered(other), isAnswered(one)))
+                    .containsOnly(true);
+
+            // When
+            CompletableFuture<Void> drained =
+                    CompletableFuture.runAsync(() -> gateway.gateway().drain(Duration.ofHours(4), Duration.ofHours(1)));
+
+            // Then
+            await().until(() -> !isAnswered(one));
+            await().until(() -> !isAnswered(other));
+            assertThat(drained).succeedsWithin(Duration.ofSeconds(20));
+        }
+    }
+
+    private static boolean isAnswered(RawClient client) throws IOException {
+        try {
+            client.send(
+                            ApiKeys.FIND_COORDINATOR,
+                            4,
+                            7,
+                            new FindCoordinatorRequestData().setCoordinatorKeys(List.of("g")))
+                    .receive();
+            return true;
+        } catch (EOFException | SocketException closed) {
+            return false;
         }
     }
 

@@ -349,6 +349,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                         request.deadlineNanos(),
                         new OrderedRequest(frame.retain(), request, orderingKey, pending));
             }
+            if (toBeDrained && request.api() == ApiKeys.FIND_COORDINATOR) {
+                // Its client has lost its coordinator. It would ask here again and again, and may be sent to a closed
+                // port.
+                drainAfter(Duration.ZERO);
+            }
         } catch (MalformedRequestException e) {
             closer.onMalformed(e);
         }
