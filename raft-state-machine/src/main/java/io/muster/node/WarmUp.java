@@ -3,6 +3,7 @@ package io.muster.node;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.MemberRequest.Connection;
 import io.muster.core.message.Response;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.value.ClientInfo;
@@ -12,20 +13,24 @@ import io.muster.wire.CommandCodec;
 import io.muster.wire.ResponseCodec;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs fail-overs on a {@link ScratchShard}, with one group of each type. A follower only copies bytes, so it would otherwise load
+ * Runs fail-overs on a {@link ScratchShard}, with a few groups of each type. A follower only copies bytes, so it would otherwise load
  * and link a leader's code while every client waits.
  */
 public final class WarmUp {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
-    /** HotSpot compiles a method after about 250 calls, and each term loads two groups. */
-    private static final int TERMS = 150;
+    /** HotSpot compiles a method after about 250 calls, so the groups of each type are loaded more often than that. */
+    private static final int TERMS = 100;
+
+    private static final int GROUPS_PER_TYPE = 3;
 
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final List<String> TOPICS = List.of("warm-up");
+    private static final Connection CONNECTION = Connection.justOpened("warm-up");
 
     private WarmUp() {}
 
@@ -38,23 +43,35 @@ public final class WarmUp {
         Scheduler background = new Scheduler("warm-up-aside");
         try (ShardThread thread = new ShardThread(ScratchShard.NUMBER, background, background, LOG::warn)) {
             ScratchShard shard = new ScratchShard(thread);
-            int consumerEpoch = MemberHeartbeat.JOIN_EPOCH;
-            int streamsEpoch = MemberHeartbeat.JOIN_EPOCH;
+            int[] consumerEpochs = new int[GROUPS_PER_TYPE];
+            int[] streamsEpochs = new int[GROUPS_PER_TYPE];
             for (int term = 1; term <= TERMS; term++) {
                 shard.lead(term);
-                consumerEpoch = send(shard, consumer(consumerEpoch));
-                consumerEpoch = send(shard, consumer(consumerEpoch).asRepeatedKeepAlive());
-                streamsEpoch = send(shard, streams(streamsEpoch));
-                streamsEpoch = send(shard, streams(streamsEpoch).asRepeatedKeepAlive());
+                for (int group = 0; group < GROUPS_PER_TYPE; group++) {
+                    int number = group;
+                    consumerEpochs[group] = rehearse(shard, consumerEpochs[group], epoch -> consumer(number, epoch));
+                    streamsEpochs[group] = rehearse(shard, streamsEpochs[group], epoch -> streams(number, epoch));
+                }
             }
         } finally {
             background.shutdownNow();
         }
     }
 
+    /**
+     * What a new leader gets from a member: a full heartbeat, one that its gateway repeats, and keep-alives, of which the second needs no
+     * decision. Returns the member's epoch.
+     */
+    private static int rehearse(ScratchShard shard, int epochBefore, IntFunction<MemberHeartbeat> full) {
+        int epoch = send(shard, full.apply(epochBefore));
+        epoch = send(shard, full.apply(epoch).asRepeatedKeepAlive());
+        epoch = send(shard, full.apply(epoch).asKeepAlive());
+        return send(shard, full.apply(epoch).asKeepAlive());
+    }
+
     /** Sends a heartbeat as another node's gateway would; returns the member's epoch. */
     private static int send(ScratchShard shard, MemberHeartbeat heartbeat) {
-        Response decided = shard.submit(CommandCodec.decode(CommandCodec.encode(heartbeat)))
+        Response decided = shard.submit(CommandCodec.decode(CommandCodec.encode(heartbeat.withConnection(CONNECTION))))
                 .orTimeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .join();
         Response response = ResponseCodec.decode(ResponseCodec.encode(decided));
@@ -67,15 +84,15 @@ public final class WarmUp {
         throw new IllegalStateException("a heartbeat was answered with " + response);
     }
 
-    private static ConsumerHeartbeat consumer(int epoch) {
-        return new ConsumerHeartbeat(sender("warm-up-consumer", epoch), TOPICS, null, null, Partitions.none());
+    private static ConsumerHeartbeat consumer(int group, int epoch) {
+        return new ConsumerHeartbeat(sender("warm-up-consumer-" + group, epoch), TOPICS, null, null, Partitions.none());
     }
 
-    private static StreamsHeartbeat streams(int epoch) {
+    private static StreamsHeartbeat streams(int group, int epoch) {
         Topology.Subtopology subtopology =
                 new Topology.Subtopology("0", TOPICS, List.of(), List.of(), List.of(), List.of(), List.of());
         return new StreamsHeartbeat(
-                sender("warm-up-streams", epoch),
+                sender("warm-up-streams-" + group, epoch),
                 0,
                 epoch == MemberHeartbeat.JOIN_EPOCH ? new Topology(0, List.of(subtopology)) : null,
                 new StreamsHeartbeat.OwnedTasks(Partitions.none(), Partitions.none(), Partitions.none()),
