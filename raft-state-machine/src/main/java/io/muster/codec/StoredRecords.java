@@ -15,7 +15,6 @@ import io.muster.storage.StoreBatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Reads groups and shard metadata from the store, and writes the guard's state. A key is {@code 'g'}, the length-prefixed group id and
@@ -117,20 +116,6 @@ public final class StoredRecords {
         return new GroupScan(store, groupId).read();
     }
 
-    /** Visits the ids of all groups of which anything is stored, in the order of their keys. */
-    public static void forEachGroupId(ShardStore store, Consumer<String> visitor) {
-        Optional<String> next = firstGroupId(store, Keys.GROUPS);
-        while (next.isPresent()) {
-            visitor.accept(next.get());
-            next = firstGroupId(store, Keys.after(Keys.group(next.get())));
-        }
-    }
-
-    /** Whether the group exists. A deleted group leaves only its history and configs. */
-    public static boolean exists(ShardStore store, String groupId) {
-        return store.get(Section.GROUP.of(groupId)).isPresent();
-    }
-
     /** Whether a claim is recorded for the group, be it held or lost. */
     public static boolean isClaimed(ShardStore store, String groupId) {
         return store.get(Section.CLAIM.of(groupId))
@@ -147,14 +132,5 @@ public final class StoredRecords {
     /** The last line of the group's history, if it has any. */
     public static Optional<HistoryEntry> lastHistory(ShardStore store, String groupId) {
         return new GroupScan(store, groupId).lastHistory();
-    }
-
-    private static Optional<String> firstGroupId(ShardStore store, byte[] from) {
-        List<String> found = new ArrayList<>(1);
-        store.scanFrom(Keys.GROUPS, from, (key, value) -> {
-            found.add(Keys.groupIdOf(key));
-            return false;
-        });
-        return found.stream().findFirst();
     }
 }

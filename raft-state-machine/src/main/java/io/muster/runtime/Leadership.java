@@ -89,8 +89,7 @@ final class Leadership {
         mailboxes = new GroupMailboxes(clock);
         term = new TermExecutor(number, inbox, ports.timers(), mailboxes);
         timers = new GroupTimers(clock, ports.timers(), inbox::wakeUp);
-        directory =
-                new GroupDirectory(ports.groups(), id -> ports.groups().load(id).replay(id, engine));
+        directory = new GroupDirectory(ports.groups(), engine::evolve);
         owned = new OwnedGroupsAnnouncer(inbox.shard(), number, ports.announcements());
         groups = new LoadedGroups(engine, ports, mailboxes, timers, topics, directory, watchers, owned);
         EffectRunner effects = new EffectRunner(failing, ports, term::deliver);

@@ -64,7 +64,7 @@ class EntryFuzzTest {
         InMemoryShardStore store = new InMemoryShardStore();
         new EntryApplier(store).apply(new AppliedIndex(entry.evalTerm(), 0), entry);
         assertThat(StoredRecords.featureLevel(store)).isLessThanOrEqualTo(FeatureLevel.SUPPORTED);
-        StoredRecords.forEachGroupId(store, groupId -> StoredRecords.load(store, groupId));
+        GroupWalks.forEachId(store, (groupId, exists) -> StoredRecords.load(store, groupId));
         return true;
     }
 

@@ -159,7 +159,18 @@ final class StoredRecordsTest {
             }
 
             assertThat(stored).as("seed %d", seed).isEqualTo(emitted);
-            assertThat(StoredRecords.exists(store, GROUP)).isEqualTo(emitted.exists());
+
+            List<String> existing = new ArrayList<>();
+            GroupWalks.forEachId(store, (id, exists) -> existing.addAll(exists ? List.of(id) : List.of()));
+            assertThat(existing).isEqualTo(emitted.exists() ? List.of(GROUP) : List.of());
+
+            List<GroupRecord> typed = new ArrayList<>();
+            GroupWalks.forEachTyped(store, List.of(GROUP), (id, records) -> typed.addAll(records));
+            Group listed = Group.absent(GROUP);
+            for (GroupRecord record : typed) {
+                listed = engine.evolve(listed, record);
+            }
+            assertThat(listed.typed()).as("seed %d", seed).isEqualTo(emitted.typed());
         }
     }
 
@@ -215,7 +226,7 @@ final class StoredRecordsTest {
         }
 
         List<String> listed = new ArrayList<>();
-        StoredRecords.forEachGroupId(store, listed::add);
+        GroupWalks.forEachId(store, (id, exists) -> listed.add(id));
 
         assertThat(listed).containsExactlyInAnyOrderElementsOf(ids);
     }

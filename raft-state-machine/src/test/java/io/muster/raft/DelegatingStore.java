@@ -3,8 +3,10 @@ package io.muster.raft;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.ShardStore;
 import io.muster.storage.StoreBatch;
+import io.muster.storage.StoreCursor;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** A store that does what another one does; tests change one thing about it. */
 public class DelegatingStore implements ShardStore {
@@ -22,6 +24,11 @@ public class DelegatingStore implements ShardStore {
     @Override
     public void scanFrom(byte[] prefix, byte[] from, EntryVisitor visitor) {
         store.scanFrom(prefix, from, visitor);
+    }
+
+    @Override
+    public void walk(byte[] prefix, Consumer<StoreCursor> reader) {
+        store.walk(prefix, reader);
     }
 
     @Override

@@ -74,8 +74,8 @@ class GroupQueriesTest {
         shard.joined("g", "m");
         shard.run(100);
         TypedGroup typed = shard.settledGroup("g").orElseThrow().typed();
-        GroupDirectory directory = new GroupDirectory(shard, id -> {
-            throw new AssertionError(id + " is outside the prefix");
+        GroupDirectory directory = new GroupDirectory(shard, (group, record) -> {
+            throw new AssertionError(group.id() + " is outside the prefix");
         });
         List<String> ids = IntStream.range(100_000, 200_000)
                 .mapToObj(number -> "app-" + number)

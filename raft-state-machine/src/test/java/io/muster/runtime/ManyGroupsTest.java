@@ -3,16 +3,19 @@ package io.muster.runtime;
 import static io.muster.runtime.SampleHeartbeats.beat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.GroupEngine;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.state.Group;
 import io.muster.core.value.CoordinatorConfig;
+import io.muster.core.value.GroupState;
 import io.muster.runtime.query.GroupDirectory;
 import io.muster.runtime.query.GroupSelection;
 import io.muster.runtime.query.GroupSummary;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,10 +39,35 @@ final class ManyGroupsTest {
     void list_ofANewLeader_readsTheStoreOnlyOnce() {
         shard.lead();
         List<GroupSummary> first = shard.list();
-        int reads = shard.loads() + shard.scans();
+        int reads = shard.loads() + shard.scans() + shard.batchReads();
 
         assertThat(shard.list()).hasSize(GROUPS).isEqualTo(first);
-        assertThat(shard.loads() + shard.scans()).isEqualTo(reads);
+        assertThat(shard.loads() + shard.scans() + shard.batchReads()).isEqualTo(reads);
+    }
+
+    @Test
+    void list_ofANewLeader_equalsTheLastLeaders_andLoadsNoGroupByItself() {
+        shard.joined("g1", "n");
+        shard.ask(beat("g2", "m", ConsumerHeartbeat.LEAVE_EPOCH));
+        List<GroupSummary> before = shard.list();
+        int loads = shard.loads();
+        int batchReads = shard.batchReads();
+
+        shard.lead();
+
+        assertThat(shard.list()).isEqualTo(before);
+        assertThat(shard.loads()).isEqualTo(loads);
+        assertThat(shard.batchReads()).isEqualTo(batchReads + 1);
+    }
+
+    @Test
+    void page_ofANewLeader_isFilled_thoughItsFilterDropsUnreadGroups() {
+        List.of("g1", "g11", "g3", "g4").forEach(id -> shard.ask(beat(id, "m", ConsumerHeartbeat.LEAVE_EPOCH)));
+        GroupDirectory directory = new GroupDirectory(shard, GroupEngine.create()::evolve);
+
+        assertThat(directory.list(new GroupSelection("", "", Set.of(), Set.of(GroupState.EMPTY), "", 3)))
+                .extracting(GroupSummary::groupId)
+                .containsExactly("g1", "g11", "g3");
     }
 
     @Test
@@ -64,9 +92,9 @@ final class ManyGroupsTest {
     void directory_listedBeforeItsScan_keepsAChangeThatOvertakesItsRead() {
         // Given
         AtomicReference<Runnable> duringRead = new AtomicReference<>();
-        GroupDirectory directory = new GroupDirectory(shard, id -> {
+        GroupDirectory directory = new GroupDirectory(shard, (group, record) -> {
             Objects.requireNonNull(duringRead.get()).run();
-            return shard.settledGroup(id).orElseThrow();
+            return shard.settledGroup(group.id()).orElseThrow();
         });
         duringRead.set(() -> directory.note(Group.absent("g0")));
 

@@ -54,6 +54,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +97,7 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
     private int entries;
     private int loads;
     private int scans;
+    private int batchReads;
     private int tooLarge;
     private int mostBytes = Integer.MAX_VALUE;
     private int lastId;
@@ -395,6 +397,17 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
     public void forEachId(Consumer<String> visitor) {
         scans++;
         stored.forEachId(visitor);
+    }
+
+    @Override
+    public void forEachTyped(List<String> groupIds, BiConsumer<String, List<GroupRecord>> visitor) {
+        batchReads++;
+        stored.forEachTyped(groupIds, visitor);
+    }
+
+    /** How often the leader has read a batch of groups for a list. */
+    public int batchReads() {
+        return batchReads;
     }
 
     @Override

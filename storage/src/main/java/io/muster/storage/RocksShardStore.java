@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.LRUCache;
@@ -199,6 +200,81 @@ public final class RocksShardStore implements ShardStore {
             entries.next();
         }
         entries.status();
+    }
+
+    @Override
+    public void walk(byte[] prefix, Consumer<StoreCursor> reader) {
+        byte[] within = userKey(prefix);
+        whileOpen("cannot be read", () -> {
+            try (Slice until = new Slice(firstAfter(within));
+                    ReadOptions bounds = new ReadOptions().setIterateUpperBound(until);
+                    RocksIterator entries = db.newIterator(bounds)) {
+                entries.seek(within);
+                reader.accept(new Cursor(entries));
+                return true;
+            }
+        });
+    }
+
+    private final class Cursor implements StoreCursor {
+        /** Stepping over this many entries costs less than a seek, which searches the memtables and every level. */
+        private static final int MAX_STEPS = 16;
+
+        private final RocksIterator entries;
+
+        Cursor(RocksIterator entries) {
+            this.entries = entries;
+        }
+
+        /** An iterator that has failed also has no entry, and must not pass for one at its end. */
+        @Override
+        public boolean hasEntry() {
+            if (entries.isValid()) {
+                return true;
+            }
+            try {
+                entries.status();
+                return false;
+            } catch (RocksDBException e) {
+                throw failure("cannot be read", e);
+            }
+        }
+
+        @Override
+        public byte[] key() {
+            byte[] key = entries.key();
+            return Arrays.copyOfRange(key, 1, key.length);
+        }
+
+        @Override
+        public byte[] value() {
+            return entries.value();
+        }
+
+        @Override
+        public void next() {
+            entries.next();
+        }
+
+        @Override
+        public void seek(byte[] key) {
+            byte[] target = userKey(key);
+            if (!stepTo(target)) {
+                entries.seek(target);
+            }
+        }
+
+        /** Returns false unless the target was a few entries ahead. */
+        private boolean stepTo(byte[] target) {
+            for (int steps = 0; steps <= MAX_STEPS && entries.isValid(); steps++) {
+                int order = Arrays.compareUnsigned(entries.key(), target);
+                if (order >= 0) {
+                    return order == 0 || steps > 0;
+                }
+                entries.next();
+            }
+            return false;
+        }
     }
 
     @Override

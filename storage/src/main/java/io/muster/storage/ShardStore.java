@@ -3,6 +3,7 @@ package io.muster.storage;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * The applied state of one shard: an ordered key-value store (unsigned byte order) whose batches carry the applied index.
@@ -36,6 +37,14 @@ public interface ShardStore extends AutoCloseable {
 
     /** Like {@link #scan(byte[], EntryVisitor)} but begins with the first key at or after {@code from}. */
     void scanFrom(byte[] prefix, byte[] from, EntryVisitor visitor);
+
+    /**
+     * Lends a cursor over the entries whose key starts with {@code prefix}. It is for reading many small ranges, each of which would cost a
+     * scan its own snapshot. Unless a store has a better way, the entries are copied first.
+     */
+    default void walk(byte[] prefix, Consumer<StoreCursor> reader) {
+        reader.accept(new CopiedCursor(this, prefix));
+    }
 
     /** The value of the highest key that starts with {@code prefix}, or empty if there is none. Does not read the others. */
     Optional<byte[]> last(byte[] prefix);

@@ -67,6 +67,45 @@ abstract class ShardStoreContract {
     }
 
     @Test
+    void walk_seeksBothWaysWithinItsPrefix_onOneSnapshot() {
+        StoreBatch batch = new StoreBatch();
+        List.of("a", "b1", "b3", "b5", "c").forEach(key -> batch.put(bytes(key), bytes("of " + key)));
+        store.apply(batch, new AppliedIndex(1, 1));
+
+        store.walk(bytes("b"), cursor -> {
+            store.apply(put("b2", "later").delete(bytes("b3")), new AppliedIndex(1, 2));
+            assertThat(cursor.key()).isEqualTo(bytes("b1"));
+            cursor.seek(bytes("b4"));
+            assertThat(cursor.value()).isEqualTo(bytes("of b5"));
+            cursor.next();
+            assertThat(cursor.hasEntry()).isFalse();
+            cursor.seek(bytes("b2"));
+            assertThat(cursor.hasEntry()).isTrue();
+            assertThat(cursor.key()).isEqualTo(bytes("b3"));
+        });
+        store.walk(bytes("d"), cursor -> assertThat(cursor.hasEntry()).isFalse());
+    }
+
+    @Test
+    void walk_findsAKeyAtAnyDistance() {
+        StoreBatch batch = new StoreBatch();
+        for (int number = 100; number < 200; number += 2) {
+            batch.put(bytes("k" + number), bytes(""));
+        }
+        store.apply(batch, new AppliedIndex(1, 1));
+
+        store.walk(bytes("k"), cursor -> {
+            for (int number = 100; number <= 198; number++) {
+                cursor.seek(bytes("k120"));
+                cursor.seek(bytes("k" + number));
+                assertThat(cursor.key()).isEqualTo(bytes("k" + (number + number % 2)));
+            }
+            cursor.seek(bytes("k199"));
+            assertThat(cursor.hasEntry()).isFalse();
+        });
+    }
+
+    @Test
     void deletePrefix_removesExactlyThePrefix() {
         // Given
         store.apply(put("a", "1").put(bytes("b1"), bytes("1")).put(bytes("b2"), bytes("1")), new AppliedIndex(1, 1));

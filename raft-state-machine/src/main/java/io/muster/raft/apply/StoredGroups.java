@@ -1,7 +1,9 @@
 package io.muster.raft.apply;
 
 import io.muster.cluster.ClusterIdentity;
+import io.muster.codec.GroupWalks;
 import io.muster.codec.StoredRecords;
+import io.muster.core.message.GroupRecord;
 import io.muster.core.value.HistoryEntry;
 import io.muster.runtime.log.AppliedGroups;
 import io.muster.runtime.log.Token;
@@ -9,6 +11,7 @@ import io.muster.storage.ShardStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -53,19 +56,23 @@ public final class StoredGroups implements AppliedGroups {
 
     @Override
     public void forEachId(Consumer<String> visitor) {
-        ShardStore current = store.get();
-        StoredRecords.forEachGroupId(current, groupId -> {
-            if (StoredRecords.exists(current, groupId)) {
+        GroupWalks.forEachId(store.get(), (groupId, exists) -> {
+            if (exists) {
                 visitor.accept(groupId);
             }
         });
     }
 
     @Override
+    public void forEachTyped(List<String> groupIds, BiConsumer<String, List<GroupRecord>> visitor) {
+        GroupWalks.forEachTyped(store.get(), groupIds, visitor);
+    }
+
+    @Override
     public void forEachRemnant(Consumer<Remnant> visitor) {
         ShardStore current = store.get();
-        StoredRecords.forEachGroupId(current, groupId -> {
-            if (!StoredRecords.exists(current, groupId)) {
+        GroupWalks.forEachId(current, (groupId, exists) -> {
+            if (!exists) {
                 visitor.accept(remnant(current, groupId));
             }
         });

@@ -8,6 +8,7 @@ import io.muster.core.value.HistoryEntry;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** The groups of a shard as they are applied on this node. Any thread. */
@@ -32,6 +33,12 @@ public interface AppliedGroups {
 
     /** Visits the ids of all groups that exist, in a fixed order. */
     void forEachId(Consumer<String> visitor);
+
+    /**
+     * Visits each of these groups with the records that make its {@link Group#typed}; none if it does not exist. For many groups this is far
+     * cheaper than {@link #load}.
+     */
+    void forEachTyped(List<String> groupIds, BiConsumer<String, List<GroupRecord>> visitor);
 
     /** Visits what is left of groups that do not exist, in a fixed order. */
     void forEachRemnant(Consumer<Remnant> visitor);
