@@ -9,8 +9,12 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.Readable;
 
-/** Members of consumer groups (KIP-848), with the coordinator's default assignor. */
-final class ConsumerMemberCodec implements MemberCodec {
+/**
+ * Members of consumer groups (KIP-848), with the coordinator's default assignor.
+ *
+ * @param byPattern whether each group subscribes with a pattern of its own, which matches only its topic
+ */
+record ConsumerMemberCodec(boolean byPattern) implements MemberCodec {
     @Override
     public String name() {
         return "consumer";
@@ -28,8 +32,13 @@ final class ConsumerMemberCodec implements MemberCodec {
                 .setMemberId(request.memberId())
                 .setMemberEpoch(request.epoch());
         if (request.epoch() == JOIN_EPOCH) {
-            data.setRebalanceTimeoutMs(REBALANCE_TIMEOUT_MILLIS)
-                    .setSubscribedTopicNames(List.of(request.topic().name()));
+            data.setRebalanceTimeoutMs(REBALANCE_TIMEOUT_MILLIS);
+            if (byPattern) {
+                data.setSubscribedTopicNames(List.of())
+                        .setSubscribedTopicRegex(request.topic().name() + "|" + request.groupId() + "-.*");
+            } else {
+                data.setSubscribedTopicNames(List.of(request.topic().name()));
+            }
         }
         List<Integer> owned = request.owned();
         if (owned != null) {

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The heartbeats of one type of group. */
 public interface MemberCodec {
-    MemberCodec CONSUMER = new ConsumerMemberCodec();
+    MemberCodec CONSUMER = new ConsumerMemberCodec(false);
+    MemberCodec CONSUMER_BY_PATTERN = new ConsumerMemberCodec(true);
     MemberCodec STREAMS = new StreamsMemberCodec();
     List<MemberCodec> ALL = List.of(CONSUMER, STREAMS);
 

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** One table of docs/performance.md. */
 public interface BenchmarkScenario {
-    /** In the order in which they run. The fail-over leaves servers dead, so only a scenario with its own follows it. */
+    /** In the order in which they run. The fail-over leaves servers dead, so only scenarios with their own follow it. */
     static List<BenchmarkScenario> all() {
         return List.of(
                 new HeartbeatsScenario(),
@@ -15,7 +15,8 @@ public interface BenchmarkScenario {
                 new FirstCommitScenario(),
                 new NewGroupsScenario(),
                 new FailoverScenario(),
-                new SamplingScenario());
+                new SamplingScenario(),
+                new PatternsScenario());
     }
 
     /** What {@code --only} takes. */

@@ -31,4 +31,9 @@ public record Effort(
     int manyGroups() {
         return 10 * largeGroup;
     }
+
+    /** The topics that patterns are matched against. */
+    int manyTopics() {
+        return Math.min(10_000, 3 * newGroups);
+    }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -23,6 +24,8 @@ import org.awaitility.core.ConditionFactory;
 /** A Kafka cluster under measurement, with the topics that scenarios make on it. */
 public final class MeasuredKafka implements AutoCloseable {
     static final String INITIAL_DELAY = "group.initial.rebalance.delay.ms";
+
+    private static final int TOPICS_AT_ONCE = 1_000;
 
     private final String name;
     private final KafkaBrokers brokers;
@@ -68,12 +71,26 @@ public final class MeasuredKafka implements AutoCloseable {
                 .topicId(topic)
                 .get();
         topics.add(topic);
-        Map<TopicPartition, OffsetSpec> ends = IntStream.range(0, partitions)
-                .boxed()
-                .collect(Collectors.toMap(number -> new TopicPartition(topic, number), number -> OffsetSpec.latest()));
-        await("the logs of " + topic)
-                .until(() -> admin.listOffsets(ends).all().get().size() == partitions);
+        awaitLogs(IntStream.range(0, partitions).mapToObj(number -> new TopicPartition(topic, number)));
         return new LoadTopic(topic, id, partitions);
+    }
+
+    /** Topics of one partition that nobody reads. They stay until the cluster ends. */
+    public void createIdleTopics(int count) throws ExecutionException, InterruptedException {
+        for (int first = 0; first < count; first += TOPICS_AT_ONCE) {
+            List<NewTopic> some = IntStream.range(first, Math.min(count, first + TOPICS_AT_ONCE))
+                    .mapToObj(number -> new NewTopic("benchmark-idle-" + number, 1, (short) 1))
+                    .toList();
+            admin.createTopics(some).all().get();
+            awaitLogs(some.stream().map(topic -> new TopicPartition(topic.name(), 0)));
+        }
+    }
+
+    private void awaitLogs(Stream<TopicPartition> partitions) {
+        Map<TopicPartition, OffsetSpec> ends =
+                partitions.collect(Collectors.toMap(partition -> partition, partition -> OffsetSpec.latest()));
+        await("the logs of new topics")
+                .until(() -> admin.listOffsets(ends).all().get().size() == ends.size());
     }
 
     /** Deletes all that {@link #createTopic} has made. */
