@@ -7,6 +7,7 @@ import io.muster.gateway.broker.metadata.BrokerGroupReader;
 import io.muster.gateway.broker.metadata.BrokerWatch;
 import io.muster.gateway.broker.metadata.ControllerTopicCreator;
 import io.muster.gateway.broker.metadata.EndOffsetReader;
+import io.muster.gateway.broker.metadata.TopicListReader;
 import io.muster.gateway.channel.CloseReason;
 import io.muster.gateway.channel.HostNames;
 import io.muster.gateway.channel.NettyTransport;
@@ -80,6 +81,7 @@ public final class Gateway implements AutoCloseable {
     private final GatewayWarnings warnings;
     private final Advertisement advertisement;
     private final BrokerClient client;
+    private final TopicListReader topics;
     private final HostNames names = new HostNames();
     private final ConnectionLog connectionLog = new ConnectionLog(System::nanoTime);
     private final Set<ClientConnection> unfinished = ConcurrentHashMap.newKeySet();
@@ -115,6 +117,7 @@ public final class Gateway implements AutoCloseable {
         IdentityRules.warn(config.tls(), upstream);
         this.config = config;
         this.client = client;
+        this.topics = new TopicListReader(client);
         this.tls = config.tls().map(ClientTls::new);
         NettyTransport transport = NettyTransport.best();
         this.ports = new GatewayPorts(config, transport, loopClock, this::accept);
@@ -134,6 +137,7 @@ public final class Gateway implements AutoCloseable {
                         coordinator,
                         new LiveBrokers(brokers, health::isSilent),
                         versions,
+                        topics,
                         new EndOffsetReader(client),
                         new BacklogReader(client),
                         new ControllerTopicCreator(client),
@@ -297,6 +301,7 @@ public final class Gateway implements AutoCloseable {
         tls.ifPresent(ClientTls::close);
         services.upstream().connectors().tls().ifPresent(UpstreamTls::close);
         ports.close();
+        topics.close();
         client.close(); // last, because claims and topic polls use it too
     }
 

@@ -168,7 +168,7 @@ class PermissionsOnKafkaTest {
                 new VirtualBrokers("gateway", 19_092, id -> CompletableFuture.completedFuture(null), warnings -> {}),
                 id -> false);
         ApiDispatcher apis =
-                ApiRegistry.all(null, unused, null, null, null, null, null, CoordinatorConfig.defaults("blue"));
+                ApiRegistry.all(null, unused, null, null, null, null, null, null, CoordinatorConfig.defaults("blue"));
 
         // Then
         assertThat(apis.registered().stream().filter(api -> !ApiTable.PASSED.contains(api)))

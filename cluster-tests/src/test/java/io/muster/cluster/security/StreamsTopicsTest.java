@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -79,7 +80,7 @@ class StreamsTopicsTest {
         muster = MusterCluster.startOne(
                 brokers,
                 USERS.upstreamProperties(MUSTER) + "coordinator:\n  streams:\n    initialRebalanceDelay: 0ms\n"
-                        + MusterCluster.NEVER_STALE);
+                        + MusterCluster.NEVER_STALE + "  permissionRefresh: 1s\n");
     }
 
     @AfterAll
@@ -121,6 +122,37 @@ class StreamsTopicsTest {
             });
             assertThat(member.sources()).containsExactly("app-eu-orders");
         }
+    }
+
+    @Test
+    void pattern_followsAGrantedAndARevokedPermission() throws Exception {
+        create(admin, topic("app-bills", 1), topic("secret-bills", 1));
+        AclBinding permission = allow(MEMBER, AclOperation.DESCRIBE, ResourceType.TOPIC, "secret-bills");
+        StreamsGroupHeartbeatRequestData join = StreamsQuestions.join("app-granted", "");
+        join.topology().subtopologies().get(0).setSourceTopics(List.of()).setSourceTopicRegex(List.of(".*-bills"));
+        Map<String, Object> config = new HashMap<>(USERS.clientProperties(Users.ADMINISTRATOR));
+        config.put("bootstrap.servers", muster.bootstrap());
+        try (RawKafka connection = connect();
+                Admin atGateway = Admin.create(config)) {
+            RawMember member = new RawMember(connection, join);
+            await().until(() -> member.tasks() == 1);
+            awaitSources(member, atGateway, "app-bills");
+
+            admin.createAcls(List.of(permission)).all().get();
+            awaitSources(member, atGateway, "app-bills", "secret-bills");
+
+            admin.deleteAcls(List.of(permission.toFilter())).all().get();
+            awaitSources(member, atGateway, "app-bills");
+        }
+    }
+
+    /** A topic that is created through a gateway brings the next look-up forward. */
+    private static void awaitSources(RawMember member, Admin atGateway, String... expected) {
+        await().pollInterval(Duration.ofMillis(300)).untilAsserted(() -> {
+            create(atGateway, topic("other-" + UUID.randomUUID(), 1));
+            member.tasks();
+            assertThat(member.sources()).containsExactly(expected);
+        });
     }
 
     @Test

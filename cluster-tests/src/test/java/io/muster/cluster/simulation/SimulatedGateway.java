@@ -82,6 +82,7 @@ final class SimulatedGateway {
                         new VirtualBrokers(name, 9000, id -> CompletableFuture.completedFuture(null), warnings -> {}),
                         brokerId -> false),
                 new UpstreamVersions(),
+                CompletableFuture::new,
                 partitions -> CompletableFuture.completedFuture(List.of()),
                 (groupId, partitions) -> countUnreadRecords(),
                 topics -> CompletableFuture.failedFuture(new UnsupportedOperationException("no topic is created")),

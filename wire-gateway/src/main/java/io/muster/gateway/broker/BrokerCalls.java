@@ -89,9 +89,18 @@ public final class BrokerCalls {
 
     /** Fails if the broker is starting, or belongs to another cluster. */
     public CompletableFuture<MetadataResponse> metadata(Node broker, List<String> topics) {
+        return metadata(broker, new MetadataRequest.Builder(topics, false));
+    }
+
+    /** The same for all topics that Muster may describe. Decoding them occupies the client's thread. */
+    public CompletableFuture<MetadataResponse> allTopics(Node broker) {
+        return metadata(broker, MetadataRequest.Builder.allTopics());
+    }
+
+    private CompletableFuture<MetadataResponse> metadata(Node broker, MetadataRequest.Builder request) {
         return use(
                 broker,
-                connection -> metadata(connection, broker, topics, timeoutMillis)
+                connection -> metadata(connection, broker, request, timeoutMillis)
                         .thenCompose(response -> client.brokers().isForeign(response.clusterId())
                                 ? reject(connection, broker, "belongs to another cluster")
                                 : completedFuture(response)));
@@ -99,9 +108,9 @@ public final class BrokerCalls {
 
     /** A broker that has no metadata from its controller yet names no broker and denies every topic. That is a failure. */
     static CompletableFuture<MetadataResponse> metadata(
-            BrokerConnection connection, Node broker, List<String> topics, int timeoutMillis) {
+            BrokerConnection connection, Node broker, MetadataRequest.Builder request, int timeoutMillis) {
         return connection
-                .call(new MetadataRequest.Builder(topics, false), timeoutMillis)
+                .call(request, timeoutMillis)
                 .thenApply(MetadataResponse.class::cast)
                 .thenCompose(response -> response.data().brokers().isEmpty()
                         ? reject(connection, broker, "has no metadata yet")

@@ -15,17 +15,22 @@ import org.apache.kafka.common.Node;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Kafka client for all of Muster's own requests; a process has one. Its thread drives every connection, so whatever depends on its
+ * The Kafka client for Muster's own requests; a process shares one. Its thread drives every connection, so whatever depends on its
  * futures must not block. Thread-safe, except where {@link BrokerNetwork} says otherwise.
  */
 public final class BrokerClient implements BrokerNetwork, AutoCloseable {
     /** Kafka's client notices a timeout only between polls. */
     private static final long MAX_POLL_MILLIS = 250;
 
+    /** A server that speaks another protocol seems to announce a huge response, for which Kafka's client would allocate the memory. */
+    private static final int MAX_RESPONSE_BYTES =
+            (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 4);
+
     private final UpstreamConfig config;
     private final KnownBrokers brokers;
     private final HostNames names;
-    private final Scheduler thread = new Scheduler("broker-client");
+    private final Scheduler thread;
+    private final int maxResponseBytes;
     private final ThreadOwner owner = new ThreadOwner();
 
     /** Each fails one unfinished result of {@link #submit}. */
@@ -41,9 +46,21 @@ public final class BrokerClient implements BrokerNetwork, AutoCloseable {
 
     /** @param names is closed with the client */
     BrokerClient(UpstreamConfig config, HostNames names) {
+        this(config, names, new KnownBrokers(config), "broker-client", MAX_RESPONSE_BYTES);
+    }
+
+    private BrokerClient(
+            UpstreamConfig config, HostNames names, KnownBrokers brokers, String threadName, int maxResponseBytes) {
         this.config = config;
-        this.brokers = new KnownBrokers(config);
+        this.brokers = brokers;
         this.names = names;
+        this.thread = new Scheduler(threadName);
+        this.maxResponseBytes = maxResponseBytes;
+    }
+
+    /** A further client of the same brokers, for responses that take long to decode. The caller closes it. */
+    public BrokerClient onThreadOfItsOwn(String threadName, int maxBytesPerResponse) {
+        return new BrokerClient(config, new HostNames(), brokers, threadName, maxBytesPerResponse);
     }
 
     public UpstreamConfig config() {
@@ -135,7 +152,7 @@ public final class BrokerClient implements BrokerNetwork, AutoCloseable {
         if (existing != null) {
             return existing;
         }
-        KafkaConnections created = new KafkaConnections(config, names, this);
+        KafkaConnections created = new KafkaConnections(config, names, this, maxResponseBytes);
         connections = created;
         execute(() -> poll(created));
         return created;

@@ -11,6 +11,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.ApiVersionsResponse;
+import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,7 @@ public record ClusterView(
     }
 
     public static CompletableFuture<ClusterView> of(BrokerConnection connection, Node broker) {
-        return BrokerCalls.metadata(connection, broker, List.of(), TIMEOUT_MILLIS)
+        return BrokerCalls.metadata(connection, broker, new MetadataRequest.Builder(List.of(), false), TIMEOUT_MILLIS)
                 .thenCompose(metadata -> connection
                         .call(new ApiVersionsRequest.Builder(), TIMEOUT_MILLIS)
                         .thenApply(supported -> of(metadata, (ApiVersionsResponse) supported)));

@@ -50,10 +50,6 @@ final class KafkaConnections implements AutoCloseable {
     /** For the requests that Kafka's client sends by itself. */
     private static final int HANDSHAKE_TIMEOUT_MILLIS = 10_000;
 
-    /** A server that speaks another protocol seems to announce a huge response, for which Kafka's client would allocate the memory. */
-    private static final int MAX_RESPONSE_BYTES =
-            (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 4);
-
     private final Metrics metrics = new Metrics();
     private final LogThrottle warnings = LogThrottle.oncePer(Duration.ofMinutes(1));
     private final Map<String, Connection> byId = new HashMap<>();
@@ -70,14 +66,14 @@ final class KafkaConnections implements AutoCloseable {
     private record NotReady(Connection connection, long deadlineNanos, CompletableFuture<BrokerConnection> ready) {}
 
     /** @throws IllegalArgumentException with one line, if the client properties are unusable or the login fails */
-    KafkaConnections(UpstreamConfig config, HostNames names, Executor thread) {
+    KafkaConnections(UpstreamConfig config, HostNames names, Executor thread, int maxResponseBytes) {
         this.names = names;
         this.thread = thread;
         LogContext log = new LogContext();
         try {
             AdminClientConfig properties = config.adminConfig();
             this.selector = new Selector(
-                    MAX_RESPONSE_BYTES,
+                    maxResponseBytes,
                     properties.getLong(AdminClientConfig.CONNECTIONS_MAX_IDLE_MS_CONFIG),
                     metrics,
                     Time.SYSTEM,

@@ -4,12 +4,15 @@ import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
@@ -39,26 +42,63 @@ public final class ClientCalls implements ClientUpstream {
 
     @Override
     public CompletableFuture<ApiMessage> call(ApiKeys api, short version, ApiMessage request) {
-        CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
+        DecodingReply reply = new DecodingReply(api, version, new CompletableFuture<>());
+        return send(request, reply, reply);
+    }
+
+    @Override
+    public CompletableFuture<ApiMessage> call(ApiKeys api, short version, ApiMessage request, Executor decoder) {
+        DecodingReply reply = new DecodingReply(api, version, new CompletableFuture<>());
+        return send(request, reply, new HandedOverReply(reply, decoder));
+    }
+
+    private CompletableFuture<ApiMessage> send(
+            ApiMessage request, DecodingReply decoding, ProxyConnection.Reply reply) {
         ByteBuffer frame;
         try {
-            frame = KafkaFrames.request(api, version, clientId, 0, request);
+            frame = KafkaFrames.request(decoding.api(), decoding.version(), clientId, 0, request);
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
-        ProxyConnection.Reply reply = new DecodingReply(api, version, answer);
         Runnable send = () -> connection.send(Unpooled.wrappedBuffer(frame), Optional.of(reply));
         if (loop.inEventLoop()) {
             send.run();
         } else {
             loop.execute(send);
         }
-        return answer;
+        return decoding.answer();
     }
 
     @Override
     public short maxVersion(ApiKeys api) {
         return versions.max(brokerId, api);
+    }
+
+    /** Passes a copy of the response to another thread. If that thread falls behind, the event loop does the work and so reads less. */
+    record HandedOverReply(ProxyConnection.Reply reply, Executor thread) implements ProxyConnection.Reply {
+        /** Of all connections, because they share the heap. */
+        private static final AtomicLong WAITING_BYTES = new AtomicLong();
+
+        @Override
+        public void onResponse(ByteBuf frame) {
+            int bytes = frame.readableBytes();
+            if (WAITING_BYTES.addAndGet(bytes) > MAX_ANSWER_BYTES) {
+                WAITING_BYTES.addAndGet(-bytes);
+                reply.onResponse(frame);
+                return;
+            }
+            ByteBuf copy = Unpooled.wrappedBuffer(ByteBufUtil.getBytes(frame));
+            frame.release();
+            thread.execute(() -> {
+                WAITING_BYTES.addAndGet(-bytes);
+                reply.onResponse(copy);
+            });
+        }
+
+        @Override
+        public void onLost(IOException reason) {
+            reply.onLost(reason);
+        }
     }
 
     /** Completes a future with the decoded response. */

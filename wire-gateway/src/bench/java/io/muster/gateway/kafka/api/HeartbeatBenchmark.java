@@ -64,6 +64,7 @@ public class HeartbeatBenchmark {
             coordinator,
             new LiveBrokers(OpenSession.brokers(0), broker -> false),
             new UpstreamVersions(),
+            CompletableFuture::new,
             partitions -> CompletableFuture.completedFuture(List.of()),
             (groupId, partitions) -> new CompletableFuture<>(),
             request -> new CompletableFuture<>(),

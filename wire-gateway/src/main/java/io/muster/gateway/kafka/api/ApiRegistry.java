@@ -8,6 +8,7 @@ import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.PartitionBacklogs;
 import io.muster.gateway.kafka.PartitionEnds;
 import io.muster.gateway.kafka.TopicCreator;
+import io.muster.gateway.kafka.TopicList;
 import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.api.classic.ClassicApis;
 import io.muster.gateway.kafka.api.configs.ConfigApis;
@@ -25,13 +26,14 @@ public final class ApiRegistry {
             Coordinator coordinator,
             LiveBrokers live,
             UpstreamVersions versions,
+            TopicList topics,
             PartitionEnds endOffsets,
             PartitionBacklogs backlogs,
             TopicCreator controller,
             BrokerGroups brokerGroups,
             CoordinatorConfig defaults) {
         ApiDispatcher apis = new ApiDispatcher();
-        HeartbeatApis.register(apis, coordinator, live, endOffsets, backlogs, controller);
+        HeartbeatApis.register(apis, coordinator, live, topics, endOffsets, backlogs, controller);
         ClassicApis.register(apis, coordinator);
         OffsetApis.register(apis, coordinator, versions);
         GroupApis.register(apis, coordinator, live.brokers(), defaults.clusterName());

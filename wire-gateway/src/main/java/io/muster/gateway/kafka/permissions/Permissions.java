@@ -3,6 +3,7 @@ package io.muster.gateway.kafka.permissions;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import io.muster.gateway.kafka.offsets.NameBatches;
 import io.muster.support.Futures;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +43,7 @@ public final class Permissions {
     private static final short FIRST_METADATA_WITH_OPERATIONS = 8;
 
     private final ClientUpstream upstream;
+    private final Duration refreshInterval;
     private final AllowedNames readableGroups;
     private final AllowedNames describableTopics;
     private final GroupReads reads;
@@ -51,12 +53,18 @@ public final class Permissions {
 
     public Permissions(ClientUpstream upstream, PermissionRefresh refresh, PermissionMemory memory) {
         this.upstream = upstream;
+        this.refreshInterval = refresh.interval();
         this.readableGroups = new AllowedNames(refresh, memory);
         this.describableTopics = new AllowedNames(refresh, memory);
         this.reads = new GroupReads(upstream, readableGroups);
         this.probes = new PermissionProbes(upstream);
         this.ordered = new OrderedReads(reads);
         this.describes = new TopicDescribes(upstream, describableTopics);
+    }
+
+    /** How long an answer of the broker may be used. */
+    public Duration refreshInterval() {
+        return refreshInterval;
     }
 
     /** Asks the broker whether the client may READ the group. */

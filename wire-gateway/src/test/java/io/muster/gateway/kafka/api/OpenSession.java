@@ -66,6 +66,7 @@ public abstract class OpenSession implements ClientSession, ClientUpstream {
                 coordinator,
                 live,
                 new UpstreamVersions(),
+                CompletableFuture::new,
                 partitions -> new CompletableFuture<>(),
                 (groupId, partitions) -> new CompletableFuture<>(),
                 request -> new CompletableFuture<>(),

@@ -34,6 +34,7 @@ final class FuzzedSession extends OpenSession {
                 groups,
                 new LiveBrokers(brokers, broker -> false),
                 versions,
+                CompletableFuture::new,
                 FuzzedSession::noEnds,
                 (groupId, partitions) -> CompletableFuture.failedFuture(new IllegalStateException("no broker")),
                 request -> new CompletableFuture<>(),

@@ -16,7 +16,6 @@ import io.muster.gateway.kafka.api.common.KafkaTypes;
 import io.muster.gateway.kafka.message.ErrorMapper;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
-import io.muster.gateway.kafka.offsets.ClientUpstream;
 import io.muster.gateway.kafka.order.OrderingKey;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
 import java.util.Collections;
@@ -57,11 +56,11 @@ final class ConsumerGroupHeartbeatApi implements Api {
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         ConsumerHeartbeat command = command(
                 request.body(ConsumerGroupHeartbeatRequestData.class), session.client(request), request.version());
-        return pipeline.route(new Received(command, patterns, session.upstream()), session, request.deadlineNanos());
+        return pipeline.route(new Received(command, patterns, session), session, request.deadlineNanos());
     }
 
     /** One heartbeat, and what follows from its answer. */
-    private record Received(ConsumerHeartbeat command, PatternLookup patterns, ClientUpstream upstream)
+    private record Received(ConsumerHeartbeat command, PatternLookup patterns, ClientSession session)
             implements GroupHeartbeat {
         @Override
         public Set<String> topics() {
@@ -87,7 +86,7 @@ final class ConsumerGroupHeartbeatApi implements Api {
             if (answer instanceof Response.ConsumerHeartbeatResponse member
                     && !member.patternsToResolve().isEmpty()) {
                 patterns.resolve(
-                        command.groupId(), member.patternsToResolve(), upstream, ConsumerCommand.PatternsResolved::new);
+                        command.groupId(), member.patternsToResolve(), session, ConsumerCommand.PatternsResolved::new);
             }
             return CompletableFuture.completedFuture(answer);
         }

@@ -6,6 +6,7 @@ import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.PartitionBacklogs;
 import io.muster.gateway.kafka.PartitionEnds;
 import io.muster.gateway.kafka.TopicCreator;
+import io.muster.gateway.kafka.TopicList;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
 import java.time.Duration;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -21,12 +22,13 @@ public final class HeartbeatApis {
             ApiDispatcher apis,
             Coordinator coordinator,
             LiveBrokers live,
+            TopicList topics,
             PartitionEnds endOffsets,
             PartitionBacklogs backlogs,
             TopicCreator controller) {
         RememberedMembers remembered =
                 new RememberedMembers(REMEMBERED_BYTES, REMEMBERED_FOR.toNanos(), System::nanoTime);
-        PatternLookup patterns = new PatternLookup(coordinator);
+        PatternLookup patterns = new PatternLookup(coordinator, topics);
         apis.register(
                 ApiKeys.CONSUMER_GROUP_HEARTBEAT,
                 new MovedCoordinators(new ConsumerGroupHeartbeatApi(coordinator, remembered, patterns), live));

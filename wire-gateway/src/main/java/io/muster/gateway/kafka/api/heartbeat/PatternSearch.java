@@ -24,6 +24,9 @@ final class PatternSearch {
     private static final int BYTES_PER_PATTERN_STEP = 150;
     private static final int BYTES_PER_NAME = 50;
 
+    /** All searches share the names of the gateway's list of topics. */
+    static final int BYTES_PER_REFERENCE = 4;
+
     private final List<String> names;
     private final long inputBytes;
     private final Deque<String> unmeasured;
@@ -43,7 +46,7 @@ final class PatternSearch {
     PatternSearch(Collection<String> patterns, List<String> names) {
         this.names = names;
         this.unmeasured = new ArrayDeque<>(patterns);
-        this.inputBytes = bytesOf(names) + 2 * bytesOf(patterns);
+        this.inputBytes = (long) BYTES_PER_REFERENCE * names.size() + 2 * bytesOf(patterns);
     }
 
     private static long bytesOf(Collection<String> strings) {

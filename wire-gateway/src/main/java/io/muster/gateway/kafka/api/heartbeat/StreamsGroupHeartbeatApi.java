@@ -87,7 +87,7 @@ final class StreamsGroupHeartbeatApi implements Api {
             patterns.resolve(
                     groupId,
                     answer.followUps().patternsToResolve(),
-                    session.upstream(),
+                    session,
                     StreamsCommand.SourcePatternsResolved::new);
         }
         if (!answer.followUps().endOffsetsToRead().isEmpty()) {

@@ -45,7 +45,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class HeartbeatAuthorizerTest {
     private final RecordingCoordinator coordinator = new RecordingCoordinator();
     private final ConsumerGroupHeartbeatApi api = new ConsumerGroupHeartbeatApi(
-            coordinator, new RememberedMembers(10_000, Long.MAX_VALUE, () -> 0L), new PatternLookup(coordinator));
+            coordinator,
+            new RememberedMembers(10_000, Long.MAX_VALUE, () -> 0L),
+            new PatternLookup(coordinator, CompletableFuture::new));
     private final Session session = new Session(coordinator);
 
     static List<Supplier<IOException>> unknown() {

@@ -123,7 +123,7 @@ class MovedCoordinatorsTest {
                 new ConsumerGroupHeartbeatApi(
                         coordinator,
                         new RememberedMembers(10_000, Long.MAX_VALUE, () -> 0L),
-                        new PatternLookup(coordinator)),
+                        new PatternLookup(coordinator, CompletableFuture::new)),
                 new LiveBrokers(OpenSession.brokers(brokerCount), silent::contains));
     }
 

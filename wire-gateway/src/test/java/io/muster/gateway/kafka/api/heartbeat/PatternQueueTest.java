@@ -91,7 +91,8 @@ class PatternQueueTest {
     @Test
     void fullQueue_givesUpItsDearestSearch() {
         // Given
-        List<String> overHalf = Collections.nCopies((int) (PatternQueue.MAX_QUEUED_BYTES / 500), "t".repeat(249));
+        List<String> overHalf =
+                Collections.nCopies((int) (PatternQueue.MAX_QUEUED_BYTES / PatternSearch.BYTES_PER_REFERENCE / 2), "t");
         CompletableFuture<PatternSearch.Result> old = submit("old", overHalf, "a");
         tasks.remove().run();
 

@@ -28,6 +28,7 @@ class ApiVersionsApiTest {
                 new NoGroups(),
                 new LiveBrokers(OpenSession.brokers(0), broker -> false),
                 new UpstreamVersions(),
+                CompletableFuture::new,
                 partitions -> new CompletableFuture<>(),
                 (groupId, partitions) -> new CompletableFuture<>(),
                 request -> new CompletableFuture<>(),
