@@ -401,6 +401,9 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
 
     @Override
     public void forEachTyped(List<String> groupIds, BiConsumer<String, List<GroupRecord>> visitor) {
+        if (groupIds.stream().anyMatch(broken::contains)) {
+            throw new IllegalStateException("made to fail");
+        }
         batchReads++;
         stored.forEachTyped(groupIds, visitor);
     }
