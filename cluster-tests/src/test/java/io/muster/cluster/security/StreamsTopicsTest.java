@@ -146,7 +146,7 @@ class StreamsTopicsTest {
         }
     }
 
-    /** A topic that is created through a gateway brings the next look-up forward. */
+    /** A topic that is created through a gateway brings the next look-up forward. Describe is refused until a revoked topic has left. */
     private static void awaitSources(RawMember member, Admin atGateway, String... expected) {
         await().pollInterval(Duration.ofMillis(300)).untilAsserted(() -> {
             create(atGateway, topic("other-" + UUID.randomUUID(), 1));
@@ -257,14 +257,12 @@ class StreamsTopicsTest {
         List<String> sources() {
             heartbeat();
             var request = new StreamsGroupDescribeRequestData().setGroupIds(List.of(next.groupId()));
-            return connection
+            var described = connection
                     .call(ApiKeys.STREAMS_GROUP_DESCRIBE, 1, request, StreamsGroupDescribeResponseData.class)
                     .groups()
-                    .get(0)
-                    .topology()
-                    .subtopologies()
-                    .get(0)
-                    .sourceTopics();
+                    .get(0);
+            assertThat(Errors.forCode(described.errorCode())).isEqualTo(Errors.NONE);
+            return described.topology().subtopologies().get(0).sourceTopics();
         }
     }
 
