@@ -6,6 +6,7 @@ import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.MemberProfile;
 import io.muster.core.value.Migration;
 import io.muster.storage.StoreBatch;
+import java.util.Arrays;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -56,6 +57,16 @@ record ConsumerGroupRecordCodec(StoreBatch writes) implements RecordWriter, Cons
     @Override
     public StoreBatch on(ConsumerGroupRecord.CurrentSet set) {
         return put(Section.CURRENT.key(set.memberId()), record().setConsumerCurrentSet(encode(set)));
+    }
+
+    /** The epochs of a current assignment, under a key that stands for all members. */
+    @Override
+    public StoreBatch on(ConsumerGroupRecord.ReconciledSet set) {
+        return put(
+                Section.RECONCILED.key(),
+                record().setConsumerCurrentSet(Records.ConsumerCurrentSet.newBuilder()
+                        .setMemberEpoch(set.epoch())
+                        .setPreviousMemberEpoch(set.previousEpoch())));
     }
 
     @Override
@@ -137,12 +148,15 @@ record ConsumerGroupRecordCodec(StoreBatch writes) implements RecordWriter, Cons
         return new ConsumerGroupRecord.TargetSet(memberId, ValueCodec.decodeIds(message.getPartitions()));
     }
 
-    static ConsumerGroupRecord decode(String memberId, Records.ConsumerCurrentSet message) {
+    static ConsumerGroupRecord decode(byte[] key, Records.ConsumerCurrentSet message) {
+        if (Arrays.equals(key, Section.RECONCILED.key())) {
+            return new ConsumerGroupRecord.ReconciledSet(message.getMemberEpoch(), message.getPreviousMemberEpoch());
+        }
         TreeMap<Integer, Partitions<UUID>> heldSince = new TreeMap<>();
         message.getHeldSinceList()
                 .forEach(held -> heldSince.put(held.getEpoch(), ValueCodec.decodeIds(held.getPartitions())));
         return new ConsumerGroupRecord.CurrentSet(
-                memberId,
+                Section.textOf(key),
                 message.getMemberEpoch(),
                 message.getPreviousMemberEpoch(),
                 ValueCodec.decodeIds(message.getAssigned()),

@@ -97,8 +97,7 @@ public final class GroupRecordCodec {
                         new TreeSet<>(message.getConsumerPatternResolved().getTopicsList()));
             case CONSUMER_TARGET_SET ->
                 ConsumerGroupRecordCodec.decode(Section.textOf(key), message.getConsumerTargetSet());
-            case CONSUMER_CURRENT_SET ->
-                ConsumerGroupRecordCodec.decode(Section.textOf(key), message.getConsumerCurrentSet());
+            case CONSUMER_CURRENT_SET -> ConsumerGroupRecordCodec.decode(key, message.getConsumerCurrentSet());
             case STREAMS_GROUP_SET -> StreamsGroupRecordCodec.decode(message.getStreamsGroupSet());
             case STREAMS_TOPOLOGY_SET ->
                 new StreamsGroupRecord.TopologySet(TopologyCodec.decode(message.getStreamsTopologySet()));

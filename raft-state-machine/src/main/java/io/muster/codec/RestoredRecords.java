@@ -125,6 +125,7 @@ public final class RestoredRecords {
                     TASK_OFFSETS,
                     TARGET,
                     CURRENT,
+                    RECONCILED,
                     COMMIT_CONNECTION,
                     SESSION_REMAINDER,
                     SHUTDOWN_EXEMPTION,

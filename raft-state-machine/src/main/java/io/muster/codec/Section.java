@@ -29,6 +29,8 @@ enum Section {
     COMMIT_CONNECTION(20, 24),
     SESSION_REMAINDER(20, 25),
     SHUTDOWN_EXEMPTION(20, 26),
+    /** After {@link #CURRENT}, whose epochs it raises. */
+    RECONCILED(20, 27),
     FREEZE(20, 40),
     VACANCY(20, 41),
     NEWCOMER(20, 42),

@@ -73,6 +73,8 @@ final class LoadedGroups {
         Group group = mailbox.group();
         if (group.exists() || !(group.claim() instanceof Claim.None)) {
             long delayMillis = group.claim() instanceof Claim.Held ? claimChecks.nextDelayMillis(now) : 0;
+            // Commands that waited through a reload follow it too: they may name an epoch that was not stored (ADR 26).
+            mailbox.putBack(mailbox.takeWaiting());
             mailbox.putBack(
                     List.of(PendingCommand.internal(new InternalCommand.Loaded(mailbox.groupId(), delayMillis), now)));
         }
@@ -95,15 +97,28 @@ final class LoadedGroups {
         }
     }
 
-    /** Takes a decision without records. It may have moved the claim or the commits in flight, so that waiting commands can proceed. */
+    /**
+     * Takes a decision without records. It may have moved members' epochs, the claim or the commits in flight, so that waiting commands
+     * can proceed.
+     */
     void applyQuiet(GroupMailbox mailbox, PendingReplies replies) {
         LeaderMemory before = mailbox.memory();
         LeaderMemory after = replies.decision().memory();
+        Group group = replies.decision().after();
+        boolean changed = group.typed() != mailbox.group().typed();
         if (mailbox.hasWaiting()
-                && !(after.claim().equals(before.claim()) && after.commits().equals(before.commits()))) {
+                && (changed
+                        || !after.claim().equals(before.claim())
+                        || !after.commits().equals(before.commits()))) {
             mailboxes.touch(mailbox);
         }
-        watchers.decided(mailbox, replies.decision());
+        if (changed) {
+            mailbox.changedInMemory(group);
+            directory.note(group);
+            watchers.changed(mailbox.groupId());
+        } else {
+            watchers.decided(mailbox, replies.decision());
+        }
         mailbox.remember(after);
         applyTimers(mailbox, replies);
     }

@@ -205,6 +205,7 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
     private static StoredSamples level8() {
         List<GroupRecord> records = new ArrayList<>(constraints());
         records.addAll(seeks());
+        records.add(new ConsumerGroupRecord.ReconciledSet(9, 7));
         return new StoredSamples(8, records, List.of());
     }
 

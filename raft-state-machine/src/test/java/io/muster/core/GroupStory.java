@@ -1,6 +1,7 @@
 package io.muster.core;
 
 import io.muster.core.claim.ClaimStatus;
+import io.muster.core.consumer.StoredConsumers;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
@@ -76,6 +77,9 @@ public final class GroupStory {
     private Map<String, TopicCatalogue.Knowledge> catalogued = Map.of();
     private TopicCatalogue catalogue = TopicCatalogue.EMPTY;
     private Group group = Group.absent(GROUP);
+    /** What the records alone make of it. */
+    private Group stored = group;
+
     private LeaderMemory memory = LeaderMemory.UNKNOWN;
     private long nowMillis = 1_000_000;
     /** How far the leader's wall clock is ahead of its monotonic one; leaders differ in this. */
@@ -270,6 +274,7 @@ public final class GroupStory {
 
     /** A new leader: what the log keeps stays, the rest is forgotten. */
     public List<Scene> newLeader() {
+        group = stored;
         memory = LeaderMemory.UNKNOWN.withConnections(KnownConnections.completeSince(nowMillis));
         time = new ShardTime(0, time.term() + 1, 0);
         announced = time;
@@ -295,7 +300,7 @@ public final class GroupStory {
         }
         time = new ShardTime(0, time.term(), time.number() + 1);
         Decision decision = engine.decide(group, arrivals, context(memory));
-        checkFolds(decision);
+        store(decision);
         decision.records().stream()
                 .filter(CommonRecord.HistoryAppended.class::isInstance)
                 .map(record -> ((CommonRecord.HistoryAppended) record).entry())
@@ -414,12 +419,13 @@ public final class GroupStory {
         }
     }
 
-    private void checkFolds(Decision decision) {
-        Group folded = group;
+    private void store(Decision decision) {
         for (GroupRecord record : decision.records()) {
-            folded = engine.evolve(folded, record);
+            stored = engine.evolve(stored, record);
         }
-        if (!folded.equals(decision.after())) {
+        if (stored.equals(decision.after())) {
+            stored = decision.after();
+        } else if (!StoredConsumers.lacksOnlyUnstoredSteps(stored, decision.after())) {
             throw new AssertionError("records do not give the draft: " + decision.records());
         }
     }

@@ -32,7 +32,8 @@ final class GroupChecks {
     /** What a member was told: its epoch, and partitions that it may use. */
     record Reply(String memberId, int memberEpoch, Set<TopicPartition> partitions) {}
 
-    private record Holder(String memberId, int memberEpoch, Set<TopicPartition> held) {}
+    /** @param nextEpoch the one that it may be given without a record (ADR 26); its own if there is none */
+    private record Holder(String memberId, int memberEpoch, int nextEpoch, Set<TopicPartition> held) {}
 
     private final Map<String, Integer> groupEpochs = new HashMap<>();
     /** By group and log index: where its members stood from there on. */
@@ -189,18 +190,27 @@ final class GroupChecks {
         GroupDescription description = Describing.describe(group);
         if (description instanceof GroupDescription.Consumer consumer) {
             for (GroupDescription.DescribedConsumerMember member : consumer.members()) {
-                holders.add(
-                        new Holder(member.memberId(), member.memberEpoch(), topics.partitions(member.assignment())));
+                holders.add(new Holder(
+                        member.memberId(),
+                        member.memberEpoch(),
+                        nextEpoch(group, group.typed().find(member.memberId()).orElseThrow()),
+                        topics.partitions(member.assignment())));
             }
         } else if (description instanceof GroupDescription.Streams streams) {
             for (GroupDescription.DescribedStreamsMember member : streams.members()) {
                 holders.add(new Holder(
                         member.memberId(),
                         member.memberEpoch(),
+                        member.memberEpoch(),
                         topics.sources(member.memberId(), member.assignment().active())));
             }
         }
         return holders;
+    }
+
+    private static int nextEpoch(Group group, GroupMember consumer) {
+        boolean keepsAssignment = consumer.epoch() > 0 && consumer.current().hasReached(consumer.target());
+        return keepsAssignment && !consumer.isClassic() ? group.typed().assignmentEpoch() : consumer.epoch();
     }
 
     private void oneOwnerEach(String groupId, List<Holder> holders) {
@@ -223,7 +233,7 @@ final class GroupChecks {
         boolean stood = ofGroup.tailMap(from == null ? 0L : from, true).values().stream()
                 .flatMap(List::stream)
                 .anyMatch(holder -> holder.memberId().equals(reply.memberId())
-                        && holder.memberEpoch() == reply.memberEpoch()
+                        && (holder.memberEpoch() == reply.memberEpoch() || holder.nextEpoch() == reply.memberEpoch())
                         && holder.held().containsAll(reply.partitions()));
         assertThat(stood)
                 .as("reply %s in group %s (sent at %d) stood in the applied state", reply, groupId, sentAtIndex)

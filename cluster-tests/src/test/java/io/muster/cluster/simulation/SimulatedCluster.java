@@ -3,6 +3,7 @@ package io.muster.cluster.simulation;
 import io.muster.core.GroupEngine;
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.consumer.ConsumerGroupLogic;
+import io.muster.core.consumer.InspectedConsumers;
 import io.muster.core.message.Command;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupWeight;
@@ -166,7 +167,7 @@ final class SimulatedCluster {
 
     // ---- checks
 
-    /** After each task of a leader: what it has in memory is what its store says. */
+    /** After each task of a leader: what it has in memory is what its store says, but for the steps that need no record. */
     void checkMemory(ShardProcess process) {
         boolean leads = leader().filter(leading -> leading == process).isPresent()
                 && InspectedLeader.term(process.shard()) == process.raft().term();
@@ -178,7 +179,7 @@ final class SimulatedCluster {
                 .filter(inMemory -> hasChanged(process, inMemory))
                 .ifPresent(inMemory -> {
                     Group stored = process.group(groupId);
-                    if (!inMemory.equals(stored)) {
+                    if (!inMemory.equals(stored) && !InspectedConsumers.canTakeOver(stored, inMemory)) {
                         throw new AssertionError("group " + groupId + " in the memory of " + process.node()
                                 + " is not what its store says:\n" + inMemory + "\n" + stored);
                     }

@@ -6,6 +6,7 @@ import io.muster.core.message.ConsumerGroupRecord.PatternResolved;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.state.GroupMember;
 import io.muster.core.state.TypedGroup;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
@@ -21,9 +22,11 @@ import java.util.TreeSet;
  *
  * @param status its epochs
  */
-record ConsumerGroup(GroupSet status, ConsumerMembers members, Migration migration) implements TypedGroup {
+record ConsumerGroup(GroupSet status, ConsumerMembers members, Migration migration, UnstoredSteps unstored)
+        implements TypedGroup {
     /** The state before the first record. */
-    static final ConsumerGroup NEW = new ConsumerGroup(new GroupSet(0, 0, 0), ConsumerMembers.NONE, Migration.NONE);
+    static final ConsumerGroup NEW =
+            new ConsumerGroup(new GroupSet(0, 0, 0), ConsumerMembers.NONE, Migration.NONE, UnstoredSteps.NONE);
 
     /** The group as drafted so far; new if there is none. */
     static ConsumerGroup of(GroupDraft draft) {
@@ -62,6 +65,11 @@ record ConsumerGroup(GroupSet status, ConsumerMembers members, Migration migrati
                 && member.epoch() == assignmentEpoch()
                 && member.current().pendingRevocation().isEmpty();
         return onlyAwaitsPattern || member.isReconciledTo(assignmentEpoch());
+    }
+
+    @Override
+    public boolean mayHaveGiven(GroupMember member, int epoch) {
+        return unstored.mayHaveGiven(member, epoch, assignmentEpoch());
     }
 
     @Override
@@ -104,14 +112,18 @@ record ConsumerGroup(GroupSet status, ConsumerMembers members, Migration migrati
     }
 
     ConsumerGroup withMigration(Migration next) {
-        return new ConsumerGroup(status, members, next);
+        return new ConsumerGroup(status, members, next, unstored);
     }
 
     ConsumerGroup withStatus(GroupSet next) {
-        return new ConsumerGroup(next, members, migration);
+        return new ConsumerGroup(next, members, migration, unstored);
     }
 
     ConsumerGroup withMembers(ConsumerMembers next) {
-        return new ConsumerGroup(status, next, migration);
+        return new ConsumerGroup(status, next, migration, unstored);
+    }
+
+    ConsumerGroup withUnstored(UnstoredSteps next) {
+        return new ConsumerGroup(status, members, migration, next);
     }
 }

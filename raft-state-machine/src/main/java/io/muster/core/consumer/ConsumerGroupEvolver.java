@@ -43,4 +43,9 @@ record ConsumerGroupEvolver(ConsumerGroup group) implements ConsumerGroupRecord.
     public ConsumerGroup on(ConsumerGroupRecord.CurrentSet set) {
         return group.withMembers(group.members().with(set));
     }
+
+    @Override
+    public ConsumerGroup on(ConsumerGroupRecord.ReconciledSet set) {
+        return UnstoredSteps.apply(group, set);
+    }
 }

@@ -75,6 +75,12 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
     }
 
     @Override
+    public void onLoaded(GroupDraft draft) {
+        UnstoredSteps.onLoaded(draft);
+        super.onLoaded(draft);
+    }
+
+    @Override
     public boolean beginDowngrade(GroupDraft draft) {
         return Downgrade.onRequest(draft);
     }
@@ -124,6 +130,7 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
                 steps.answer(draft, index, arrival, identified((ConsumerHeartbeat) arrival.command(), arrival));
             }
         });
+        UnstoredSteps.storeIfReconciled(draft);
     }
 
     /** As in Kafka, a classic member's Heartbeat or SyncGroup leaves the target to the next heartbeat of another member, if there is one. */

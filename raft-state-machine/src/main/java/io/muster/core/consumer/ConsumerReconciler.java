@@ -28,7 +28,7 @@ record ConsumerReconciler(ClaimRules claims) {
             draft.reply(index, GroupValidation.unknownMember(draft, heartbeat.memberId()));
             return;
         }
-        ConsumerMember before = found.get();
+        ConsumerMember before = UnstoredSteps.catchUp(draft, found.get(), heartbeat.memberEpoch());
         PartitionReconciliation.Step step = next(draft, before, heartbeat.ownedPartitions());
         // librdkafka gives a heartbeat up after one interval, and is fenced if it misses a new epoch that way.
         boolean waits = step.withheld()
@@ -36,7 +36,8 @@ record ConsumerReconciler(ClaimRules claims) {
                 && !Disconnects.shortensHeartbeatInterval(draft)
                 && !heartbeat.joins()
                 && hasSameProfileAsBefore(draft, before);
-        if (MemberSteps.take(draft, index, before, step.current(), waits)) {
+        ConsumerMember member = waits ? before : UnstoredSteps.takeIfUnstored(draft, before, step.current());
+        if (MemberSteps.take(draft, index, member, step.current(), waits)) {
             draft.reply(index, answer(draft, heartbeat, before, step.current()));
         }
     }

@@ -57,12 +57,17 @@ public final class CommitValidation {
      * connection would overwrite the next owner's offset.
      */
     private static boolean isCurrent(Group group, GroupMember member, Admit commit) {
-        if (commit.memberEpoch() != member.epoch()) {
+        if (!isAt(group.typed(), member, commit.memberEpoch())) {
             return commit.memberEpoch() < member.epoch()
                     && commit.partitions().stream().allMatch(member.heldSince(group, commit.memberEpoch()));
         }
-        return member.epoch() == group.typed().assignmentEpoch()
+        return commit.memberEpoch() == group.typed().assignmentEpoch()
                 || commit.partitions().stream().allMatch(member.heldOrUnread(group));
+    }
+
+    /** A member may be ahead of what a new leader has loaded, until its next heartbeat. */
+    private static boolean isAt(TypedGroup group, GroupMember member, int epoch) {
+        return epoch == member.epoch() || (epoch > member.epoch() && group.mayHaveGiven(member, epoch));
     }
 
     /** Why a member may not fetch offsets; empty if it may. */
@@ -71,7 +76,7 @@ public final class CommitValidation {
             return Optional.empty();
         }
         return group.find(fetch.memberId())
-                .map(member -> member.epoch() == fetch.memberEpoch()
+                .map(member -> isAt(group, member, fetch.memberEpoch())
                         ? Optional.<GroupError>empty()
                         : Optional.of(
                                 member.isClassic() ? GroupError.ILLEGAL_GENERATION : GroupError.STALE_MEMBER_EPOCH))

@@ -136,12 +136,14 @@ public final class GroupValidation {
         if (heartbeat.leaves() || heartbeat.memberEpoch() == member.epoch()) {
             return Optional.empty();
         }
+        boolean isUnstored = group.mayHaveGiven(member, heartbeat.memberEpoch());
         if (heartbeat.memberEpoch() > member.epoch()) {
-            return fenced("greater", heartbeat, member.current());
+            return isUnstored ? Optional.empty() : fenced("greater", heartbeat, member.current());
         }
         // The answer with the new epoch may have been lost: then the member owns no more than it was given.
         boolean isValidPreviousEpoch =
-                heartbeat.memberEpoch() == member.current().previousMemberEpoch() && member.ownsOnlyAssigned(heartbeat);
+                (isUnstored || heartbeat.memberEpoch() == member.current().previousMemberEpoch())
+                        && member.ownsOnlyAssigned(heartbeat);
         return isValidPreviousEpoch ? Optional.empty() : fenced("smaller", heartbeat, member.current());
     }
 

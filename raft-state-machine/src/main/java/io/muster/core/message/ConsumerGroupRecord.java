@@ -30,6 +30,8 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
 
         T on(CurrentSet record);
 
+        T on(ReconciledSet record);
+
         T on(MigrationSet record);
     }
 
@@ -117,6 +119,18 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
         }
     }
 
+    /**
+     * Every member has reached this epoch, even if its own record has an earlier one (ADR 26).
+     *
+     * @param previousEpoch that of the record which this one replaces; 0 if there was none
+     */
+    record ReconciledSet(int epoch, int previousEpoch) implements ConsumerGroupRecord {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
     /** The member's target assignment. */
     record TargetSet(String memberId, Partitions<UUID> partitions)
             implements ConsumerGroupRecord, GroupRecord.OfMember {
@@ -146,6 +160,11 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
         /** The empty assignment of a joining member. */
         public static CurrentSet atJoin(String memberId) {
             return new CurrentSet(memberId, 0, 0, Partitions.none(), Partitions.none(), new TreeMap<>());
+        }
+
+        /** The same assignment at other epochs. */
+        public CurrentSet withEpochs(int epoch, int previousEpoch) {
+            return new CurrentSet(memberId, epoch, previousEpoch, assigned, pendingRevocation, heldSince);
         }
 
         @Override

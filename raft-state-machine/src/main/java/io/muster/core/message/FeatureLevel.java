@@ -67,6 +67,9 @@ public final class FeatureLevel {
     /** The level from which an operator can set the offsets of a group that runs. */
     public static final int SEEKS = 8;
 
+    /** The level from which a consumer whose assignment stays gets a new epoch without a record. */
+    public static final int UNSTORED_STEPS = 8;
+
     /** The highest level that this version reads. */
     public static final int SUPPORTED = 8;
 
@@ -91,6 +94,9 @@ public final class FeatureLevel {
         }
         if (record instanceof CommonRecord.SeekSet) {
             return SEEKS;
+        }
+        if (record instanceof ConsumerGroupRecord.ReconciledSet) {
+            return UNSTORED_STEPS;
         }
         if (record instanceof CommonRecord.HistoryAppended appended) {
             if (REASONS_OF_CONSTRAINTS.contains(appended.entry().reason())) {

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * @param waiting indices of arrivals that stay in the mailbox until the group, its topics or its claim change, or until their deadline
  *     passes; no record was emitted on their behalf
  * @param topicsNeeded the topics that waiting arrivals need metadata for
- * @param after the group with all records folded in
+ * @param after the group with all records folded in, and with the steps that need none (ADR 26)
  * @param memory what the leadership remembers from now on
  */
 public record Decision(

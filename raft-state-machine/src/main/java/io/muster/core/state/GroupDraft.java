@@ -97,6 +97,11 @@ public final class GroupDraft {
         group = evolver.apply(group, record);
     }
 
+    /** Changes the group without a record. The next leader must be able to do without the change (ADR 26). */
+    public void changeInMemory(TypedGroup next) {
+        group = group.withTyped(next);
+    }
+
     /** How many records this decision has emitted so far. */
     public int recordCount() {
         return records.size();
@@ -286,6 +291,7 @@ public final class GroupDraft {
     private boolean onlyRenewsSessions(List<Arrival> arrivals) {
         return !arrivals.isEmpty()
                 && records.isEmpty()
+                && group.typed() == before.typed()
                 && effects.isEmpty()
                 && arrivals.stream()
                         .allMatch(arrival ->

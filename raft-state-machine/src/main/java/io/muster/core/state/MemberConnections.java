@@ -95,7 +95,10 @@ public final class MemberConnections {
         }
     }
 
-    /** Records the connections of answered joins. Other heartbeats cause no write, but take part in one that the decision makes anyway. */
+    /**
+     * Records the connections of answered joins, and of heartbeats that get a new epoch. Other heartbeats cause no write, but take part in
+     * one that the decision makes anyway.
+     */
     public static void recordAnswered(GroupDraft draft, List<Arrival> arrivals) {
         boolean writes = draft.recordCount() > 0;
         for (int index = 0; index < arrivals.size(); index++) {
@@ -103,10 +106,19 @@ public final class MemberConnections {
             boolean joins = command instanceof ClassicCommand.Join
                     || (command instanceof MemberHeartbeat heartbeat && heartbeat.joins());
             boolean takesPart = writes && (command instanceof MemberHeartbeat || command instanceof ClassicCommand);
-            if ((joins || takesPart) && draft.isAnswered(index)) {
+            if ((joins || takesPart || getsNewEpoch(draft, command)) && draft.isAnswered(index)) {
                 record(draft, (MemberRequest) command);
             }
         }
+    }
+
+    private static boolean getsNewEpoch(GroupDraft draft, Command command) {
+        TypedGroup before = draft.before().typed();
+        return draft.group().typed() != before
+                && command instanceof MemberHeartbeat heartbeat
+                && !draft.findMember(heartbeat.memberId())
+                        .map(GroupMember::epoch)
+                        .equals(before.find(heartbeat.memberId()).map(GroupMember::epoch));
     }
 
     private static void record(GroupDraft draft, ConnectionUse use, Newest newest) {

@@ -32,6 +32,14 @@ public interface TypedGroup {
         return state() == GroupState.STABLE;
     }
 
+    /**
+     * Whether an earlier leader may have given the member this epoch without a record (ADR 26). If the epoch is above the member's own,
+     * the member's assignment was then the one that it has now.
+     */
+    default boolean mayHaveGiven(GroupMember member, int epoch) {
+        return false;
+    }
+
     /** Only a consumer group migrates. */
     default Migration migration() {
         return Migration.NONE;

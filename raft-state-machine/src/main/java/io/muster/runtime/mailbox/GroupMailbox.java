@@ -206,6 +206,12 @@ public final class GroupMailbox {
         countClaim();
     }
 
+    /** A decision without records has moved members' epochs (ADR 26), which changes neither the group's topics nor its weight. */
+    public void changedInMemory(Group next) {
+        keepAlives = null;
+        group = next;
+    }
+
     /** Whether the log may still change the group. Nothing is decided meanwhile. */
     public boolean isInFlight() {
         return phase == Phase.PROPOSING || phase == Phase.PROPOSING_STALE || phase == Phase.UNCERTAIN;

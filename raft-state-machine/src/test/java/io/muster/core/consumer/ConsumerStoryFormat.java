@@ -31,6 +31,8 @@ final class ConsumerStoryFormat implements StoryText.TypeFormat {
                     "migration: " + set.migration().stage() + (generation == 0 ? "" : " at generation " + generation));
         } else if (record instanceof ConsumerGroupRecord.TargetSet set) {
             return Optional.of("target: " + set.memberId() + " " + partitions(set.partitions()));
+        } else if (record instanceof ConsumerGroupRecord.ReconciledSet set) {
+            return Optional.of("reconciled: epoch " + set.epoch() + ", previous epoch " + set.previousEpoch());
         } else if (record instanceof ConsumerGroupRecord.CurrentSet set) {
             String revoking =
                     set.pendingRevocation().isEmpty() ? "" : ", gives up " + partitions(set.pendingRevocation());

@@ -6,6 +6,7 @@ import io.muster.core.GroupStory;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.Command;
 import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.GroupRecord;
 import io.muster.core.message.MemberHeartbeat.Sender;
 import io.muster.core.state.Decision;
 import io.muster.core.value.ClientInfo;
@@ -56,6 +57,41 @@ class LargeGroupTest {
         assertThat(ConsumerGroup.of(story.group()).state()).isEqualTo(GroupState.STABLE);
         assertThat(decision.records()).isEmpty();
         assertThat(decision.replies()).hasSize(1);
+    }
+
+    @Test
+    void leaveAndJoin_ofOneMember_writeOnlyWhatMoves() {
+        story.topic("foo", MEMBERS);
+        List<Command> joins = new ArrayList<>();
+        for (int i = 0; i < MEMBERS; i++) {
+            joins.add(heartbeat(String.format("m%04d", i), 0));
+        }
+        story.decide(joins);
+
+        assertThat(recordsUntilStable(heartbeat("m0500", -1))).hasSizeLessThan(15);
+        assertThat(recordsUntilStable(heartbeat("new", 0))).hasSizeLessThan(15);
+
+        story.newLeader();
+        assertThat(story.group().typed().state()).isEqualTo(GroupState.STABLE);
+    }
+
+    private List<GroupRecord> recordsUntilStable(ConsumerHeartbeat change) {
+        story.pass(1_000);
+        List<GroupStory.Scene> scenes = new ArrayList<>(story.decide(List.of(change)));
+        for (int round = 0; round < 4; round++) {
+            scenes.addAll(story.decide(ConsumerGroup.of(story.group()).members().all().stream()
+                    .map(member -> new ConsumerHeartbeat(
+                            heartbeat(member.id(), member.epoch()).sender(),
+                            null,
+                            null,
+                            null,
+                            member.current().assigned()))
+                    .toList()));
+        }
+        assertThat(story.group().typed().state()).isEqualTo(GroupState.STABLE);
+        return scenes.stream()
+                .flatMap(scene -> scene.decision().records().stream())
+                .toList();
     }
 
     private static ConsumerHeartbeat heartbeat(String memberId, int epoch) {
