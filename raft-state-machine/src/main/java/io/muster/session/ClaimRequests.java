@@ -73,6 +73,9 @@ final class ClaimRequests implements UpstreamClaims {
         /** The operation id of the latest first join, by group id. */
         private final Map<String, Long> joins = new HashMap<>();
 
+        /** Who takes the report of a {@link ClaimOperation.Prioritize}, whose operation id is that of its join, negated. */
+        private final Map<Long, Consumer<ClaimOutcome>> prioritized = new HashMap<>();
+
         void add(RequestedClaim task, Pending asked) {
             all.put(task.operationId(), asked);
             if (task.operation().isFirstJoin()) {
@@ -86,6 +89,7 @@ final class ClaimRequests implements UpstreamClaims {
             joins.remove(groupId, operationId);
             all.remove(operationId);
             quick.remove(operationId);
+            prioritized.remove(-operationId);
         }
 
         boolean isSlow(long nowNanos) {
@@ -97,7 +101,7 @@ final class ClaimRequests implements UpstreamClaims {
     @Override
     public void start(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
         if (operation instanceof ClaimOperation.Prioritize) {
-            prioritize(new RequestedClaim(0, groupId, termOf(groupId), TIMEOUT_MILLIS, operation, ClaimMarks.NONE));
+            prioritize(groupId, operation, report);
             return;
         }
         if (operation instanceof ClaimOperation.AskGateways) {
@@ -120,16 +124,15 @@ final class ClaimRequests implements UpstreamClaims {
         Consumer<ClaimOutcome> report;
         synchronized (this) {
             Pending asked = operationsOf(gateway).all.get(operationId);
-            if (asked == null) {
-                return;
-            }
-            report = asked.report();
-            if (outcome.isFinal()) {
+            report = asked == null ? operationsOf(gateway).prioritized.remove(operationId) : asked.report();
+            if (asked != null && outcome.isFinal()) {
                 operationsOf(gateway).remove(operationId, asked.groupId());
                 asked.deadline().cancel(false);
             }
         }
-        report.accept(outcome);
+        if (report != null) {
+            report.accept(outcome);
+        }
     }
 
     void onDisconnect(ConnectedGateway gateway) {
@@ -195,11 +198,16 @@ final class ClaimRequests implements UpstreamClaims {
         return shards.lastTermLed(shardOf(groupId));
     }
 
-    /** Only the gateway that holds the join can move it ahead. */
-    private synchronized void prioritize(RequestedClaim task) {
-        gateways.stream()
-                .filter(gateway -> operationsOf(gateway).joins.containsKey(task.groupId()))
-                .forEach(gateway -> gateway.claim(task));
+    /** Only the gateway that holds the join can move it ahead. It may never report, so the operation ends with the join. */
+    private synchronized void prioritize(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
+        for (ConnectedGateway gateway : gateways) {
+            Long joinId = operationsOf(gateway).joins.get(groupId);
+            if (joinId != null) {
+                operationsOf(gateway).prioritized.put(-joinId, report);
+                gateway.claim(new RequestedClaim(
+                        -joinId, groupId, termOf(groupId), TIMEOUT_MILLIS, operation, ClaimMarks.NONE));
+            }
+        }
     }
 
     /** Prefers gateways that are not idle and keep up, then those with less to do. */

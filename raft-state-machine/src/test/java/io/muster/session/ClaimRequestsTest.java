@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
+import io.muster.core.value.ClaimIdentity;
 import io.muster.core.value.ClaimMarks;
 import io.muster.core.value.OffsetsDigest;
 import io.muster.rpc.RecordedFrames;
@@ -121,6 +122,25 @@ class ClaimRequestsTest {
         assertThat(requests(holder).get(1).getOperation().hasHurry()).isTrue();
         assertThat(requests(other)).isEmpty();
         assertThat(timer.getQueue()).hasSize(1);
+    }
+
+    @Test
+    void prioritize_reportsOnlyWhileItsJoinRuns() {
+        // Given
+        RecordedFrames holder = gateway("a");
+        ClaimOutcome provisional = new ClaimOutcome.Joined(new ClaimIdentity("first", 0), 1_000);
+        for (String groupId : List.of("running", "ended")) {
+            claims.start(groupId, new ClaimOperation.Join(1_000, true), outcome -> {});
+            claims.start(groupId, new ClaimOperation.Prioritize(), reported::add);
+        }
+        report(0, requests(holder).get(2).getOperationId(), new ClaimOutcome.Unavailable("away"));
+
+        // When
+        report(0, requests(holder).get(1).getOperationId(), provisional);
+        report(0, requests(holder).get(3).getOperationId(), provisional);
+
+        // Then
+        assertThat(reported).containsExactly(provisional);
     }
 
     @Test

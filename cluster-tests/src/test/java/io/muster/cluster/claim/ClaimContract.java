@@ -32,7 +32,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** What a broker must do for Muster to own groups on it: the checks of {@code muster check-broker}, and what needs a broker of our own. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class ClaimContract implements MigrationContract, AssignmentContract {
+abstract class ClaimContract implements MigrationContract, AssignmentContract, EarlyCommitContract {
     /** The broker under test. */
     record Broker(String bootstrap, int port, Closeable process, Restart restart) {}
 
@@ -244,11 +244,16 @@ abstract class ClaimContract implements MigrationContract, AssignmentContract {
         }
     }
 
+    /** Both share one restart, which takes long. */
     @Test
-    void fence_holdsThroughAKillOfTheBrokerRightAfterIt() throws InterruptedException, IOException {
+    void fenceAndEarlyCommit_holdThroughAKillOfTheBrokerRightAfterThem() throws InterruptedException, IOException {
         // Given
         ClaimIdentity old = blue.take("killed");
         ClaimIdentity next = blue.fence("killed", old);
+        EarlyCommit early;
+        try (RawKafka broker = connection()) {
+            early = commitEarly(new Offsets(broker));
+        }
 
         // When
         brokers.restart().run();
@@ -271,6 +276,13 @@ abstract class ClaimContract implements MigrationContract, AssignmentContract {
             assertThat(offsets.commit(zombie, "killed", old, 3, newestTransactionalCommit()))
                     .isEqualTo(Errors.UNKNOWN_MEMBER_ID);
             offsets.end(zombie);
+
+            // The broker has forgotten the provisional member, unless the join ended before the kill.
+            assertThat(offsets.fetch(early.groupId())).isEqualTo(7);
+            Errors late = offsets.commit(early.groupId(), early.identity(), 2);
+            assertThat(late).isIn(Errors.UNKNOWN_MEMBER_ID, Errors.ILLEGAL_GENERATION);
+            assertThat(blue.assign(early.groupId(), early.identity(), 1).continues(early.identity()))
+                    .isEqualTo(late == Errors.ILLEGAL_GENERATION);
         }
     }
 

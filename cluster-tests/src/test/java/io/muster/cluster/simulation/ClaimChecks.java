@@ -2,6 +2,7 @@ package io.muster.cluster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.ConsumerGroupRecord;
@@ -32,11 +33,16 @@ final class ClaimChecks {
         DEFERRED_JOINS_THAT_FOUND_AN_OCCUPANT,
         DEFERRED_JOINS_THAT_FOUND_NEW_OFFSETS,
         SERVED_GROUPS_LOST_TO_AN_OCCUPANT,
+        PLAIN_COMMITS_TAKEN_UNDER_A_PROVISIONAL_IDENTITY,
+        TRANSACTIONAL_COMMITS_TAKEN_UNDER_A_PROVISIONAL_IDENTITY,
+        PROVISIONAL_IDENTITIES_FENCED_WITHOUT_A_GAP,
+        PROVISIONAL_IDENTITIES_FENCED_AFTER_A_GAP,
         HEARTBEATS_WHILE_OTHERS_MAY_OWN_THE_GROUP
     }
 
     private final Map<String, Integer> seen = new HashMap<>();
     private final Map<String, Tracked> groups = new HashMap<>();
+    private final Set<ClaimIdentity> provisional = new HashSet<>();
 
     private static final class Tracked {
         private final Set<ClaimIdentity> identities = new HashSet<>();
@@ -82,6 +88,26 @@ final class ClaimChecks {
     /** The broker has described the group as vacant, or as locked by Muster's member. */
     void foundFree(String groupId) {
         tracked(groupId).foundFree = true;
+    }
+
+    void onProvisional(ClaimIdentity identity) {
+        provisional.add(identity);
+    }
+
+    void onFenced(ClaimIdentity replaced, ClaimOutcome.Fenced fenced) {
+        if (provisional.contains(replaced)) {
+            count(
+                    fenced.continues(replaced)
+                            ? Reached.PROVISIONAL_IDENTITIES_FENCED_WITHOUT_A_GAP
+                            : Reached.PROVISIONAL_IDENTITIES_FENCED_AFTER_A_GAP);
+        }
+    }
+
+    /** The broker has accepted a commit. */
+    void onTaken(ClaimIdentity identity, Reached ifProvisional) {
+        if (provisional.contains(identity)) {
+            count(ifProvisional);
+        }
     }
 
     /** A record was applied for the first time. */

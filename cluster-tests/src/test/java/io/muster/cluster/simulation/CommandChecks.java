@@ -126,11 +126,17 @@ final class CommandChecks {
         checks.migrations().started(groupId, operation);
         if (operation instanceof ClaimOperation.Prioritize) {
             checks.claims().count(ClaimChecks.Reached.DEFERRED_JOINS_PRIORITIZED);
+            return provisional -> {
+                time.trace("%s of %s reports %s", operation, groupId, provisional);
+                checks.claims().onProvisional(((ClaimOutcome.Joined) provisional).identity());
+            };
         }
         AtomicReference<ClaimOutcome> previous = new AtomicReference<>();
         return outcome -> {
             time.trace("%s of %s reports %s", operation, groupId, outcome);
-            if (previous.getAndSet(outcome) instanceof ClaimOutcome.Vacant vacant) {
+            if (operation instanceof ClaimOperation.Fence fence && outcome instanceof ClaimOutcome.Fenced fenced) {
+                checks.claims().onFenced(fence.replaced(), fenced);
+            } else if (previous.getAndSet(outcome) instanceof ClaimOutcome.Vacant vacant) {
                 onDeferredJoinEnded(groupId, vacant, outcome);
             }
             onOutcome(groupId, operation, outcome);

@@ -16,8 +16,14 @@ import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
+import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.OffsetCommitResponse;
+import org.apache.kafka.common.requests.TxnOffsetCommitResponse;
 
 /** The model of the broker, and what goes wrong with it: it is away, it loads its groups anew, and others use them. */
 final class SimulatedBroker {
@@ -57,6 +63,7 @@ final class SimulatedBroker {
             Consumer<ApiMessage> observed = response -> {
                 time.trace("the broker answers %s with %s", request, response);
                 observe(response);
+                countIfTaken(request, response);
                 respond.accept(response);
             };
             PartitionLogs.answer(request, ADDRESS)
@@ -104,6 +111,26 @@ final class SimulatedBroker {
         }
     }
 
+    private void countIfTaken(ApiMessage request, ApiMessage response) {
+        if (request instanceof OffsetCommitRequestData commit
+                && new OffsetCommitResponse((OffsetCommitResponseData) response)
+                        .errorCounts()
+                        .containsKey(Errors.NONE)) {
+            checks.claims()
+                    .onTaken(
+                            new ClaimIdentity(commit.memberId(), commit.generationIdOrMemberEpoch()),
+                            ClaimChecks.Reached.PLAIN_COMMITS_TAKEN_UNDER_A_PROVISIONAL_IDENTITY);
+        } else if (request instanceof TxnOffsetCommitRequestData commit
+                && new TxnOffsetCommitResponse((TxnOffsetCommitResponseData) response)
+                        .errorCounts()
+                        .containsKey(Errors.NONE)) {
+            checks.claims()
+                    .onTaken(
+                            new ClaimIdentity(commit.memberId(), commit.generationIdOrMemberEpoch()),
+                            ClaimChecks.Reached.TRANSACTIONAL_COMMITS_TAKEN_UNDER_A_PROVISIONAL_IDENTITY);
+        }
+    }
+
     private static Optional<String> claimIn(DescribedGroup group) {
         return group.members().stream()
                 .filter(member -> SimulatedConfig.CLAIM_NAME.equals(member.groupInstanceId()))
@@ -131,6 +158,11 @@ final class SimulatedBroker {
         awayUntil = time.now() + millis;
     }
 
+    void reload() {
+        time.trace("the broker loads its groups anew");
+        model.reload();
+    }
+
     private void disturb() {
         if (time.isCalm()) {
             return;
@@ -139,8 +171,7 @@ final class SimulatedBroker {
         if (what < 25) {
             goAway(time.pick(8_000));
         } else if (what < 45) {
-            time.trace("the broker loads its groups anew");
-            model.reload();
+            reload();
         } else if (what < 70) {
             groupIds.forEach(this::maybeRemoveClaim);
         }

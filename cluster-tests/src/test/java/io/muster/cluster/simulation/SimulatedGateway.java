@@ -1,6 +1,7 @@
 package io.muster.cluster.simulation;
 
 import io.grpc.stub.ClientResponseObserver;
+import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.gateway.broker.KnownBrokers;
 import io.muster.gateway.broker.claim.BrokerClaimExecutor;
@@ -129,9 +130,22 @@ final class SimulatedGateway {
             if (outcome instanceof ClaimOutcome.Vacant && time.chance(45)) {
                 network.stall(time.pick(9_000));
                 time.after(time.pick(1_000), () -> cluster.broker().maybeOthersCome(task.groupId()));
+            } else if (task.operation() instanceof ClaimOperation.Prioritize) {
+                time.after(time.pick(2_000), () -> strikeBeforeTheJoinEnds(task.groupId()));
             }
             report.accept(outcome);
         });
+    }
+
+    /** While members commit under a provisional identity, the broker may forget it, or the leader may die. */
+    private void strikeBeforeTheJoinEnds(String groupId) {
+        cluster.prompts().prompt(groupId);
+        if (time.chance(30)) {
+            cluster.broker().reload();
+            cluster.broker().maybeOthersCome(groupId);
+        } else if (time.chance(40)) {
+            cluster.leader().ifPresent(leader -> cluster.crash(leader.node()));
+        }
     }
 
     // ---- faults

@@ -93,11 +93,12 @@ final class NewGroup {
         if (!member.commit()) {
             heartbeatUntil("commits", member::commit);
         }
-        assertThat(direct.claim()).as("the claim of %s after a commit", id).isNotEqualTo(ClaimStage.ABSENT);
         assertThat(direct.committed())
                 .as("the offset of %s", id)
                 .isEqualTo(member.position())
                 .isGreaterThan(committedByOthers);
+        // A broker that was killed has forgotten a provisional member.
+        heartbeatUntil("is claimed after a commit", () -> direct.claim() != ClaimStage.ABSENT);
     }
 
     private void heartbeatUntil(String what, BooleanSupplier condition) {

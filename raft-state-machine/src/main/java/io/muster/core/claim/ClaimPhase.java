@@ -55,7 +55,7 @@ enum ClaimPhase {
     LOCKED,
     /** An earlier leader held the claim. Its commits in flight are unknown until this one has fenced. */
     INHERITED,
-    /** The claim's identity is valid, and the ledger has every commit that may carry it. */
+    /** The claim's identity is valid, and the ledger has every commit that may carry it. It is provisional while the join runs. */
     HELD,
     /** Somebody needs a fence, which is due or under way. */
     FENCING,
@@ -104,10 +104,11 @@ enum ClaimPhase {
         if (!ledger.known()) {
             return INHERITED;
         }
-        // Nobody waits for a fence that only updates the claim's assignment. A commit that it overtakes is admitted
-        // again.
+        // Nobody waits for the end of the first join, or for a fence that only updates the claim's assignment. A commit
+        // that either overtakes is admitted again.
         boolean fencing = progress.operation().isPresent()
                 && !progress.isRunning(ClaimOperation.Heartbeat.class)
+                && !progress.isRunning(ClaimOperation.Join.class)
                 && progress.listing().update() != Update.SENT;
         return fencing || progress.wanted() == Wanted.FENCE ? FENCING : HELD;
     }

@@ -25,11 +25,15 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
 
     /** Returns whether the claim is held again after a gap in which other clients may have used the group. */
     static boolean accept(GroupDraft draft, InternalCommand.ClaimReported report, long arrivedAtMillis) {
+        ClaimOutcome outcome = report.outcome();
+        ClaimReports reports = new ClaimReports(draft, report.operation(), ClaimPhase.of(draft), arrivedAtMillis);
+        if (report.operation() instanceof ClaimOperation.Prioritize
+                && outcome instanceof ClaimOutcome.Joined provisional) {
+            reports.onProvisional(provisional);
+        }
         if (!Optional.of(report.operation()).equals(ClaimDraft.of(draft).operation())) {
             return false;
         }
-        ClaimOutcome outcome = report.outcome();
-        ClaimReports reports = new ClaimReports(draft, report.operation(), ClaimPhase.of(draft), arrivedAtMillis);
         boolean hadGap = reports.showsGap(outcome);
         if (outcome.isFinal()) {
             ClaimDraft.change(draft, ClaimProgress::ended);
@@ -80,8 +84,27 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
         }
     }
 
+    /**
+     * The identity goes into the log before a commit carries it, so any later leader fences it. Without members the commit is a reset of
+     * offsets. It waits for the join, because the claim would otherwise keep the brokers' own clients out after its response.
+     */
+    private void onProvisional(ClaimOutcome.Joined provisional) {
+        if (before == ClaimPhase.DEFERRED
+                && ClaimDraft.of(draft).firstJoin().stage() == Stage.PRIORITIZED
+                && hasMembers()
+                && !draft.group().typed().migration().isUnderWay()
+                && DeferredClaim.missedNothing(draft, provisional)) {
+            hold(new Claim.Held(provisional.identity(), provisional.sessionTimeoutMillis()));
+        }
+    }
+
     @Override
     public void on(ClaimOutcome.Joined joined) {
+        if (draft.group().claim() instanceof Claim.Held held && !joined.completes(held.identity())) {
+            // The fence revokes the provisional identity, and shows whether others could have used the group.
+            ClaimDraft.want(draft, Wanted.FENCE);
+            return;
+        }
         hold(new Claim.Held(joined.identity(), joined.sessionTimeoutMillis()));
         Upgrade.onClaimed(draft);
     }
@@ -233,13 +256,13 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
         ClaimDraft.onFailure(draft, detail);
     }
 
-    /** A join, fence or leave has failed, and is repeated after a back-off. */
+    /** A join, fence or leave has failed, and is repeated after a back-off. A join with a provisional identity is followed by a fence. */
     private void onFailure(String detail, boolean lostLock) {
         ClaimDraft.onFailure(draft, detail);
-        if (operation instanceof ClaimOperation.Fence) {
-            ClaimDraft.want(draft, Wanted.FENCE);
-        } else if (operation instanceof ClaimOperation.Leave) {
+        if (operation instanceof ClaimOperation.Leave) {
             ClaimDraft.want(draft, Wanted.LEAVE);
+        } else if (before.hasIdentity()) {
+            ClaimDraft.want(draft, Wanted.FENCE);
         } else if (hasMembers()
                 && draft.group().claim() instanceof Claim.Lost lost
                 && lost.kind() == Claim.Lost.Kind.SUSPENDED) {

@@ -67,7 +67,11 @@ public sealed interface ClaimOperation {
         }
     }
 
-    /** Moves the group's deferred join ahead of the other deferred joins. Reports nothing. */
+    /**
+     * Moves the group's deferred join ahead of the other deferred joins. While that join waits for the broker's initial rebalance delay, this
+     * may report {@link ClaimOutcome.Joined} with a provisional identity, under which the broker takes commits until the join ends (ADR 5).
+     * It reports nothing else.
+     */
     record Prioritize() implements ClaimOperation {
         @Override
         public <T> T accept(Handler<T> handler) {

@@ -64,7 +64,8 @@ public sealed interface ClaimOutcome {
     }
 
     /**
-     * Our member has joined and synced, so the claim is durable.
+     * Our member has joined and synced, so the claim is durable. As the outcome of {@link ClaimOperation.Prioritize}, the broker only
+     * lists the member, and the identity is provisional.
      *
      * @param sessionTimeoutMillis the longest session timeout that the broker accepted
      * @param inPlace whether this replaced an existing member of ours; if not, other clients could have joined before
@@ -80,6 +81,12 @@ public sealed interface ClaimOutcome {
         /** Joined a group in which we had no member. */
         public Joined(ClaimIdentity identity, int sessionTimeoutMillis) {
             this(identity, sessionTimeoutMillis, false);
+        }
+
+        /** Whether the same member has got a later generation, so that it never left and the earlier identity is refused. */
+        public boolean completes(ClaimIdentity provisional) {
+            return identity.memberId().equals(provisional.memberId())
+                    && identity.generation() > provisional.generation();
         }
 
         public Joined withOffsets(OffsetsDigest read) {

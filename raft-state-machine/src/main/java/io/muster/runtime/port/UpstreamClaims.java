@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 public interface UpstreamClaims {
     /**
      * Starts an operation and returns at once. {@code report} is called, on any thread, once with the end of the operation, and
-     * before it with outcomes that are not final; never for {@link ClaimOperation.Prioritize}. Without a gateway the end is
+     * before it with outcomes that are not final; at most once for {@link ClaimOperation.Prioritize}. Without a gateway the end is
      * {@link ClaimOutcome.Unavailable}.
      */
     void start(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report);

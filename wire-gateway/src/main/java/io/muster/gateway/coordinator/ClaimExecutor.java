@@ -13,7 +13,7 @@ public interface ClaimExecutor {
      *
      * @param givenUp whether the operation was abandoned; nothing more is sent upstream after that
      * @param report called, on any thread, once with the end of the operation, and before it with outcomes that are not final;
-     *     never for {@link ClaimOperation.Prioritize}
+     *     at most once for {@link ClaimOperation.Prioritize}
      */
     void start(Task task, BooleanSupplier givenUp, Consumer<ClaimOutcome> report);
 

@@ -47,7 +47,7 @@ public final class BrokerClaimExecutor implements ClaimExecutor, AutoCloseable {
     @Override
     public void start(Task asked, BooleanSupplier givenUp, Consumer<ClaimOutcome> report) {
         if (asked.operation() instanceof ClaimOperation.Prioritize) {
-            network.execute(() -> prioritize(asked.groupId()));
+            network.execute(() -> prioritize(asked.groupId(), report));
             return;
         }
         ClaimTask task = new ClaimTask(asked, givenUp, report);
@@ -66,10 +66,10 @@ public final class BrokerClaimExecutor implements ClaimExecutor, AutoCloseable {
         running.forEach(task -> end(task, STOPPING));
     }
 
-    private void prioritize(String groupId) {
+    private void prioritize(String groupId, Consumer<ClaimOutcome> report) {
         ClaimTask join = latestJoins.get(groupId);
         if (join != null) {
-            join.prioritized().complete(true);
+            join.prioritized().complete(report);
         }
     }
 

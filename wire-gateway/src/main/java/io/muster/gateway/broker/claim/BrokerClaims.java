@@ -7,6 +7,7 @@ import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.ClaimOutcome.Occupants;
 import io.muster.core.message.GroupCommand.MemberKey;
 import io.muster.core.migration.MemberSwap;
+import io.muster.core.value.ClaimIdentity;
 import io.muster.core.value.ClaimLineage;
 import io.muster.core.value.ClaimMarks;
 import io.muster.core.value.OffsetsDigest;
@@ -80,10 +81,7 @@ final class BrokerClaims {
 
             @Override
             public CompletableFuture<ClaimOutcome> on(ClaimOperation.Fence fence) {
-                return others.use(connection -> unlessForeignClaim(
-                        task,
-                        fence.replaced().memberId(),
-                        group -> calls(connection, task).fence(fence, group)));
+                return fence(task, fence);
             }
 
             @Override
@@ -138,6 +136,21 @@ final class BrokerClaims {
         return inspector;
     }
 
+    /** A restarted broker has forgotten all provisional members. Their fences are first joins, which must not hold up other fences. */
+    private CompletableFuture<ClaimOutcome> fence(ClaimTask task, ClaimOperation.Fence fence) {
+        String memberId = fence.replaced().memberId();
+        return others.use(connection -> unlessForeignClaim(
+                        task,
+                        memberId,
+                        group -> GroupInspector.isVacant(group)
+                                ? completedFuture(new ClaimOutcome.Vacant(OffsetsDigest.UNKNOWN))
+                                : calls(connection, task).fence(fence, group)))
+                .thenCompose(outcome -> outcome instanceof ClaimOutcome.Vacant
+                        ? onJoinConnection(
+                                task, calls -> unlessForeignClaim(task, memberId, group -> calls.fence(fence, group)))
+                        : completedFuture(outcome));
+    }
+
     private CompletableFuture<ClaimOutcome> migrate(ClaimTask task, MemberSwap swap) {
         return new MigrationSteps(this, task, swap).run();
     }
@@ -145,6 +158,10 @@ final class BrokerClaims {
     /** Lends a connection on which a join may block. */
     <T> CompletableFuture<T> onJoinConnection(ClaimTask task, Function<ClaimCalls, CompletableFuture<T>> user) {
         return joins.use(connection -> user.apply(calls(connection, task)));
+    }
+
+    CompletableFuture<Optional<ClaimIdentity>> findGeneration(ClaimTask task, String memberId) {
+        return others.use(connection -> calls(connection, task).findGeneration(new ClaimIdentity(memberId, 0)));
     }
 
     CompletableFuture<ClaimOutcome> leave(ClaimTask task, ClaimOperation.Leave leave) {
@@ -197,7 +214,7 @@ final class BrokerClaims {
             promptJoins++;
             return join.get().whenComplete((outcome, failure) -> promptJoins--);
         }
-        CompletableFuture<Boolean> pauseOver = task.prioritized().copy();
+        CompletableFuture<Boolean> pauseOver = task.prioritized().thenApply(report -> true);
         pause.add(() -> pauseOver.complete(true));
         return pauseOver.thenCompose(over -> join.get());
     }
@@ -210,7 +227,16 @@ final class BrokerClaims {
                 .thenCompose(group -> hasOurMember(group)
                         ? completedFuture(
                                 new ClaimOutcome.Unavailable("another join of " + shared.claimName() + " came first"))
-                        : calls(connection, task).join(sessionTimeoutMillis, group));
+                        : joinVacant(connection, task, sessionTimeoutMillis, group));
+    }
+
+    /** A provisional identity costs requests and a log entry, so only a join that somebody waits for reports one. */
+    private CompletableFuture<ClaimOutcome> joinVacant(
+            BrokerConnection connection, ClaimTask task, int sessionTimeoutMillis, DescribedGroup group) {
+        CompletableFuture<ClaimOutcome> join = calls(connection, task).join(sessionTimeoutMillis, group);
+        WaitingJoin waiting = new WaitingJoin(this, shared, task, connection, join);
+        var unused = task.prioritized().thenAccept(report -> waiting.reportIdentity(sessionTimeoutMillis, report));
+        return join;
     }
 
     /** Reports when the broker lists our member, though it has not answered the join: from then on nobody else gets in. */
@@ -225,13 +251,14 @@ final class BrokerClaims {
             if (application.isPresent()) {
                 return completedFuture(application.get());
             }
+            // An earlier member of our name may have a provisional identity, which commits until this join replaces it.
+            Optional<String> earlier = ourMemberIn(group);
             var unused = inspector
-                    .await(task.groupId(), this::hasOurMember, task::hasEnded)
-                    .thenAccept(listed -> {
-                        if (listed) {
-                            whenListed.run();
-                        }
-                    });
+                    .await(
+                            task.groupId(),
+                            now -> hasOurMember(now) && !ourMemberIn(now).equals(earlier),
+                            task::hasEnded)
+                    .thenAccept(listed -> listed.ifPresent(any -> whenListed.run()));
             return calls(connection, task).join(sessionTimeoutMillis, group);
         }));
     }
@@ -260,7 +287,11 @@ final class BrokerClaims {
     }
 
     private boolean hasOurMember(DescribedGroup group) {
-        return GroupInspector.lists(group, shared.claimName());
+        return ourMemberIn(group).isPresent();
+    }
+
+    Optional<String> ourMemberIn(DescribedGroup group) {
+        return GroupInspector.memberIdOf(group, shared.claimName());
     }
 
     /** A broker describes a group that has only offsets as an empty classic group. */

@@ -42,6 +42,7 @@ final class ClaimCalls {
     private static final int FIRST_JOIN_TIMEOUT_MILLIS = REBALANCE_TIMEOUT_MILLIS + 5_000;
     private static final int TIMEOUT_MILLIS = ConnectionPool.TIMEOUT_MILLIS;
     private static final int MAX_REJOINS = 5;
+    private static final int MAX_GUESSED_GENERATION = 32;
     private static final ClaimOutcome KEEPS_REBALANCING =
             new ClaimOutcome.Unavailable("the group keeps rebalancing upstream");
 
@@ -86,8 +87,9 @@ final class ClaimCalls {
     }
 
     /**
-     * Replaces our member. Before that, the member rejoins under its id if its assignment has to change, or if an earlier attempt at that
-     * has left the group rebalancing. In this order the next fence can prove after any failure that the claim never left (ADR 3).
+     * Replaces our member. Before that, the member rejoins under its id if its assignment has to change, if an earlier attempt at that
+     * has left the group rebalancing, or if its identity is provisional. In this order the next fence can prove after any failure that the
+     * claim never left (ADR 3).
      *
      * @param before the group just before this
      */
@@ -98,7 +100,11 @@ final class ClaimCalls {
                 .flatMap(member -> ClaimAssignment.parse(member.memberAssignment()));
         boolean isAloneOnRecord = before.members().size() == 1
                 && before.members().get(0).memberId().equals(fence.replaced().memberId());
-        boolean rejoins = isAloneOnRecord && !(GroupInspector.isStable(before) && satisfies(stored, fence));
+        boolean isProvisional = stored.filter(assignment ->
+                        assignment.firstGeneration() > fence.replaced().generation())
+                .isPresent();
+        boolean rejoins =
+                isAloneOnRecord && (isProvisional || !GroupInspector.isStable(before) || !satisfies(stored, fence));
         return (rejoins ? reassign(fence, fence.partitionCounts(), stored) : completedFuture(stored))
                 .thenCompose(assignment -> replace(fence, before, assignment));
     }
@@ -118,11 +124,16 @@ final class ClaimCalls {
                 // The replacement finds out what became of the claim.
                 return completedFuture(stored);
             }
-            int firstGeneration = stored.map(ClaimAssignment::firstGeneration).orElse(recorded.generation());
+            // A provisional identity is one generation older than the first assignment.
+            int firstGeneration = stored.map(ClaimAssignment::firstGeneration)
+                    .filter(first -> first < recorded.generation())
+                    .orElse(recorded.generation());
             ClaimAssignment next = new ClaimAssignment(partitionCounts, identityOf(joined), firstGeneration);
             return sync(next, claimName).thenCompose(synced -> {
                 if (synced.error() == Errors.NONE) {
-                    return completedFuture(ClaimAssignment.parse(synced.data().assignment()));
+                    // The sync of the first join may have come before this one.
+                    return completedFuture(ClaimAssignment.parse(synced.data().assignment())
+                            .map(kept -> new ClaimAssignment(kept.partitionCounts(), kept.author(), firstGeneration)));
                 }
                 return partitionCounts.isEmpty()
                         ? CompletableFuture.failedFuture(
@@ -257,15 +268,32 @@ final class ClaimCalls {
     }
 
     CompletableFuture<ClaimOutcome> heartbeat(ClaimIdentity identity) {
+        return sendHeartbeat(identity)
+                .thenCompose(error ->
+                        error == Errors.NONE ? completedFuture(new ClaimOutcome.HeartbeatOk()) : refusal(error));
+    }
+
+    /**
+     * The identity of a member whose join waits, from this guess upwards. No request tells a group's generation, but a heartbeat tells
+     * whether it is right. Empty if the join is over, or the group has had too many generations.
+     */
+    CompletableFuture<Optional<ClaimIdentity>> findGeneration(ClaimIdentity guess) {
+        return sendHeartbeat(guess).thenCompose(error -> {
+            if (error == Errors.ILLEGAL_GENERATION && guess.generation() < MAX_GUESSED_GENERATION) {
+                return findGeneration(new ClaimIdentity(guess.memberId(), guess.generation() + 1));
+            }
+            return completedFuture(error == Errors.REBALANCE_IN_PROGRESS ? Optional.of(guess) : Optional.empty());
+        });
+    }
+
+    private CompletableFuture<Errors> sendHeartbeat(ClaimIdentity identity) {
         HeartbeatRequestData data = new HeartbeatRequestData()
                 .setGroupId(groupId)
                 .setGenerationId(identity.generation())
                 .setMemberId(identity.memberId())
                 .setGroupInstanceId(claimName);
-        return call(new HeartbeatRequest.Builder(data), TIMEOUT_MILLIS).thenCompose(response -> {
-            Errors error = ((HeartbeatResponse) response).error();
-            return error == Errors.NONE ? completedFuture(new ClaimOutcome.HeartbeatOk()) : refusal(error);
-        });
+        return call(new HeartbeatRequest.Builder(data), TIMEOUT_MILLIS)
+                .thenApply(response -> ((HeartbeatResponse) response).error());
     }
 
     CompletableFuture<ClaimOutcome> leave(ClaimIdentity identity) {

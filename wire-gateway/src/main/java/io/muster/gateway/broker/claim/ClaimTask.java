@@ -23,7 +23,7 @@ final class ClaimTask {
     private final ClaimExecutor.Task request;
     private final BooleanSupplier givenUp;
     private final Consumer<ClaimOutcome> report;
-    private final CompletableFuture<Boolean> prioritized = new CompletableFuture<>();
+    private final CompletableFuture<Consumer<ClaimOutcome>> prioritized = new CompletableFuture<>();
 
     @GuardedBy("this")
     private boolean begun;
@@ -55,8 +55,8 @@ final class ClaimTask {
         return begun;
     }
 
-    /** Completes when somebody begins to wait for a deferred join. */
-    CompletableFuture<Boolean> prioritized() {
+    /** Completes when somebody begins to wait for a deferred join, with what takes its provisional identity. */
+    CompletableFuture<Consumer<ClaimOutcome>> prioritized() {
         return prioritized;
     }
 

@@ -8,6 +8,7 @@ import io.muster.gateway.broker.UpstreamException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
+import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
@@ -56,32 +58,37 @@ final class GroupInspector {
     /**
      * Describes the group again and again, because a broker says nothing of a join until it answers it. Never fails.
      *
-     * @return true once the description passes the test, or false once {@code over} holds
+     * @return the first description that passes the test, or empty once {@code over} holds
      */
-    CompletableFuture<Boolean> await(String groupId, Predicate<DescribedGroup> test, BooleanSupplier over) {
+    CompletableFuture<Optional<DescribedGroup>> await(
+            String groupId, Predicate<DescribedGroup> test, BooleanSupplier over) {
         Watch watch = new Watch(groupId, test, over, new CompletableFuture<>());
         poll(watch, FIRST_POLL_MILLIS);
         return watch.passed();
     }
 
-    /** The same, but false once this many milliseconds have passed. */
+    /** Whether a description passes the test within this many milliseconds. */
     CompletableFuture<Boolean> await(String groupId, Predicate<DescribedGroup> test, long timeoutMillis) {
         long deadlineNanos = network.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-        return await(groupId, test, () -> network.nanoTime() - deadlineNanos > 0);
+        return await(groupId, test, () -> network.nanoTime() - deadlineNanos > 0)
+                .thenApply(Optional::isPresent);
     }
 
     private record Watch(
-            String groupId, Predicate<DescribedGroup> test, BooleanSupplier over, CompletableFuture<Boolean> passed) {}
+            String groupId,
+            Predicate<DescribedGroup> test,
+            BooleanSupplier over,
+            CompletableFuture<Optional<DescribedGroup>> passed) {}
 
     private void poll(Watch watch, long delayMillis) {
         network.schedule(delayMillis, () -> {
             if (watch.over().getAsBoolean()) {
-                watch.passed().complete(false);
+                watch.passed().complete(Optional.empty());
                 return;
             }
             var unused = describe(watch.groupId()).whenComplete((group, failure) -> {
                 if (failure == null && watch.test().test(group)) {
-                    watch.passed().complete(true);
+                    watch.passed().complete(Optional.of(group));
                 } else {
                     poll(watch, Math.min(2 * delayMillis, LONGEST_POLL_MILLIS));
                 }
@@ -91,7 +98,14 @@ final class GroupInspector {
 
     /** Whether the broker lists a static member with this instance id. */
     static boolean lists(DescribedGroup group, String instanceId) {
-        return group.members().stream().anyMatch(member -> instanceId.equals(member.groupInstanceId()));
+        return memberIdOf(group, instanceId).isPresent();
+    }
+
+    static Optional<String> memberIdOf(DescribedGroup group, String instanceId) {
+        return group.members().stream()
+                .filter(member -> instanceId.equals(member.groupInstanceId()))
+                .map(DescribedGroupMember::memberId)
+                .findFirst();
     }
 
     /** The digest of all offsets that the group has now. */

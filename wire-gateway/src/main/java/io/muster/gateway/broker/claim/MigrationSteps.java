@@ -83,7 +83,8 @@ final class MigrationSteps {
                         .await(
                                 task.groupId(),
                                 group -> GroupInspector.lists(group, instanceId),
-                                placeholderJoin::isDone));
+                                placeholderJoin::isDone))
+                .thenApply(Optional::isPresent);
     }
 
     private CompletableFuture<Boolean> awaitSuccessors() {

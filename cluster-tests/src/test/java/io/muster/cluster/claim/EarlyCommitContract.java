@@ -1,0 +1,171 @@
+package io.muster.cluster.claim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.cluster.kafka.RawKafka;
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.value.ClaimIdentity;
+import io.muster.core.value.OffsetsDigest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.Errors;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+/** The part of {@link ClaimContract} in which members commit while the claim's join waits for the initial rebalance delay (ADR 5). */
+interface EarlyCommitContract {
+    /** The claims of a cluster named blue. */
+    Claims blue();
+
+    /** A new connection to the broker. */
+    RawKafka connection();
+
+    /** A join under whose provisional identity the broker has taken a commit. */
+    record EarlyCommit(
+            String groupId,
+            OffsetsDigest vacantWith,
+            ClaimOutcome.Joined provisional,
+            CompletableFuture<ClaimOutcome> end) {
+        ClaimIdentity identity() {
+            return provisional.identity();
+        }
+
+        ClaimOutcome.Joined joined() {
+            return (ClaimOutcome.Joined) end.join();
+        }
+    }
+
+    @Test
+    default void earlyCommit_isStored_andTheEndOfTheJoinFencesItsIdentity() {
+        try (RawKafka broker = connection()) {
+            // When
+            Offsets offsets = new Offsets(broker);
+            EarlyCommit early = commitEarly(offsets);
+
+            // Then
+            assertThat(early.identity().generation()).isZero();
+            assertThat(early.provisional().offsets()).isEqualTo(OffsetsDigest.EMPTY);
+            assertThat(offsets.commitWithoutMember(early.groupId(), 2)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
+            assertThat(early.joined().completes(early.identity())).isTrue();
+            assertThat(offsets.commit(early.groupId(), early.identity(), 2)).isEqualTo(Errors.ILLEGAL_GENERATION);
+            assertThat(offsets.fetch(early.groupId())).isEqualTo(7);
+        }
+    }
+
+    @Test
+    default void earlyCommit_inATransaction_isStored_andTheEndOfTheJoinFencesItsIdentity() {
+        try (RawKafka broker = connection()) {
+            // When
+            Offsets offsets = new Offsets(broker);
+            List<Offsets.Transaction> open = new CopyOnWriteArrayList<>();
+            EarlyCommit early = commitEarly(
+                    groupId -> open.add(0, offsets.begin(groupId, groupId)),
+                    (groupId, identity) -> offsets.commit(open.get(0), groupId, identity, 7, 3));
+
+            // Then
+            assertThat(early.joined().completes(early.identity())).isTrue();
+            assertThat(offsets.commit(open.get(0), early.groupId(), early.identity(), 2, 3))
+                    .isEqualTo(Errors.ILLEGAL_GENERATION);
+            offsets.end(open.get(0));
+            assertThat(offsets.fetch(early.groupId())).isEqualTo(7);
+        }
+    }
+
+    @Test
+    default void earlyCommit_ofAGroupThatWasUsedBefore_findsItsGenerationAndItsOffsets() {
+        try (RawKafka broker = connection()) {
+            // When
+            Offsets offsets = new Offsets(broker);
+            EarlyCommit early = commitEarly(
+                    groupId -> {
+                        ClaimIdentity before = blue().take(groupId);
+                        assertThat(offsets.commit(groupId, before, 5)).isEqualTo(Errors.NONE);
+                        blue().start(groupId, new ClaimOperation.Leave(before), () -> false, left -> {});
+                        Awaitility.await().until(() -> offsets.commitWithoutMember(groupId, 6) == Errors.NONE);
+                    },
+                    (groupId, identity) -> offsets.commit(groupId, identity, 7));
+
+            // Then
+            assertThat(early.identity().generation()).isEqualTo(2);
+            assertThat(early.provisional().offsets())
+                    .isEqualTo(early.vacantWith())
+                    .isNotIn(OffsetsDigest.EMPTY, early.joined().offsets());
+        }
+    }
+
+    /** A new leader's fence may come before or after the end of the join. */
+    @Test
+    default void fence_ofAProvisionalIdentity_showsThatTheClaimNeverLeft() throws InterruptedException {
+        try (RawKafka broker = connection()) {
+            Offsets offsets = new Offsets(broker);
+            EarlyCommit after = commitEarly(offsets);
+            after.end().join();
+            EarlyCommit during = commitEarly(offsets);
+
+            for (EarlyCommit early : List.of(during, after)) {
+                // When
+                ClaimOperation fence = new ClaimOperation.Fence(early.identity(), Claims.SESSION_MILLIS);
+                ClaimOutcome.Fenced fenced =
+                        (ClaimOutcome.Fenced) blue().run(early.groupId(), fence).outcome();
+
+                // Then
+                assertThat(fenced.continues(early.identity()))
+                        .as("%s after %s", fenced, early)
+                        .isTrue();
+                assertThat(offsets.commit(early.groupId(), early.identity(), 2)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
+                assertThat(offsets.commit(early.groupId(), fenced.identity(), 8))
+                        .isEqualTo(Errors.NONE);
+            }
+            assertThat(during.end())
+                    .as("the join that the broker never answers")
+                    .succeedsWithin(Duration.ofMinutes(1));
+        }
+    }
+
+    /** Commits offset 7 of a new group. */
+    default EarlyCommit commitEarly(Offsets offsets) {
+        return commitEarly(groupId -> {}, (groupId, identity) -> offsets.commit(groupId, identity, 7));
+    }
+
+    /** A busy machine can miss the delay, so this takes new groups until one commit is in time. */
+    private EarlyCommit commitEarly(Consumer<String> prepare, BiFunction<String, ClaimIdentity, Errors> commit) {
+        return Awaitility.await()
+                .atMost(Duration.ofMinutes(2))
+                .until(
+                        () -> {
+                            String groupId = "early-" + UUID.randomUUID();
+                            prepare.accept(groupId);
+                            return joinForACommit(groupId)
+                                    .filter(early -> commit.apply(groupId, early.identity()) == Errors.NONE);
+                        },
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private Optional<EarlyCommit> joinForACommit(String groupId) {
+        CompletableFuture<ClaimOutcome> end = new CompletableFuture<>();
+        CompletableFuture<Optional<EarlyCommit>> early = new CompletableFuture<>();
+        blue().start(groupId, new ClaimOperation.Join(Claims.SESSION_MILLIS, true), () -> false, outcome -> {
+            if (outcome instanceof ClaimOutcome.Vacant vacant) {
+                blue().start(
+                                groupId,
+                                new ClaimOperation.Prioritize(),
+                                () -> false,
+                                provisional -> early.complete(Optional.of(new EarlyCommit(
+                                        groupId, vacant.offsets(), (ClaimOutcome.Joined) provisional, end))));
+            } else if (outcome.isFinal()) {
+                end.complete(outcome);
+                early.complete(Optional.empty());
+            }
+        });
+        return early.orTimeout(60, TimeUnit.SECONDS).join();
+    }
+}

@@ -1,0 +1,52 @@
+package io.muster.gateway.broker.claim;
+
+import io.muster.core.message.ClaimOutcome;
+import io.muster.gateway.broker.BrokerConnection;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
+
+/**
+ * A vacant group's join during the broker's initial rebalance delay, in which the broker already takes its member's commits (ADR 5).
+ * Confined to the network's thread.
+ *
+ * @param connection the one that the join blocks
+ */
+record WaitingJoin(
+        BrokerClaims broker, BrokerClaims.Shared shared, ClaimTask task, BrokerConnection connection, Future<?> join) {
+    /** Longer than the brokers' default delay, so that most joins are never checked. */
+    private static final long CHECK_AFTER_MILLIS = 5_000;
+
+    /** Reports the provisional identity, with the offsets as they are once the member is listed. After any failure it reports nothing, and commits wait for the join. */
+    void reportIdentity(int sessionTimeoutMillis, Consumer<ClaimOutcome> report) {
+        var unused = broker.inspector()
+                .await(task.groupId(), group -> broker.ourMemberIn(group).isPresent(), join::isDone)
+                .thenAccept(group ->
+                        group.flatMap(broker::ourMemberIn).ifPresent(id -> onListed(id, sessionTimeoutMillis, report)));
+    }
+
+    private void onListed(String memberId, int sessionTimeoutMillis, Consumer<ClaimOutcome> report) {
+        var unused = broker.findGeneration(task, memberId)
+                .thenAcceptBoth(broker.inspector().offsets(task.groupId()), (identity, offsets) -> {
+                    if (identity.isPresent() && !join.isDone()) {
+                        report.accept(new ClaimOutcome.Joined(
+                                identity.get(), shared.timeouts().atMost(sessionTimeoutMillis), false, offsets));
+                        shared.network().schedule(CHECK_AFTER_MILLIS, () -> endOnceReplaced(memberId));
+                    }
+                });
+    }
+
+    /** A new leader's fence rejoins under the member's id and then replaces it. Kafka never answers the first join after that. */
+    private void endOnceReplaced(String memberId) {
+        Predicate<DescribedGroup> replaced = group -> !broker.ourMemberIn(group).equals(Optional.of(memberId));
+        var unused = broker.inspector()
+                .await(task.groupId(), replaced, join::isDone)
+                .thenRun(() -> {
+                    if (!join.isDone()) {
+                        connection.close();
+                    }
+                });
+    }
+}
