@@ -82,7 +82,7 @@ record MemberFindings(GroupFacts facts) {
                         FindingKind.MISSING_TOPICS
                                 .problem("No topic matches the members' subscriptions.")
                                 .setAdvice(
-                                        "A pattern must match a topic's whole name, in RE2 syntax, and the client must be allowed to DESCRIBE the topic."))
+                                        "A pattern must match a topic's whole name, in RE2 syntax, and the client and Muster's principal must be allowed to DESCRIBE the topic."))
                 : Optional.empty();
     }
 

@@ -25,12 +25,21 @@ record GroupMatches(NameSet topics, SortedMap<String, SortedSet<String>> byPatte
     GroupMatches advancedTo(NameSet later, SortedMap<String, SortedSet<String>> added) {
         SortedMap<String, SortedSet<String>> merged = new TreeMap<>();
         added.forEach((pattern, more) -> {
-            SortedSet<String> names = new TreeSet<>(byPattern.getOrDefault(pattern, Collections.emptySortedSet()));
+            SortedSet<String> before = byPattern.getOrDefault(pattern, Collections.emptySortedSet());
+            if (more.isEmpty() && later.containsAll(before)) {
+                merged.put(pattern, before);
+                return;
+            }
+            SortedSet<String> names = new TreeSet<>(before);
             names.removeIf(name -> !later.contains(name));
             names.addAll(more);
             merged.put(pattern, names);
         });
         return new GroupMatches(later, merged);
+    }
+
+    long count() {
+        return byPattern.values().stream().mapToLong(Set::size).sum();
     }
 
     /** The topics that any pattern matches. */

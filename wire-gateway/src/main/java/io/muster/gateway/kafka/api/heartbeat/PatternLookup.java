@@ -21,6 +21,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -37,23 +38,36 @@ final class PatternLookup {
             "the patterns of a group were not resolved; a later heartbeat tries again";
     private static final int HEAP_SHARE = 32;
 
+    /** A 16th of the heap, at about 100 bytes for each. */
+    private static final long MAX_MATCHES_IN_CHECK = Runtime.getRuntime().maxMemory() / 16 / 100;
+
     private final Coordinator coordinator;
     private final TopicList topics;
     private final PatternQueue queue;
     private final Executor thread;
     private final LongSupplier nanoClock;
+    private final long maxMatchesInCheck;
 
     /** Confined to {@link #thread}. */
     private final PastLookups past = new PastLookups(Runtime.getRuntime().maxMemory() / HEAP_SHARE);
 
+    /** The matches of the look-ups that wait for a broker. */
+    private final AtomicLong matchesInCheck = new AtomicLong();
+
     /** The thread ends when it is idle, so there is nothing to close. */
     PatternLookup(Coordinator coordinator, TopicList topics) {
-        this(coordinator, topics, new PatternQueue(), newThread(), System::nanoTime);
+        this(coordinator, topics, new PatternQueue(), newThread(), System::nanoTime, MAX_MATCHES_IN_CHECK);
     }
 
     /** @param thread runs one task at a time */
     PatternLookup(
-            Coordinator coordinator, TopicList topics, PatternQueue queue, Executor thread, LongSupplier nanoClock) {
+            Coordinator coordinator,
+            TopicList topics,
+            PatternQueue queue,
+            Executor thread,
+            LongSupplier nanoClock,
+            long maxMatchesInCheck) {
+        this.maxMatchesInCheck = maxMatchesInCheck;
         this.coordinator = coordinator;
         this.topics = topics;
         this.queue = queue;
@@ -76,7 +90,7 @@ final class PatternLookup {
             BiFunction<String, SortedMap<String, SortedSet<String>>, Command> command) {
         var unused = topics.next()
                 .thenComposeAsync(listed -> match(groupId, patterns, listed), thread)
-                .thenComposeAsync(matches -> authorize(groupId, matches, session), thread)
+                .thenComposeAsync(matches -> authorizeIfRoom(groupId, matches, session), thread)
                 .thenCompose(visible -> visible.isEmpty()
                         ? CompletableFuture.completedFuture(null)
                         : report(groupId, command.apply(groupId, visible)))
@@ -109,6 +123,21 @@ final class PatternLookup {
                 .orElseGet(() -> CompletableFuture.completedFuture(GroupMatches.NONE));
     }
 
+    /** One list releases many look-ups, and each holds copies of its matches until its broker answers. Small ones always go ahead. */
+    private CompletableFuture<SortedMap<String, SortedSet<String>>> authorizeIfRoom(
+            String groupId, GroupMatches matches, ClientSession session) {
+        long count = matches.count();
+        if (count > TopicVisibility.TOPICS_PER_REQUEST && matchesInCheck.get() > maxMatchesInCheck) {
+            warning(groupId)
+                    .addKeyValue("reason", "the gateway has too many matches to check")
+                    .log(NOT_RESOLVED);
+            return CompletableFuture.completedFuture(Collections.emptySortedMap());
+        }
+        var visible = authorize(groupId, matches, session);
+        matchesInCheck.addAndGet(count);
+        return visible.whenComplete((done, failure) -> matchesInCheck.addAndGet(-count));
+    }
+
     /**
      * The matches that the client may describe. Naming a topic that it may not would put a denial into the broker's log each time, so
      * those are left out until it is time to look for new permissions.
@@ -138,11 +167,18 @@ final class PatternLookup {
                 : TopicVisibility.askByName(toAsk, session.upstream(), thread);
         return answer.thenApplyAsync(
                 found -> {
-                    hidden.addAll(found.hidden());
+                    hidden.addAll(asksForAll ? surelyHidden(found.hidden(), last.hidden()) : found.hidden());
                     past.put(groupId, new Lookup(matches, hidden, hiddenAtNanos), nanoClock.getAsLong());
                     return matches.only(found.visible()::contains);
                 },
                 thread);
+    }
+
+    /** A topic that is missing among all may only be new to that broker. If there are few such, the next look-up names them. */
+    private static Set<String> surelyHidden(Set<String> missing, Set<String> hiddenBefore) {
+        Set<String> again = new HashSet<>(missing);
+        again.retainAll(hiddenBefore);
+        return missing.size() - again.size() > TopicVisibility.TOPICS_PER_REQUEST ? missing : again;
     }
 
     /** Many new matches may all be denied. And naming most topics costs more than asking for all. */

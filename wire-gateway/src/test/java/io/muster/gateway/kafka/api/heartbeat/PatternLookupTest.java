@@ -50,7 +50,8 @@ class PatternLookupTest {
             () -> CompletableFuture.completedFuture(topics),
             new PatternQueue(Runnable::run, () -> searchSteps++),
             Runnable::run,
-            () -> nowNanos);
+            () -> nowNanos,
+            1_000);
 
     @Test
     void unchangedTopics_costNoMatching_andOneRequestAboutTheMatches() {
@@ -172,6 +173,37 @@ class PatternLookupTest {
     }
 
     @Test
+    void topic_thatALaggingBrokerLacksAmongAll_isFoundAtTheNextLookup() {
+        client.denied.add("orders-us");
+        resolve("orders-.*");
+        nowNanos += PERMISSION_REFRESH.toNanos();
+        client.deleted.add("orders-eu");
+        assertThat(resolve("orders-.*")).isEmpty();
+
+        client.deleted.clear();
+
+        assertThat(resolve("orders-.*")).containsExactly("orders-eu");
+    }
+
+    @Test
+    void tooManyMatchesInCheck_putOffLargeLookupsOnly() {
+        // Given
+        Client slow = new Client();
+        slow.mayAnswer = new CompletableFuture<>();
+        lookup.resolve("slow", new TreeSet<>(List.of(".*")), slow, PatternsResolved::new);
+
+        // When
+        lookup.resolve("large", new TreeSet<>(List.of(".*")), client, PatternsResolved::new);
+
+        // Then
+        assertThat(client.requests).isEmpty();
+        assertThat(reports).isEmpty();
+        assertThat(resolve("orders-eu")).containsExactly("orders-eu");
+        slow.mayAnswer.complete(null);
+        assertThat(resolve(".*")).hasSameSizeAs(topics);
+    }
+
+    @Test
     void answerOfAStartingBroker_takesNoMatchAway() {
         // Given
         client.starting = true;
@@ -209,6 +241,7 @@ class PatternLookupTest {
         final Set<String> denied = new HashSet<>();
         final Set<String> deleted = new HashSet<>();
         boolean starting;
+        CompletableFuture<Void> mayAnswer = CompletableFuture.completedFuture(null);
 
         Client() {
             super(new NoGroups());
@@ -231,7 +264,7 @@ class PatternLookupTest {
                                 .setName(name)
                                 .setErrorCode(error(name).code())));
             }
-            return CompletableFuture.completedFuture(answer);
+            return mayAnswer.thenApply(now -> answer);
         }
 
         private Errors error(String topic) {
