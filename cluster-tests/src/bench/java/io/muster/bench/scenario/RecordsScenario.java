@@ -40,7 +40,7 @@ final class RecordsScenario implements BenchmarkScenario {
     @Override
     public ResultTable measure(ScenarioRun run) throws Exception {
         ResultTable table = new ResultTable(
-                "Kafka's Java clients write records of 1 kB to %d partitions and read them back, without TLS."
+                "Kafka's Java clients write records of 1 kB to %d partitions and read them back. TLS ends at the broker, or at a fourth process that is only a gateway."
                         .formatted(PARTITIONS),
                 Figure.of("MB/s", Contender.ONE_BROKER),
                 Figure.of("proxy CPU, ms per MB", Contender.BARE_RELAY));
@@ -48,7 +48,8 @@ final class RecordsScenario implements BenchmarkScenario {
         Duration duration = run.effort().roundTime();
         List<Turn> producers = new ArrayList<>();
         List<Turn> consumers = new ArrayList<>();
-        List<Contender> contenders = run.waysToTheBroker();
+        List<Contender> contenders = new ArrayList<>(run.waysToTheBroker());
+        contenders.addAll(run.testbed().waysWithTls());
         for (Contender contender : contenders) {
             producers.add(() -> {
                 Reading reading =
@@ -70,7 +71,7 @@ final class RecordsScenario implements BenchmarkScenario {
         byte[] value = new byte[RECORD_BYTES];
         new Random(1).nextBytes(value);
         // A small buffer, so that emptying it does not lengthen the round much.
-        Map<String, Object> config = Map.of("bootstrap.servers", contender.bootstrap(), "buffer.memory", 4 << 20);
+        Map<String, Object> config = contender.clientConfig(Map.of("buffer.memory", 4 << 20));
         try (var producer = new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer())) {
             producer.send(new ProducerRecord<>(topic, value)).get(); // connects
             return time(contender, () -> produceFor(producer, topic, value, duration));
@@ -95,8 +96,7 @@ final class RecordsScenario implements BenchmarkScenario {
 
     private static Reading fetch(Contender contender, String topic, Duration duration) throws Exception {
         // A fetch at the end of the log would wait, and hold up the one that begins again.
-        Map<String, Object> config =
-                Map.of("bootstrap.servers", contender.bootstrap(), "max.poll.records", 5000, "fetch.max.wait.ms", 0);
+        Map<String, Object> config = contender.clientConfig(Map.of("max.poll.records", 5000, "fetch.max.wait.ms", 0));
         List<TopicPartition> partitions = IntStream.range(0, PARTITIONS)
                 .mapToObj(number -> new TopicPartition(topic, number))
                 .toList();

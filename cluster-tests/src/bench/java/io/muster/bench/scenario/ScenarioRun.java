@@ -109,7 +109,7 @@ public final class ScenarioRun implements AutoCloseable {
 
     /** The CPU time of a proxy since an earlier reading, or NaN for the way without one. */
     static double proxyCpuMillis(Contender contender, Duration before) {
-        return contender.name().equals(Contender.ONE_BROKER)
+        return contender.name().startsWith(Contender.ONE_BROKER)
                 ? Double.NaN
                 : millis(contender.cpuTime().minus(before));
     }

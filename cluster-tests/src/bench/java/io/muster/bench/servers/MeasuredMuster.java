@@ -2,6 +2,8 @@ package io.muster.bench.servers;
 
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -9,6 +11,7 @@ import java.util.stream.Stream;
 /** Three nodes with one shard. A client stays with the gateway that it bootstraps from, so a scenario chooses the way to the leader. */
 public final class MeasuredMuster implements AutoCloseable {
     private final MusterCluster cluster;
+    private final List<MusterNode> addedGateways = new ArrayList<>();
     private MusterNode leader;
 
     MeasuredMuster(MeasuredKafka kafka) {
@@ -24,6 +27,32 @@ public final class MeasuredMuster implements AutoCloseable {
     /** Clients use another gateway, so each heartbeat travels between two processes. */
     public Contender atFollower() {
         return contender("Muster, via follower", cluster.others(leader).get(0));
+    }
+
+    /** Starts a process that is only a gateway, for clients with TLS. Only its own CPU time counts. */
+    Contender addGateway(ServerKeys keys) {
+        MusterNode gateway = cluster.newGateway("tls", leader);
+        gateway.addConfigEdit(text -> text.replace(
+                "\ngateway:\n",
+                "\ngateway:\n  tls: {certificateFile: %s, keyFile: %s}\n".formatted(keys.certificate(), keys.key())));
+        String founders = cluster.nodes().stream()
+                .map(node -> "  - {id: %s, raft: '%s', rpc: '%s'}\n"
+                        .formatted(node.id(), node.raftAddress(), node.adminAddress()))
+                .collect(Collectors.joining());
+        gateway.addConfigEdit(text -> text.replaceFirst("  - \\{id: .*\\R", founders));
+        addedGateways.add(gateway);
+        gateway.restart();
+        return new Contender(
+                "a gateway, TLS",
+                gateway.host() + ":" + gateway.gatewayPort(),
+                List.of(process(gateway)),
+                keys.clientConfig());
+    }
+
+    /** They would take a share of a later scenario's claims, and their CPU time would not count. */
+    void closeAddedGateways() {
+        addedGateways.forEach(MusterNode::close);
+        addedGateways.clear();
     }
 
     /** What ends the leader's process, as {@code kill -9} or as SIGTERM does, and waits for that. */

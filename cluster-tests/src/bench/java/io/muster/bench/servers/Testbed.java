@@ -26,6 +26,9 @@ public final class Testbed implements AutoCloseable {
     /** The broker's second listener. It advertises the relay's port, so that clients that come through the relay stay with it. */
     private final int relayedPort = TestPorts.findOne();
 
+    private final int tlsPort = TestPorts.findOne();
+    private final ServerKeys keys = ServerKeys.create();
+
     private @Nullable MeasuredKafka oneBroker;
     private @Nullable MeasuredKafka threeBrokers;
     private @Nullable MeasuredMuster muster;
@@ -38,15 +41,29 @@ public final class Testbed implements AutoCloseable {
     public MeasuredKafka oneBroker() {
         if (oneBroker == null) {
             progress.say("starting one broker");
-            String listener = "{default},RELAYED://" + BareRelay.HOST + ":";
+            String listener =
+                    "{default},TLS://" + BareRelay.HOST + ":" + tlsPort + ",RELAYED://" + BareRelay.HOST + ":";
             oneBroker = new MeasuredKafka(
                     Contender.ONE_BROKER,
                     KafkaSetup.of(KafkaVersion.V4_4)
                             .property("listeners", listener + relayedPort)
                             .property("advertised.listeners", listener + relayPort)
-                            .property("listener.security.protocol.map", "{default},RELAYED:PLAINTEXT"));
+                            .property("listener.security.protocol.map", "{default},TLS:SSL,RELAYED:PLAINTEXT")
+                            .property("ssl.keystore.type", "PEM")
+                            .property("ssl.keystore.location", keys.keyStore().toString()));
         }
         return oneBroker;
+    }
+
+    /** The one broker's TLS listener, and a further gateway that ends TLS in front of its plain one. */
+    public List<Contender> waysWithTls() {
+        Contender broker = new Contender(
+                Contender.ONE_BROKER + ", TLS",
+                BareRelay.HOST + ":" + tlsPort,
+                oneBroker().contender().processes(),
+                keys.clientConfig());
+        progress.say("starting a gateway with TLS");
+        return List.of(broker, muster().addGateway(keys));
     }
 
     /** A cluster of its own that replicates the groups as Muster does. */
@@ -105,6 +122,7 @@ public final class Testbed implements AutoCloseable {
     public void endScenario() throws ExecutionException, InterruptedException {
         if (muster != null) {
             muster.checkLeader();
+            muster.closeAddedGateways();
         }
         for (MeasuredKafka kafka : kafkaClusters()) {
             kafka.deleteTopics();

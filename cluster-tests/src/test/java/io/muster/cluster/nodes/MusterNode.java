@@ -90,6 +90,12 @@ public final class MusterNode implements AutoCloseable {
         configEdit = edit;
     }
 
+    /** Changes that file further. */
+    public void addConfigEdit(UnaryOperator<String> edit) {
+        UnaryOperator<String> earlier = configEdit;
+        configEdit = text -> edit.apply(earlier.apply(text));
+    }
+
     /** Its configuration file, once it has been launched. */
     public Path configFile() {
         return place.config();
