@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 
-/** The readings of a scenario's rounds, shown as medians. A ratio is that of two medians in the same section. */
+/** The readings of a scenario's rounds, shown as medians. A ratio is that of two medians in the same section, if it has both. */
 public final class ResultTable {
     private static final MathContext THREE_DIGITS = new MathContext(3);
 
@@ -72,7 +72,8 @@ public final class ResultTable {
             double median = median(values(row, i));
             cells.add(format(median) + (baselines.isEmpty() ? "" : range(row, i)));
             for (String baseline : baselines) {
-                double ratio = median / median(values(new Row(row.section(), baseline), i));
+                Row peer = new Row(row.section(), baseline);
+                double ratio = readings.containsKey(peer) ? median / median(values(peer, i)) : Double.NaN;
                 cells.add(Double.isFinite(ratio) ? String.format(Locale.ROOT, "%.2f", ratio) : "");
             }
         }
