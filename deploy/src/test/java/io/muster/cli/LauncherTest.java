@@ -86,6 +86,15 @@ final class LauncherTest {
     }
 
     @Test
+    void aheadOfTimeCache_replacesTheClassArchive() throws Exception {
+        assertThat(launch()).contains("-XX:ArchiveClassesAtExit");
+
+        assertThat(launch("server", Map.of("MUSTER_JVM_OPTIONS", "-XX:AOTCache=node.aot")))
+                .contains("-XX:AOTCache=node.aot")
+                .doesNotContain("-Xshare", "-XX:SharedArchiveFile");
+    }
+
+    @Test
     void plugins_followTheOwnJars_forTheServerAndCheckConfig(@TempDir Path other) throws Exception {
         Path plugins = Files.createDirectory(home.resolve("plugins"));
         assertThat(launch()).contains("/lib/* io.muster");
