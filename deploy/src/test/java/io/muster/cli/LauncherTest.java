@@ -20,11 +20,15 @@ final class LauncherTest {
         for option; do
           case $option in
             -XX:ArchiveClassesAtExit=*) touch "${option#*=}" ;;
+                -XX:AOTCacheOutput=*) printf '%s' "${RECORDING-whole}" >"${option#*=}" ;;
+                -XX:AOTCache=*.recorded) [ "$(cat "${option#*=}")" = whole ] || exit 1 ;;
             -XX:SharedArchiveFile=*.new) file=${option#*=}; mv "$file" "${file%.*.new}" ;;
           esac
         done
         echo "$@"
         """;
+
+    private static final Map<String, String> RECORD = Map.of("MUSTER_AOT", "record");
 
     @TempDir
     Path home;
@@ -95,6 +99,42 @@ final class LauncherTest {
     }
 
     @Test
+    void recordedCache_isUsedByLaterServers_untilAJarChanges() throws Exception {
+        // Given
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
+        assertThat(launch()).contains("-XX:ArchiveClassesAtExit");
+        assertThat(launch("server", Map.of())).contains("-XX:SharedArchiveFile").doesNotContain("-XX:AOT");
+
+        // When
+        assertThat(launch("server", RECORD)).contains("-XX:AOTCacheOutput=").doesNotContain("-Xshare");
+
+        // Then
+        assertThat(launch()).doesNotContain("-XX:AOT");
+        assertThat(launch("server", Map.of())).contains("-node.aot ").doesNotContain("-Xshare", "SharedArchiveFile");
+        Files.createFile(home.resolve("lib/newer.jar"));
+        assertThat(launch("server", Map.of())).doesNotContain("-XX:AOT");
+    }
+
+    @Test
+    void recordedCache_thatJavaRefuses_isRemoved() throws Exception {
+        // Given
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"25\"\n");
+        launch("server", Map.of("MUSTER_AOT", "record", "RECORDING", "half"));
+
+        // Then
+        assertThat(launch("server", Map.of())).doesNotContain("-XX:AOT");
+        assertThat(home.resolve("cache")).isEmptyDirectory();
+    }
+
+    @Test
+    void recording_thatCannotWork_isRefused() throws Exception {
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"17.0.15\"\n");
+
+        assertThat(launch("server", RECORD, 1)).contains("needs Java 25 or later");
+        assertThat(launch("server", Map.of("MUSTER_AOT", "on"), 1)).contains("must be record or empty, but is on");
+    }
+
+    @Test
     void plugins_followTheOwnJars_forTheServerAndCheckConfig(@TempDir Path other) throws Exception {
         Path plugins = Files.createDirectory(home.resolve("plugins"));
         assertThat(launch()).contains("/lib/* io.muster");
@@ -128,6 +168,11 @@ final class LauncherTest {
     }
 
     private String launch(String command, Map<String, String> environment) throws IOException, InterruptedException {
+        return launch(command, environment, 0);
+    }
+
+    private String launch(String command, Map<String, String> environment, int exitCode)
+            throws IOException, InterruptedException {
         ProcessBuilder builder =
                 new ProcessBuilder("bash", home.resolve("bin/muster").toString());
         builder.command().addAll(List.of(command.split(" ")));
@@ -136,7 +181,7 @@ final class LauncherTest {
         builder.environment().putAll(environment);
         Process launcher = builder.redirectErrorStream(true).start();
         String output = new String(launcher.getInputStream().readAllBytes(), UTF_8);
-        assertThat(launcher.waitFor()).as(output).isZero();
+        assertThat(launcher.waitFor()).as(output).isEqualTo(exitCode);
         return output;
     }
 }

@@ -93,7 +93,7 @@ public final class Testbed implements AutoCloseable {
             relay = ChildProcess.start(
                     "relay",
                     RELAY_LOG,
-                    List.of("-Xms1g", "-Xmx1g", "-XX:+UseG1GC"),
+                    List.of("-Xms1g", "-Xmx1g", "-XX:+UseG1GC", "-Dio.netty.leakDetection.level=disabled"),
                     System.getProperty("java.class.path"),
                     List.of(BareRelay.class.getName(), Integer.toString(relayPort), Integer.toString(relayedPort)));
             relay.awaitLine(BareRelay.READY, Duration.ofMinutes(1));
