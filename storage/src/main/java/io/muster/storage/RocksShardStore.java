@@ -9,6 +9,8 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.LRUCache;
@@ -39,9 +41,13 @@ public final class RocksShardStore implements ShardStore {
 
     private static final long DEFAULT_BUFFER_BYTES = 16L << 20;
 
+    /** Without a filter, a read of one key decompresses a block of every file that might have it. Files may lack one. */
+    private static final int FILTER_BITS_PER_KEY = 10;
+
     private final Path directory;
     private final boolean readOnly;
     private final LRUCache cache;
+    private final BloomFilter filter;
     private final Options options;
     private final WriteOptions writeOptions;
     private final RocksDB db;
@@ -62,13 +68,15 @@ public final class RocksShardStore implements ShardStore {
         this.directory = directory;
         this.readOnly = readOnly;
         this.cache = new LRUCache(bufferBytes);
+        this.filter = new BloomFilter(FILTER_BITS_PER_KEY);
         this.options = new Options()
                 .setCreateIfMissing(!readOnly)
                 .setWriteBufferSize(bufferBytes)
                 .setAtomicFlush(true)
                 .setKeepLogFileNum(2)
                 .setMaxOpenFiles(256)
-                .setTableFormatConfig(new org.rocksdb.BlockBasedTableConfig().setBlockCache(cache));
+                .setTableFormatConfig(
+                        new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(filter));
         this.writeOptions = new WriteOptions().setDisableWAL(true);
         try {
             this.db = readOnly
@@ -410,6 +418,7 @@ public final class RocksShardStore implements ShardStore {
     private void closeOptions() {
         writeOptions.close();
         options.close();
+        filter.close();
         cache.close();
     }
 
