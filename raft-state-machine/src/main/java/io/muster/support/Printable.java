@@ -14,7 +14,17 @@ public final class Printable {
 
     /** A value or a single line, with a question mark for each such character. */
     public static String line(String text) {
-        return CONTROL.matcher(text).replaceAll("?");
+        return isPlainAscii(text) ? text : CONTROL.matcher(text).replaceAll("?");
+    }
+
+    /** Far cheaper than the pattern, which a shard's thread would run on each value of each history entry that it logs. */
+    private static boolean isPlainAscii(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Like {@link #line}, but keeps the line breaks. It is the last guard of an output whose values have passed {@link #line}. */
