@@ -110,7 +110,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
             testbed.reset();
             return "**Failed:** " + e + "\n";
         }
-        if (effort.freshServers()) {
+        if (scenario.leavesGroups()) {
             testbed.reset();
         }
         return section;

@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
 public final class Sizing {
     private static final int MEMBERS = 3;
     private static final int GROUPS_AT_ONCE = 200;
-    private static final int RUNS = 3;
+    private static final int ROUNDS = 5;
 
     private final MeasuredShard shard;
     private final GroupType type;
@@ -125,15 +125,16 @@ public final class Sizing {
         inBatches(this::join);
         System.out.printf("%,d groups created%n", groups);
         System.gc();
-        for (int run = 0; run < RUNS; run++) {
-            timeList("list");
-        }
+        timeList("list of loaded groups");
         String visitedLast = shard.list().get(groups - 1).groupId();
         shard.lead();
         time("new leader, ids announced", () -> shard.announced() == groups);
         time("then all groups visited", () -> shard.isLoaded(visitedLast));
-        shard.lead();
-        timeList("list at once after a change of leader");
+        for (int round = 0; round < ROUNDS; round++) {
+            shard.lead();
+            timeList("list at once after a change of leader");
+            timeList("the next list");
+        }
     }
 
     private void timeList(String what) {

@@ -24,5 +24,10 @@ public interface BenchmarkScenario {
 
     String title();
 
+    /** Whether its groups would weigh on later scenarios, which then get new servers. */
+    default boolean leavesGroups() {
+        return false;
+    }
+
     ResultTable measure(ScenarioRun run) throws Exception;
 }

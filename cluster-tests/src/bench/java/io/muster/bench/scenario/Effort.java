@@ -10,7 +10,6 @@ import java.time.Duration;
  * @param roundTime how long a round measures a rate
  * @param largeGroup members and partitions of the group that rebalances
  * @param alwaysThreeBrokers whether three brokers also take part where one broker is the baseline
- * @param freshServers whether each scenario starts its own servers
  */
 public record Effort(
         int rounds,
@@ -19,13 +18,12 @@ public record Effort(
         Duration roundTime,
         int largeGroup,
         int newGroups,
-        boolean alwaysThreeBrokers,
-        boolean freshServers) {
-    public static final Effort FULL = new Effort(5, 2, 5, Duration.ofSeconds(4), 1_000, 10_000, true, true);
-    public static final Effort SHORT = new Effort(3, 1, 1, Duration.ofSeconds(1), 1_000, 1_000, false, false);
+        boolean alwaysThreeBrokers) {
+    public static final Effort FULL = new Effort(5, 2, 5, Duration.ofSeconds(3), 1_000, 10_000, true);
+    public static final Effort SHORT = new Effort(3, 1, 1, Duration.ofSeconds(1), 1_000, 1_000, false);
 
     /** Shows that every scenario works. Its figures mean nothing. */
-    public static final Effort SMOKE = new Effort(1, 0, 1, Duration.ofMillis(200), 20, 20, false, false);
+    public static final Effort SMOKE = new Effort(1, 0, 1, Duration.ofMillis(200), 20, 20, false);
 
     /** The groups of a large shard: those whose lag is sampled, or whose leader is killed. */
     int manyGroups() {

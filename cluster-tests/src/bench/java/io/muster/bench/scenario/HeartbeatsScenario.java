@@ -53,7 +53,7 @@ final class HeartbeatsScenario implements BenchmarkScenario {
                         saturate(load, coordinator.contender(), run.effort().roundTime())));
             }
             // The second type finds most of the servers' code compiled.
-            run.compare(table, codec.name(), codec.equals(MemberCodec.CONSUMER) ? 10 : 3, turns);
+            run.compare(table, codec.name(), codec.equals(MemberCodec.CONSUMER) ? 6 : 2, turns);
         }
         return table;
     }

@@ -31,6 +31,11 @@ final class NewGroupsScenario implements BenchmarkScenario {
     }
 
     @Override
+    public boolean leavesGroups() {
+        return true;
+    }
+
+    @Override
     public ResultTable measure(ScenarioRun run) throws Exception {
         int groups = run.effort().newGroups();
         ResultTable table = new ResultTable(
@@ -40,9 +45,10 @@ final class NewGroupsScenario implements BenchmarkScenario {
         List<Turn> turns = new ArrayList<>();
         for (CoordinatorUnderTest coordinator : run.allCoordinators()) {
             LoadTopic topic = coordinator.kafka().createTopic(1);
+            start(coordinator.contender(), topic, groups / 10); // A first, smaller burst compiles most of the code.
             turns.add(() -> List.of(start(coordinator.contender(), topic, groups)));
         }
-        run.compare(table, "", 2, turns);
+        run.compare(table, "", 1, turns);
         return table;
     }
 
@@ -50,7 +56,9 @@ final class NewGroupsScenario implements BenchmarkScenario {
         Duration interval = Duration.ofSeconds(groups).dividedBy(JOINS_PER_SECOND);
         try (GroupLoad load = new GroupLoad(MemberCodec.CONSUMER, topic, interval)) {
             load.addGroups(contender.bootstrap(), groups, 1, CONNECTIONS);
-            return Reading.of(contender.name(), ScenarioRun.millis(load.start()));
+            Duration untilStable = load.start();
+            load.commitOnce(); // Muster's claims would otherwise take the CPU from the next turns.
+            return Reading.of(contender.name(), ScenarioRun.millis(untilStable));
         }
     }
 }
