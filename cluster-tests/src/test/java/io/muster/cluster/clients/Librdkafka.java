@@ -114,7 +114,7 @@ public final class Librdkafka implements AutoCloseable {
                 settings);
     }
 
-    /** Copies each record in a transaction that includes its offset. The group has the consumer protocol, and its name is the transactional id. */
+    /** Copies each record in a transaction that includes its offset. The group has the consumer protocol, and its name is the default transactional id. */
     public static Librdkafka copier(String bootstrap, String group, String from, String to, String... settings) {
         return new Librdkafka(
                 group,

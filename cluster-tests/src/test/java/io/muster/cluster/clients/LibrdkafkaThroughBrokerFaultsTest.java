@@ -30,6 +30,7 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.common.utils.Utils;
 import org.awaitility.Awaitility;
@@ -132,7 +133,13 @@ class LibrdkafkaThroughBrokerFaultsTest {
         }
     }
 
-    /** No transaction is open at the pause: a marker on its way to the hung broker would stop the copier for the brokers' request timeout. */
+    /**
+     * The broker leads both topics, and coordinates the copier's transactions and the reader's group.
+     *
+     * <p>It does not coordinate the copier's group. librdkafka's producer remembers that coordinator, and waits for it without end if Metadata
+     * has dropped it before the offsets are sent, with or without Muster. No transaction is open at the pause: a marker on its way to the hung
+     * broker would stop the copier for the brokers' request timeout.
+     */
     @Test
     void clients_findTheNewLeader_whenABrokerHangs() throws ExecutionException, InterruptedException {
         // Given
@@ -144,11 +151,17 @@ class LibrdkafkaThroughBrokerFaultsTest {
         admin.createTopics(List.of(new NewTopic(source, replicas), new NewTopic(copy, replicas)))
                 .all()
                 .get();
+        String transactionalId =
+                new GroupsOfBrokers(brokers, CoordinatorType.TRANSACTION).groupOf(hung, "rd-hung-copier");
         long start = System.nanoTime();
         try (Librdkafka copier = Librdkafka.copier(
-                        muster.bootstrap(), coordinators.groupOf(hung, "rd-hung-copiers"), source, copy);
+                        muster.bootstrap(),
+                        coordinators.groupOfOthers(hung, "rd-hung-copiers"),
+                        source,
+                        copy,
+                        "transactional.id=" + transactionalId);
                 Librdkafka reader = Librdkafka.consumer(
-                        muster.bootstrap(), coordinators.groupOfOthers(hung, "rd-hung-readers"), "consumer", copy)) {
+                        muster.bootstrap(), coordinators.groupOf(hung, "rd-hung-readers"), "consumer", copy)) {
             write(source, 1);
             reader.await(Kind.COMMITTED, reader.awaitRead(0, start, LIMIT).nanoTime(), LIMIT);
 
