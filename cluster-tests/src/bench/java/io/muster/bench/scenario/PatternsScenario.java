@@ -67,6 +67,8 @@ final class PatternsScenario implements BenchmarkScenario {
     }
 
     private static Reading atRest(GroupLoad load, Contender contender, Contender broker) {
+        // The members were silent during the other turn, so Muster stores that they are back.
+        load.heartbeatFor(HEARTBEAT_INTERVAL);
         long startNanos = System.nanoTime();
         Duration contenderBefore = contender.cpuTime();
         Duration brokerBefore = broker.cpuTime();
