@@ -75,7 +75,7 @@ public final class RaftLogFiles {
             if (segments.get(i).last().orElse(Long.MAX_VALUE) <= index) {
                 continue;
             }
-            Optional<LogDamage> damage = damageIn(segments.get(i), i + 1 == segments.size());
+            Optional<LogDamage> damage = damageIn(i);
             if (damage.isPresent()) {
                 return damage;
             }
@@ -83,13 +83,39 @@ public final class RaftLogFiles {
         return Optional.empty();
     }
 
-    /** The newest segment may end before its name says: Ratis first shortens a file, and then renames it. */
-    private static Optional<LogDamage> damageIn(Segment segment, boolean newest) throws IOException {
+    /** Ratis truncates a segment first and renames it then. After a crash in between, it ends before its name says, and lacks nothing. */
+    private boolean leavesNoGap(int i, SegmentFile.Position end) {
+        return i + 1 == segments.size() || segments.get(i + 1).first() == end.index();
+    }
+
+    /**
+     * Renames the closed segments whose truncation a crash has interrupted. Ratis would load them, and later look for them under the names
+     * that fit their entries. Only for a log without damage.
+     */
+    public void finishTruncations() throws IOException {
+        for (int i = 0; i < segments.size(); i++) {
+            Segment segment = segments.get(i);
+            long namedLast = segment.last().orElse(-1);
+            if (namedLast < 0 || (i + 1 < segments.size() && segments.get(i + 1).first() > namedLast)) {
+                continue;
+            }
+            long last = segment.open().read(entry -> {}).index() - 1;
+            if (last >= segment.first() && last < namedLast) {
+                Path renamed = segment.path().resolveSibling("log_" + segment.first() + "-" + last);
+                FileTrees.force(Files.move(segment.path(), renamed));
+                segments.set(i, new Segment(renamed, segment.first(), OptionalLong.of(last)));
+            }
+        }
+    }
+
+    private Optional<LogDamage> damageIn(int i) throws IOException {
+        Segment segment = segments.get(i);
+        boolean newest = i + 1 == segments.size();
         SegmentFile file = segment.open();
         SegmentFile.Position end = file.read(entry -> {});
         boolean complete =
                 segment.last().isPresent() && end.index() > segment.last().getAsLong();
-        if (complete || (file.endsAt(end) && (newest || segment.last().isEmpty()))) {
+        if (complete || (file.endsAt(end) && (leavesNoGap(i, end) || segment.last().isEmpty()))) {
             return Optional.empty();
         }
         return Optional.of(

@@ -37,6 +37,9 @@ public final class ShardRecovery {
         if (found.tornTail().isPresent() && found.condition() != StoreCheck.Condition.LOST) {
             cutOff(shard, found.tornTail().get());
         }
+        if (found.condition() != StoreCheck.Condition.LOST) {
+            new RaftLogFiles(directories.log()).finishTruncations();
+        }
         return switch (found.condition()) {
             case NOTHING -> false;
             case COMPLETE -> true;

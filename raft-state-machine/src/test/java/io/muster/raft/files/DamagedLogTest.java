@@ -59,6 +59,29 @@ final class DamagedLogTest {
 
     @Test
     @Tag("full")
+    void node_thatCrashedInATruncation_startsAgainAndAgain() throws IOException {
+        try (NodesInProcess nodes = NodesInProcess.found(dir, 1)) {
+            // Given
+            nodes.write(1);
+            nodes.stop("n1");
+            Path segment = openSegment(nodes, "n1");
+            Path misnamed = Files.move(segment, segment.resolveSibling("log_0-99"));
+
+            // When
+            for (int epoch = 2; epoch <= 3; epoch++) {
+                nodes.start("n1");
+                nodes.write(epoch);
+                nodes.stop("n1");
+            }
+
+            // Then
+            assertThat(misnamed).doesNotExist();
+            assertThat(nodes.fatal()).isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("full")
     void appliedEntry_thatLooksTorn_isRefusedInOneLine_andNothingChanges() throws IOException {
         try (NodesInProcess nodes = NodesInProcess.found(dir, 1)) {
             // Given

@@ -134,6 +134,21 @@ final class LogDamageTest {
         assertThat(new RaftLogFiles(dir).damageAfter(11)).isEmpty();
     }
 
+    @Test
+    void closedSegment_thatWasTruncatedAndNotRenamed_isSound_andGetsItsName() throws IOException {
+        byte[] whole = segment(600, 600);
+        Files.write(dir.resolve("log_10-14"), whole);
+        new RaftLogFiles(dir).finishTruncations();
+        assertThat(dir.resolve("log_10-11")).hasBinaryContent(whole);
+
+        // An older release has gone on without renaming it.
+        Files.delete(dir.resolve("log_10-11"));
+        Files.write(dir.resolve("log_inprogress_12"), Arrays.copyOf(whole, HEADER));
+        assertThat(found("log_10-14", whole)).isEqualTo(NONE);
+        new RaftLogFiles(dir).finishTruncations();
+        assertThat(dir.resolve("log_10-11")).hasBinaryContent(whole);
+    }
+
     private void assertIsCutAfter(int entries, byte[] torn) throws IOException {
         Path file = dir.resolve(OPEN);
         assertThat(found(OPEN, torn)).isIn(NONE, "TORN " + (FIRST + entries));
