@@ -9,6 +9,7 @@ import io.muster.cli.cluster.NodesCommand;
 import io.muster.cli.cluster.RestoreCommand;
 import io.muster.cli.groups.GroupsCommand;
 import io.muster.cli.groups.MembersCommand;
+import io.muster.server.DnsCache;
 import io.muster.support.MusterVersion;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
@@ -55,6 +56,7 @@ public final class Main {
     }
 
     public static void main(String[] arguments) {
+        DnsCache.shorten();
         System.exit(execute(arguments));
     }
 

@@ -28,6 +28,7 @@ public final class NodeMain {
      * @param args the node's configuration file
      */
     public static void main(String[] args) throws InterruptedException {
+        DnsCache.shorten();
         System.exit(run(Path.of(args[0]), Set.of(), new PrintWriter(System.err, true, StandardCharsets.UTF_8)));
     }
 

@@ -81,7 +81,7 @@ record DoctorCalls(
         if (status.getCode() == Status.Code.UNIMPLEMENTED) {
             return node;
         }
-        boolean timedOut = status.getCode() == Status.Code.DEADLINE_EXCEEDED;
+        boolean timedOut = NodeStatusCalls.isTimeout(status);
         return node.toBuilder()
                 .setReachable(false)
                 .setTrouble(NodeStatusCalls.failureReason(status))

@@ -11,6 +11,7 @@ import io.muster.rpc.proto.AdminWire.WatchGroupResponse;
 import io.muster.session.ShardLeadership;
 import io.muster.support.Scheduler;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -143,7 +144,7 @@ final class GroupFeed {
 
     private void fail(Throwable failure) {
         changed.set(true);
-        String reason = String.valueOf(AdminErrors.errorOf(failure).getStatus().getDescription());
+        String reason = Objects.requireNonNullElse(AdminErrors.errorOf(failure).getStatus().getDescription(), "the connection was lost");
         finish(WatchGroupResponse.newBuilder().setUnavailable(reason), RETRY_MILLIS);
     }
 

@@ -12,6 +12,7 @@ import io.muster.rpc.transport.ErrorDetails;
 import io.muster.session.LocalShards;
 import io.muster.session.NodeIdentity;
 import io.muster.session.ShardLeadership;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -103,7 +104,7 @@ record LeaderCalls(NodeIdentity self, LocalShards shards, AdminPeers peers) {
         if (status.getCode() == Status.Code.UNAVAILABLE
                 && ErrorDetails.reasonOf(failure).isEmpty()) {
             return ErrorDetails.error(
-                    status.withDescription(leader + " and did not complete the call: " + status.getDescription()),
+                    status.withDescription(leader + " and did not complete the call: " + Objects.requireNonNullElse(status.getDescription(), "the connection was lost")),
                     ErrorDetails.LEADER_UNREACHABLE,
                     node);
         }

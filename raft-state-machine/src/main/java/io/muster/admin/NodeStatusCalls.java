@@ -33,6 +33,8 @@ final class NodeStatusCalls {
     /** How Netty's native transport begins a message, as in {@code finishConnect(..) failed with error(-111): }. */
     private static final Pattern NATIVE_CALL = Pattern.compile("^\\w+\\(\\.\\.\\) failed[^:]*: ");
 
+    private static final Pattern SILENT_CONNECTION = Pattern.compile("(?i)connection timed out|keepalive failed");
+
     /** The least that a node gets, as far as the caller's deadline allows. */
     private static final long STATUS_TIMEOUT_MILLIS = 3_000;
 
@@ -155,7 +157,7 @@ final class NodeStatusCalls {
         NodeState.Builder state = NodeState.newBuilder()
                 .setNodeId(nodeId)
                 .setTrouble(failureReason(status))
-                .setTimedOut(status.getCode() == Status.Code.DEADLINE_EXCEEDED);
+                .setTimedOut(isTimeout(status));
         ErrorDetails.find(failure, AdminWire.DiskStatus.class).ifPresent(state::setDisk);
         return state.build();
     }
@@ -168,7 +170,14 @@ final class NodeStatusCalls {
         if (status.getCause() instanceof IOException cause && cause.getMessage() != null) {
             return NATIVE_CALL.matcher(cause.getMessage()).replaceFirst("");
         }
-        return status.getCode() + ": " + status.getDescription();
+        return status.getDescription() == null
+                ? "the call ended with " + status.getCode()
+                : status.getCode() + ": " + status.getDescription();
+    }
+
+    /** Whether a node was silent: until the deadline, or until its connection was given up. */
+    static boolean isTimeout(Status status) {
+        return status.getCode() == Status.Code.DEADLINE_EXCEEDED || SILENT_CONNECTION.matcher(failureReason(status)).find();
     }
 
     /** The status of this node. */

@@ -61,6 +61,9 @@ class NodeStatusCallsTest {
         assertThat(NodeStatusCalls.failureReason(refused)).isEqualTo("Connection refused");
         assertThat(NodeStatusCalls.failureReason(Status.UNAVAILABLE.withDescription("starting")))
                 .isEqualTo("UNAVAILABLE: starting");
+        assertThat(NodeStatusCalls.failureReason(Status.UNAVAILABLE)).isEqualTo("the call ended with UNAVAILABLE");
+        assertThat(NodeStatusCalls.isTimeout(refused)).isFalse();
+        assertThat(NodeStatusCalls.isTimeout(refused.withCause(new ConnectException("connection timed out after 3000 ms")))).isTrue();
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Lets each of Ratis's two warnings about a follower that does not answer pass once a minute per shard. Ratis repeats them every five
+ * Lets each of Ratis's warnings about a follower that does not answer pass once a minute per shard. Ratis repeats them every five
  * seconds, which buries the rest of a leader's log while a node is down. {@code logback.xml} names this class.
  */
 public class FollowerWarningFilter extends Filter<ILoggingEvent> {
@@ -19,7 +19,7 @@ public class FollowerWarningFilter extends Filter<ILoggingEvent> {
     private static final long QUIET_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
     /** The part before the colon names the leader, the shard and the follower. */
-    private static final Pattern WARNING = Pattern.compile("\\S+: (Failed appendEntries|Follower failed)");
+    private static final Pattern WARNING = Pattern.compile("\\S+: (Failed appendEntries|Follower failed|Timed out)");
 
     @GuardedBy("this")
     private final Map<String, Long> passedAtMillis = new HashMap<>();

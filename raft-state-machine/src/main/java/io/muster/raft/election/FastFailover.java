@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
@@ -149,7 +150,7 @@ public final class FastFailover implements AutoCloseable {
             return;
         }
         String selfId = division.getId().toString();
-        Map<String, MemberView> views = new TreeMap<>(otherFollowers(leader));
+        Map<String, MemberView> views = new TreeMap<>(otherVoters(id -> !id.equals(leader.toString())));
         views.put(selfId, own);
         boolean chosen = Succession.of(shard, ShardVoters.of(division))
                 .candidate(term, views)
@@ -169,20 +170,24 @@ public final class FastFailover implements AutoCloseable {
         return !ShardVoters.isJoint(division) && ShardVoters.includesSelf(division);
     }
 
-    /** Followers do not talk to each other otherwise, so an election would begin by connecting and loading classes. */
+    /**
+     * Only a leader keeps its connections up, so an election would begin by connecting and loading classes, or by waiting out the
+     * back-off from a long outage. A member with an empty log is left alone: it would grant the pre-vote, and restart its timer.
+     */
     private void warmUpElection() throws IOException {
-        RaftPeerId leader = division.getInfo().getLeaderId();
-        if (leader != null && division.getInfo().isFollower() && isVoterOfSingleMajority()) {
-            for (String id : otherFollowers(leader).keySet()) {
-                calls.warmUp(RaftPeerId.valueOf(id));
+        if (division.getInfo().isLeader() || !isVoterOfSingleMajority()) {
+            return;
+        }
+        for (Map.Entry<String, MemberView> voter : otherVoters(id -> true).entrySet()) {
+            if (voter.getValue().lastEntry().getTerm() > 0) {
+                calls.warmUp(RaftPeerId.valueOf(voter.getKey()));
             }
         }
     }
 
-    private Map<String, MemberView> otherFollowers(RaftPeerId leader) {
+    private Map<String, MemberView> otherVoters(Predicate<String> wanted) {
         List<String> ids = ShardVoters.of(division).stream()
-                .filter(id -> !id.equals(leader.toString())
-                        && !id.equals(division.getId().toString()))
+                .filter(id -> wanted.test(id) && !id.equals(division.getId().toString()))
                 .toList();
         return peers.views(ids, group.getUuid());
     }

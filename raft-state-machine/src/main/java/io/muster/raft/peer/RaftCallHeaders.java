@@ -35,6 +35,7 @@ record RaftCallHeaders(@Nullable String token, String nodeId, Supplier<String> i
             @Override
             public void configureChannelBuilder(ManagedChannelBuilder<?> builder) {
                 builder.intercept(new HeaderInterceptor());
+                RaftKeepAlive.configure(builder);
             }
         }));
     }

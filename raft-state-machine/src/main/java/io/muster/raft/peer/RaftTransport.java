@@ -51,6 +51,7 @@ public final class RaftTransport {
             @Override
             public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
                 interceptors.forEach(builder::intercept);
+                RaftKeepAlive.configure(builder);
                 return builder.addService(joinService);
             }
         });

@@ -5,7 +5,6 @@ import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
-import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.MethodDescriptor;
@@ -13,7 +12,7 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import io.muster.cluster.NodeDirectory;
 import io.muster.core.limit.MessageSizeLimits;
-import io.muster.rpc.transport.RpcCredentials;
+import io.muster.rpc.transport.RpcChannels;
 import io.muster.security.ClusterCredentials;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +38,7 @@ public final class AdminPeers implements AutoCloseable {
 
     /** A channel to a node's rpc port that presents the cluster's credentials. */
     public static ManagedChannelBuilder<?> channelTo(String host, int port, @Nullable ClusterCredentials credentials) {
-        return Grpc.newChannelBuilderForAddress(host, port, RpcCredentials.ofClient(credentials))
+        return RpcChannels.to(host, port, credentials)
                 .intercept(new SecretClientInterceptor(credentials))
                 .maxInboundMessageSize(MessageSizeLimits.DEFAULT.responseBytes());
     }

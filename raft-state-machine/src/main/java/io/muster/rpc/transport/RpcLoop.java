@@ -30,7 +30,7 @@ public final class RpcLoop implements Executor, AutoCloseable {
 
     /** A channel that is served by this thread, and whose answers come on it. */
     public NettyChannelBuilder channelTo(String host, int port, @Nullable ClusterCredentials credentials) {
-        return NettyChannelBuilder.forAddress(host, port, RpcCredentials.ofClient(credentials))
+        return RpcChannels.to(host, port, credentials)
                 .eventLoopGroup(thread)
                 .channelType(NioSocketChannel.class)
                 .directExecutor();
