@@ -162,6 +162,14 @@ groups:
           summary: "{{ $labels.instance }} uses over 80% of its file descriptors."
           description: "Each client connection needs two. Raise the limit of open files."
 
+      - alert: MusterDiskHangs
+        expr: muster_disk_hung == 1
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} hangs, so the node cannot write its log."
+          description: "Check its volume. The node recovers when the disk does. Stop no other node until then."
+
       - alert: MusterDiskLow
         expr: muster_disk_state{state="low"} == 1
         for: 5m

@@ -11,6 +11,13 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'muster_disk_hung{job="muster",instance="a"}', values: 0x20 1x40}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterDiskHangs",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
       - {series: 'muster_raft_is_leader{job="muster",instance="a",shard="0"}', values: 1x20 0x40}
       - {series: 'muster_raft_is_leader{job="muster",instance="b",shard="0"}', values: 0x60}
     promql_expr_test:

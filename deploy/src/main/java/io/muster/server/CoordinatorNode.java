@@ -255,11 +255,12 @@ final class CoordinatorNode implements AutoCloseable {
                 skippedEntries);
     }
 
-    /** A coordinator is ready while it knows a leader of every shard, has caught up, no shard is stuck, and its disk is not full. It does not need upstream. */
+    /** A coordinator is ready while it knows a leader of every shard, has caught up, no shard is stuck, and its disk is neither full nor hung. It does not need upstream. */
     void addChecks(Readiness readiness) {
         readiness.require("quorum", () -> IntStream.range(0, shards.count()).allMatch(shards::hasLeader));
         readiness.require("caught-up", shards::isCaughtUp);
         readiness.require("disk", () -> disk.reading().state() != DiskState.STOPPING);
+        readiness.require("disk", () -> !shards.isDiskHung(), () -> shards.isDiskHung() ? "writes hang" : "");
         readiness.require("shards", () -> stuck().isEmpty(), () -> "the thread of shard " + stuck() + " is stuck");
         // A node that has just started may see only its own gateway, which says nothing about the brokers.
         readiness.detectOutageBy(

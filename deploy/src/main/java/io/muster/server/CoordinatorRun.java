@@ -1,7 +1,9 @@
 package io.muster.server;
 
+import io.muster.capacity.WriteProbe;
 import io.muster.codec.NewerLevelException;
 import io.muster.gateway.metrics.Meters;
+import io.muster.node.HungDiskHandOver;
 import io.muster.node.LeaderSpread;
 import io.muster.node.NodeShards;
 import io.muster.node.StuckShards;
@@ -25,18 +27,21 @@ import org.slf4j.LoggerFactory;
 final class CoordinatorRun implements CoordinatorSupervisor.Run {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorRun.class);
     private static final Duration SPREAD_AFTER = Duration.ofSeconds(5);
+    private static final Duration DISK_PROBE_TICK = Duration.ofSeconds(1);
 
     private final RatisNode raft;
     private final NodeShards shards;
     private final LeaderSpread spread;
     private final StuckShards stuckShards;
+    private final HungDiskHandOver hungDisk;
     private final Optional<Meters> meters;
 
-    private CoordinatorRun(RatisNode raft, NodeShards shards, Optional<Meters> meters) {
+    private CoordinatorRun(RatisNode raft, NodeShards shards, WriteProbe probe, Optional<Meters> meters) {
         this.raft = raft;
         this.shards = shards;
         this.spread = new LeaderSpread(raft, shards);
         this.stuckShards = new StuckShards(raft, shards);
+        this.hungDisk = new HungDiskHandOver(raft, shards.count(), probe);
         this.meters = meters;
     }
 
@@ -58,11 +63,12 @@ final class CoordinatorRun implements CoordinatorSupervisor.Run {
                 AdminPeers.of(membership.identity().nodes().current()),
                 config.cluster().credentials());
         long logBytes = shards.disk().orElseThrow().limits().logBytes();
-        CoordinatorRun run = new CoordinatorRun(startRaft(config, membership, logBytes, failures), shards, meters);
+        CoordinatorRun run = new CoordinatorRun(startRaft(config, membership, logBytes, failures), shards, new WriteProbe(config.self().directory()), meters);
         try {
             membership.adoptStoredIdentity(run.raft);
             shards.attach(run.raft);
             run.stuckShards.start();
+            run.hungDisk.start(DISK_PROBE_TICK);
             meters.ifPresent(each -> ShardMeters.registerRaft(shards, run.raft, each));
             if (config.timing().spreadLeaders()) {
                 run.spread.start(SPREAD_AFTER);
@@ -133,6 +139,7 @@ final class CoordinatorRun implements CoordinatorSupervisor.Run {
     public void close() {
         spread.close();
         stuckShards.close();
+        hungDisk.close();
         meters.ifPresent(ShardMeters::removeRaft);
         shards.detach();
         try {

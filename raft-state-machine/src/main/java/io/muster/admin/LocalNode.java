@@ -24,6 +24,11 @@ public interface LocalNode {
     /** The latest reading of the disk; empty if it is not watched. Returns at once. */
     Optional<DiskReading> disk();
 
+    /** Whether writes to the disk do not complete. Returns at once. */
+    default boolean isDiskHung() {
+        return false;
+    }
+
     /** What keeps a shard from serving its groups. Returns at once, even if the shard's thread is stuck. */
     ShardHealth health(int shard);
 

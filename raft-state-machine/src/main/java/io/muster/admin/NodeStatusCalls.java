@@ -221,7 +221,7 @@ final class NodeStatusCalls {
 
     private NodeState state() {
         NodeState.Builder state = NodeState.newBuilder();
-        node.disk().map(DiskCodec::encode).ifPresent(state::setDisk);
+        node.disk().map(DiskCodec::encode).ifPresent(disk -> state.setDisk(disk.toBuilder().setHung(node.isDiskHung())));
         return state.setNodeId(self.nodeId())
                 .setReachable(true)
                 .addAllLiveFollowers(node.liveFollowers())

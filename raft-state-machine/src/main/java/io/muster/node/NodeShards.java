@@ -203,6 +203,11 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     }
 
     @Override
+    public boolean isDiskHung() {
+        return Optional.ofNullable(attached).filter(RatisNode::isDiskHung).isPresent();
+    }
+
+    @Override
     public void backup(boolean allowStale, OutputStream target) throws IOException {
         raft().backup(allowStale, target);
     }

@@ -1,6 +1,7 @@
 package io.muster.raft;
 
 import io.muster.capacity.ShardSizes;
+import io.muster.capacity.WriteProbe;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.cluster.KnownNodes;
 import io.muster.cluster.NodeDirectory;
@@ -92,6 +93,8 @@ public final class RatisNode implements AutoCloseable {
     private final RaftServer server;
     private volatile String incarnation = "";
     private volatile @Nullable NodeChanges changes;
+    private volatile Optional<WriteProbe> disk = Optional.empty();
+    private final Map<Integer, ShardSizes> lastSizes = new ConcurrentHashMap<>();
     private final Scheduler trimming = new Scheduler("raft-trim");
     private final List<CatchUpTrigger> catchUps = new ArrayList<>();
     private final Map<Integer, RatisReplicatedLog> logs = new ConcurrentHashMap<>();
@@ -158,7 +161,7 @@ public final class RatisNode implements AutoCloseable {
     private List<ServerInterceptor> interceptors() {
         RaftPortGuard guard =
                 new RaftPortGuard(config.cluster().credentials(), config.self().id(), this::presentedIncarnation);
-        return List.of(candidacies, leaderStreams, new MemberGuard(memberId, nodes, opened::contains), guard);
+        return List.of(candidacies, leaderStreams, new MemberGuard(memberId, nodes, opened::contains, this::isDiskHung), guard);
     }
 
     /** After a crash the store may be empty until a leader has been elected, but the data directory knows its cluster. */
@@ -219,6 +222,19 @@ public final class RatisNode implements AutoCloseable {
     public void avoidLeading(int shard, BooleanSupplier condition) {
         Objects.requireNonNull(failovers.get(groupOf(shard)), "the node is not open")
                 .avoidLeading(condition);
+    }
+
+    /** While the probe finds the disk slow, the other nodes hand this one no shard. */
+    public void watchDisk(WriteProbe probe) {
+        disk = Optional.of(probe);
+    }
+
+    public boolean isDiskHung() {
+        return disk.filter(WriteProbe::isHung).isPresent();
+    }
+
+    private boolean isDiskSlow() {
+        return disk.filter(WriteProbe::isSlow).isPresent();
     }
 
     /** Adds and removes nodes, once it is started. */
@@ -309,7 +325,15 @@ public final class RatisNode implements AutoCloseable {
             return ShardVoters.entryAt(openDivision(RaftGroupId.valueOf(uuid)), at);
         }
 
+        /** Ratis may hold its locks while it waits for the disk, and each call would leave a thread behind. */
+        private void requireDisk() throws IOException {
+            if (isDiskHung()) {
+                throw new IOException("the disk hangs");
+            }
+        }
+
         private RaftServer.Division openDivision(RaftGroupId groupId) throws IOException {
+            requireDisk();
             if (!opened.contains(groupId)) {
                 throw new IOException("Raft group " + groupId.getUuid() + " is not open");
             }
@@ -360,7 +384,9 @@ public final class RatisNode implements AutoCloseable {
             if (failover == null) {
                 throw new IOException("Raft group " + uuid + " is not open");
             }
-            return failover.view();
+            requireDisk();
+            MemberView view = failover.view();
+            return new MemberView(view.term(), view.leaderDead(), view.lastEntry(), view.avoidsLeading() || isDiskSlow());
         }
 
         @Override
@@ -378,9 +404,12 @@ public final class RatisNode implements AutoCloseable {
         return logs.computeIfAbsent(shard, first -> new RatisReplicatedLog(division(shard), clientId));
     }
 
-    /** The size of a shard's files. Lists some directories. */
+    /** The size of a shard's files. Lists some directories, unless that may hang: it is the last known size then. */
     public ShardSizes sizes(int shard) {
-        return ShardFiles.sizes(directoriesOf(groupOf(shard)));
+        if (!isDiskSlow()) {
+            lastSizes.put(shard, ShardFiles.sizes(directoriesOf(groupOf(shard))));
+        }
+        return lastSizes.getOrDefault(shard, new ShardSizes(0, 0, 0));
     }
 
     /** Writes a backup of this node's stores; one at a time. Unless {@code allowStale}, each shard must be in step with its leader. */

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.muster.capacity.DiskLimits;
 import io.muster.capacity.DiskWatch;
+import io.muster.capacity.WriteProbe;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand;
@@ -145,6 +146,40 @@ final class LeaderSpreadTest {
         awaitOneShardEach();
         assertThat(nodes.get("n1").shards().listGroups(0)).succeedsWithin(TIMEOUT);
         assertThat(fatal).isEmpty();
+    }
+
+    @Test
+    void nodeWhoseDiskHangs_givesItsShardsUp_ifTheOthersMakeAMajority_andGetsThemBack() throws Exception {
+        // Given
+        startAll();
+        awaitOneShardEach();
+        try (HungDiskHandOver first = withHungDisk("n1");
+                HungDiskHandOver second = withHungDisk("n2")) {
+            // When
+            first.start(Duration.ofMillis(50));
+
+            // Then
+            await().atMost(TIMEOUT).until(() -> serves("n2") || serves("n3"));
+            assertThat(nodes.get("n2").raft().transfers(1).readySuccessor("n1")).isEmpty();
+
+            // When
+            second.start(Duration.ofMillis(50));
+            await().atMost(TIMEOUT).until(nodes.get("n2").shards()::isDiskHung);
+
+            // Then
+            assertThat(nodes.get("n2").raft().transfers(1).resign()).isFalse();
+
+            // When
+            release.complete(null);
+
+            // Then
+            awaitOneShardEach();
+            assertThat(fatal).isEmpty();
+        }
+    }
+
+    private HungDiskHandOver withHungDisk(String id) {
+        return new HungDiskHandOver(nodes.get(id).raft(), 3, new WriteProbe(dir, release::join));
     }
 
     private boolean serves(String id) {

@@ -52,6 +52,7 @@ public final class ShardMeters {
     public static void register(NodeShards shards, Meters meters) {
         meters.gauge("muster.coordinator.gateways", "Gateways connected to this node", shards.gateways()::count);
         registerDisk(() -> shards.disk().orElseThrow(), meters);
+        meters.flag("muster.disk.hung", "Whether writes to the data directory take over 5 s", shards::isDiskHung);
         for (int shard = 0; shard < shards.count(); shard++) {
             ShardMeters one = new ShardMeters(shard, shards, meters);
             one.registerDecisions(shards.leader(shard).counters());

@@ -87,8 +87,7 @@ final class ClusterChecks {
                 results.warning(
                         node.getNodeId() + " has no vote in shard " + shard + " yet",
                         "Wait until it has caught up. Stop no other node until then.");
-            } else if (replica.getLeaderId().isEmpty()
-                    || replica.getTerm() != leader.get().getTerm()) {
+            } else if (!node.getDisk().getHung() && (replica.getLeaderId().isEmpty() || replica.getTerm() != leader.get().getTerm())) {
                 results.warning(
                         node.getNodeId() + " does not follow the leader of shard " + shard,
                         "This passes within seconds after a start. If it stays, check the network to its raft port.");

@@ -32,6 +32,11 @@ final class MachineChecks {
                 .filter(NodeState::hasDisk)
                 .toList();
         for (NodeState node : nodes) {
+            if (node.getDisk().getHung()) {
+                results.problem(
+                        "the disk of " + node.getNodeId() + " hangs, so the node cannot write its log",
+                        "Check its volume. The node recovers when the disk does. Stop no other node until then.");
+            }
             String summary = node.getNodeId() + " has " + node.getDisk().getFreeBytes() / MEGABYTE + " MB free";
             switch (node.getDisk().getState()) {
                 case STATE_OK -> {}

@@ -19,6 +19,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
 
 /** Chooses the node that should lead one shard, and hands the leadership over to it. Any thread. */
 public final class LeaderTransfers {
@@ -92,18 +93,43 @@ public final class LeaderTransfers {
      */
     public void moveTo(String toId) throws IOException {
         String target = toId.isEmpty() ? bestFollower() : votingMember(toId);
-        RaftClientReply reply = division.getRaftServer()
+        RaftClientReply reply = transfer(RaftPeerId.valueOf(target));
+        // Ratis may report a failure although the leadership has moved: what counts is who leads now.
+        if (!RaftPeerId.valueOf(target).equals(division.getInfo().getLeaderId())) {
+            RatisReplies.require(reply, "leadership of shard " + shard + " cannot be moved to " + target);
+        }
+    }
+
+    /**
+     * Ends this node's leadership without a write, provided that the others make a majority that is fit to go on.
+     *
+     * @return whether it did
+     */
+    public boolean resign() throws IOException {
+        if (!division.getInfo().isLeader()) {
+            return false;
+        }
+        List<String> ready = otherVoters().stream().filter(this::isReady).toList();
+        if (ready.size() <= ShardVoters.of(division).size() / 2) {
+            return false;
+        }
+        // Ratis refuses a transfer while the voters change, and before the term's first entry is written.
+        if (!transfer(RaftPeerId.valueOf(ready.get(0))).isSuccess() && division.getInfo().isLeader()) {
+            RatisReplies.require(transfer(null), "the leader of shard " + shard + " cannot step down");
+        }
+        return true;
+    }
+
+    /** @param target null to step down, and leave the rest to an election */
+    private RaftClientReply transfer(@Nullable RaftPeerId target) throws IOException {
+        return division.getRaftServer()
                 .transferLeadership(new TransferLeadershipRequest(
                         ClientId.randomId(),
                         division.getId(),
                         division.getMemberId().getGroupId(),
                         CallId.getAndIncrement(),
-                        RaftPeerId.valueOf(target),
+                        target,
                         TRANSFER_TIMEOUT_MILLIS));
-        // Ratis may report a failure although the leadership has moved: what counts is who leads now.
-        if (!RaftPeerId.valueOf(target).equals(division.getInfo().getLeaderId())) {
-            RatisReplies.require(reply, "leadership of shard " + shard + " cannot be moved to " + target);
-        }
     }
 
     private String votingMember(String nodeId) throws IOException {

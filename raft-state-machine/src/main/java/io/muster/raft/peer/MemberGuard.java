@@ -3,6 +3,7 @@ package io.muster.raft.peer;
 import io.muster.cluster.KnownNodes;
 import io.muster.cluster.NodeDirectory;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -25,21 +26,24 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  *       would otherwise vote and acknowledge for both.
  *   <li>Those for a shard that is not open yet. Ratis 3.3.0 accepts a snapshot before it has read the shard's term and vote. It becomes
  *       a follower for the sender, and its own start then fails.
+ *   <li>Pre-votes while the disk hangs. This node could not store the vote that it promises.
  * </ul>
  */
 public final class MemberGuard implements ServerInterceptor {
     private final String selfId;
     private final KnownNodes nodes;
     private final Predicate<RaftGroupId> isOpen;
+    private final BooleanSupplier diskHung;
 
     /**
      * @param selfId this node's member id
      * @param isOpen whether a shard's start is complete
      */
-    public MemberGuard(String selfId, KnownNodes nodes, Predicate<RaftGroupId> isOpen) {
+    public MemberGuard(String selfId, KnownNodes nodes, Predicate<RaftGroupId> isOpen, BooleanSupplier diskHung) {
         this.selfId = selfId;
         this.nodes = nodes;
         this.isOpen = isOpen;
+        this.diskHung = diskHung;
     }
 
     @Override
@@ -53,7 +57,7 @@ public final class MemberGuard implements ServerInterceptor {
                 if (refused) {
                     return;
                 }
-                Optional<String> refusal = headerOf(message).flatMap(MemberGuard.this::refusal);
+                Optional<String> refusal = message instanceof RequestVoteRequestProto vote && vote.getPreVote() && diskHung.getAsBoolean() ? Optional.of("the disk hangs") : headerOf(message).flatMap(MemberGuard.this::refusal);
                 if (refusal.isEmpty()) {
                     super.onMessage(message);
                     return;

@@ -73,6 +73,14 @@ class DiagnosisTest {
     }
 
     @Test
+    void hungDisk_isNamed_andTheNetworkIsNotBlamed() {
+        nodes.get("b").getDiskBuilder().setHung(true);
+        shard("b").clearLeaderId();
+
+        assertThat(remarks()).containsExactly("PROBLEM disk: the disk of b hangs, so the node cannot write its log");
+    }
+
+    @Test
     void halfUpgradedCluster_hasOnlyANote() {
         facts.remove("c");
         nodes.get("c").setSupportedFeatureLevel(4);

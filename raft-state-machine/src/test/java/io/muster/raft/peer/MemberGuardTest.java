@@ -35,7 +35,7 @@ final class MemberGuardTest {
         "a, d~3, a,"
     })
     void messages_ofRemovedMembersAndForPredecessors_areRefused(String self, String from, String to, String reason) {
-        Optional<String> refusal = new MemberGuard(self, KnownNodes.of(REPLACED), GROUP::equals)
+        Optional<String> refusal = new MemberGuard(self, KnownNodes.of(REPLACED), GROUP::equals, () -> false)
                 .refusal(RaftRpcRequestProto.newBuilder()
                         .setRequestorId(ByteString.copyFromUtf8(from))
                         .setReplyId(ByteString.copyFromUtf8(to))
