@@ -42,6 +42,14 @@ groups:
           summary: "{{ $labels.instance }} does not hear the leader of shard {{ $labels.shard }}."
           description: "Check the network and the certificates between the nodes."
 
+      - alert: MusterLinkCut
+        expr: muster_raft_peer_reachable == 0 and on (job, namespace, peer) muster_raft_peer_reachable == 1
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not reach {{ $labels.peer }}, which another node reaches."
+          description: "Check the routes, firewalls and name resolution between the two. Stop no node until then."
+
       - alert: MusterNodeBehind
         expr: |-
           muster_raft_applied_index

@@ -63,7 +63,11 @@ final class CoordinatorRun implements CoordinatorSupervisor.Run {
                 AdminPeers.of(membership.identity().nodes().current()),
                 config.cluster().credentials());
         long logBytes = shards.disk().orElseThrow().limits().logBytes();
-        CoordinatorRun run = new CoordinatorRun(startRaft(config, membership, logBytes, failures), shards, new WriteProbe(config.self().directory()), meters);
+        CoordinatorRun run = new CoordinatorRun(
+                startRaft(config, membership, logBytes, failures),
+                shards,
+                new WriteProbe(config.self().directory()),
+                meters);
         try {
             membership.adoptStoredIdentity(run.raft);
             shards.attach(run.raft);
@@ -140,6 +144,7 @@ final class CoordinatorRun implements CoordinatorSupervisor.Run {
         spread.close();
         stuckShards.close();
         hungDisk.close();
+        raft.links().close(); // or it could register its meters again
         meters.ifPresent(ShardMeters::removeRaft);
         shards.detach();
         try {

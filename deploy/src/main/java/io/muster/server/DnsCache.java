@@ -13,6 +13,7 @@ public final class DnsCache {
         System.getProperties().putIfAbsent("sun.net.inetaddr.ttl", SECONDS);
         System.getProperties().putIfAbsent("networkaddress.cache.ttl", SECONDS); // as a system property, it is gRPC's
         // The JDK's java.security sets this one, which would override the system property.
-        Security.setProperty("networkaddress.cache.negative.ttl", System.getProperty("sun.net.inetaddr.negative.ttl", SECONDS));
+        Security.setProperty(
+                "networkaddress.cache.negative.ttl", System.getProperty("sun.net.inetaddr.negative.ttl", SECONDS));
     }
 }

@@ -23,7 +23,11 @@ import java.util.stream.Stream;
 
 /** The admin calls behind {@code muster doctor}. They need no quorum and change nothing. */
 record DoctorCalls(
-        AdminPeers peers, ConnectedGateways gateways, NodeEnvironment environment, SampledGroups sampledGroups) {
+        LocalNode local,
+        AdminPeers peers,
+        ConnectedGateways gateways,
+        NodeEnvironment environment,
+        SampledGroups sampledGroups) {
     void addTo(MethodTable methods, NodeStatusCalls states) {
         methods.add(AdminServiceGrpc.getNodeFactsMethod(), request -> CompletableFuture.completedFuture(ownFacts()))
                 .add(
@@ -38,6 +42,7 @@ record DoctorCalls(
         NodeFactsResponse.Builder facts = NodeFactsResponse.newBuilder()
                 .setVersion(MusterVersion.current())
                 .setClockMillis(System.currentTimeMillis())
+                .putAllRaftLinks(local.raftLinks())
                 .putAllSettings(environment.settings())
                 .putAllGatewayVersions(gateways.versions());
         new TreeMap<>(environment.certificates().get())

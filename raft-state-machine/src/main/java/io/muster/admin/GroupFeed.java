@@ -144,7 +144,8 @@ final class GroupFeed {
 
     private void fail(Throwable failure) {
         changed.set(true);
-        String reason = Objects.requireNonNullElse(AdminErrors.errorOf(failure).getStatus().getDescription(), "the connection was lost");
+        String reason = Objects.requireNonNullElse(
+                AdminErrors.errorOf(failure).getStatus().getDescription(), "the connection was lost");
         finish(WatchGroupResponse.newBuilder().setUnavailable(reason), RETRY_MILLIS);
     }
 

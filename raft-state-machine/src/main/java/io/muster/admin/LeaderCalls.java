@@ -104,7 +104,8 @@ record LeaderCalls(NodeIdentity self, LocalShards shards, AdminPeers peers) {
         if (status.getCode() == Status.Code.UNAVAILABLE
                 && ErrorDetails.reasonOf(failure).isEmpty()) {
             return ErrorDetails.error(
-                    status.withDescription(leader + " and did not complete the call: " + Objects.requireNonNullElse(status.getDescription(), "the connection was lost")),
+                    status.withDescription(leader + " and did not complete the call: "
+                            + Objects.requireNonNullElse(status.getDescription(), "the connection was lost")),
                     ErrorDetails.LEADER_UNREACHABLE,
                     node);
         }

@@ -9,6 +9,7 @@ import io.muster.runtime.query.ShardHealth;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +21,11 @@ public interface LocalNode {
 
     /** The ids of the nodes that have just answered this one, in a shard that it leads. */
     Set<String> liveFollowers();
+
+    /** Whether each other node's Raft port has answered lately, by node id; lacks those where that has just changed. Returns at once. */
+    default Map<String, Boolean> raftLinks() {
+        return Map.of();
+    }
 
     /** The latest reading of the disk; empty if it is not watched. Returns at once. */
     Optional<DiskReading> disk();

@@ -177,7 +177,8 @@ final class NodeStatusCalls {
 
     /** Whether a node was silent: until the deadline, or until its connection was given up. */
     static boolean isTimeout(Status status) {
-        return status.getCode() == Status.Code.DEADLINE_EXCEEDED || SILENT_CONNECTION.matcher(failureReason(status)).find();
+        return status.getCode() == Status.Code.DEADLINE_EXCEEDED
+                || SILENT_CONNECTION.matcher(failureReason(status)).find();
     }
 
     /** The status of this node. */
@@ -221,7 +222,9 @@ final class NodeStatusCalls {
 
     private NodeState state() {
         NodeState.Builder state = NodeState.newBuilder();
-        node.disk().map(DiskCodec::encode).ifPresent(disk -> state.setDisk(disk.toBuilder().setHung(node.isDiskHung())));
+        node.disk()
+                .map(DiskCodec::encode)
+                .ifPresent(disk -> state.setDisk(disk.toBuilder().setHung(node.isDiskHung())));
         return state.setNodeId(self.nodeId())
                 .setReachable(true)
                 .addAllLiveFollowers(node.liveFollowers())

@@ -82,7 +82,8 @@ public final class WriteProbe implements AutoCloseable {
             hung = true;
             LOG.atError()
                     .addKeyValue("directory", directory)
-                    .log("the disk hangs: this node is not ready, and hands its shards over if the other nodes can lead");
+                    .log(
+                            "the disk hangs: this node is not ready, and hands its shards over if the other nodes can lead");
         }
     }
 
@@ -131,7 +132,8 @@ public final class WriteProbe implements AutoCloseable {
         @Override
         public void writeAndSync() throws IOException {
             if (file == null) {
-                file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
+                file = FileChannel.open(
+                        path, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
             }
             file.write(ByteBuffer.allocate(Long.BYTES).putLong(0, System.nanoTime()), 0);
             file.force(false);

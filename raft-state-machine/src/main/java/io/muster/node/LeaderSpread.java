@@ -1,14 +1,20 @@
 package io.muster.node;
 
 import io.muster.raft.RatisNode;
+import io.muster.raft.election.LeaderTransfers;
 import io.muster.support.Scheduler;
 import io.muster.support.ThreadOwner;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Returns each shard that this node leads to its preferred node, once that node has kept up with the log for a while and is not stuck. */
+/**
+ * Hands each shard that this node leads to a better leader that has been ready for a while: a node that reaches more nodes, as when a
+ * link is cut, or else the shard's preferred node. No shard goes to a node that reaches fewer, so none moves back and forth.
+ */
 public final class LeaderSpread implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderSpread.class);
 
@@ -28,15 +34,13 @@ public final class LeaderSpread implements AutoCloseable {
     }
 
     /**
-     * Starts the checks. A single shard is never moved: that would spread nothing.
+     * Starts the checks.
      *
-     * @param settleTime how long the preferred node must have kept up
+     * @param settleTime how long the better leader must have kept up
      */
     public void start(Duration settleTime) {
 
-        if (shards.count() > 1) {
-            timer.every(settleTime.toMillis() / CHECKS, this::checkAll);
-        }
+        timer.every(settleTime.toMillis() / CHECKS, this::checkAll);
     }
 
     private void checkAll() {
@@ -49,20 +53,28 @@ public final class LeaderSpread implements AutoCloseable {
                         .addKeyValue("shard", shard)
                         .addKeyValue("reason", e.getMessage())
                         .setCause(e instanceof IOException ? null : e)
-                        .log("a shard could not be returned to its preferred node");
+                        .log("a shard could not be handed to a better leader");
             }
         }
     }
 
     private void check(int shard) throws IOException {
-        String preferred = raft.transfers(shard).preferredLeader();
-        boolean ready = shards.leadership(shard).here()
-                && raft.transfers(shard).readySuccessor(preferred).isPresent();
-        passed[shard] = ready ? passed[shard] + 1 : 0;
+        Optional<String> better = shards.leadership(shard).here() ? betterLeader(shard) : Optional.empty();
+        passed[shard] = better.isPresent() ? passed[shard] + 1 : 0;
         if (passed[shard] == CHECKS) {
             passed[shard] = 0;
-            shards.transferLeadership(shard, preferred);
+            shards.transferLeadership(shard, better.orElseThrow());
         }
+    }
+
+    /** A single shard has no preferred node: that would spread nothing. */
+    private Optional<String> betterLeader(int shard) {
+        LeaderTransfers transfers = raft.transfers(shard);
+        Stream<String> preferred = Stream.of(transfers.preferredLeader())
+                .filter(id -> shards.count() > 1 && !raft.links().isWorseConnected(id));
+        return Stream.concat(raft.links().betterConnected().stream(), preferred)
+                .filter(id -> transfers.readySuccessor(id).isPresent())
+                .findFirst();
     }
 
     @Override

@@ -41,6 +41,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -319,6 +320,11 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
                     status.leaderChanges()));
         }
         return states;
+    }
+
+    @Override
+    public Map<String, Boolean> raftLinks() {
+        return raft().links().steady();
     }
 
     @Override

@@ -30,6 +30,7 @@ import io.muster.raft.peer.JoinService;
 import io.muster.raft.peer.MemberGuard;
 import io.muster.raft.peer.MemberView;
 import io.muster.raft.peer.NodesView;
+import io.muster.raft.peer.PeerLinks;
 import io.muster.raft.peer.PeerState;
 import io.muster.raft.peer.RaftPeers;
 import io.muster.raft.peer.RaftPortGuard;
@@ -79,6 +80,7 @@ public final class RatisNode implements AutoCloseable {
     private final RaftConfig config;
     private final String memberId;
     private final RaftPeers peers;
+    private final PeerLinks links;
     private final KnownNodes nodes;
     private final ClientId clientId = ClientId.randomId();
     private final Map<RaftGroupId, ShardStateMachine> machines = new ConcurrentHashMap<>();
@@ -112,6 +114,7 @@ public final class RatisNode implements AutoCloseable {
             groups.add(RaftConfig.groupId(config.cluster().name(), shard));
         }
         this.peers = new RaftPeers(config, nodes, this::presentedIncarnation);
+        this.links = new PeerLinks(peers);
         try {
             this.memberId = new MemberIdResolver(config, peers).find();
             this.server = newServer(fatalHandler);
@@ -161,7 +164,11 @@ public final class RatisNode implements AutoCloseable {
     private List<ServerInterceptor> interceptors() {
         RaftPortGuard guard =
                 new RaftPortGuard(config.cluster().credentials(), config.self().id(), this::presentedIncarnation);
-        return List.of(candidacies, leaderStreams, new MemberGuard(memberId, nodes, opened::contains, this::isDiskHung), guard);
+        return List.of(
+                candidacies,
+                leaderStreams,
+                new MemberGuard(memberId, nodes, opened::contains, this::isDiskHung),
+                guard);
     }
 
     /** After a crash the store may be empty until a leader has been elected, but the data directory knows its cluster. */
@@ -202,6 +209,7 @@ public final class RatisNode implements AutoCloseable {
             RatisNode node = new RatisNode(config, nodes, stores, fatalHandler);
             try {
                 node.open();
+                node.links.start();
                 node.shards().forEach(shard -> node.watch(shard, logLimitBytes));
                 return node;
             } catch (ShardJoiner.NotListedException e) {
@@ -235,6 +243,11 @@ public final class RatisNode implements AutoCloseable {
 
     private boolean isDiskSlow() {
         return disk.filter(WriteProbe::isSlow).isPresent();
+    }
+
+    /** Which other nodes this one reaches. */
+    public PeerLinks links() {
+        return links;
     }
 
     /** Adds and removes nodes, once it is started. */
@@ -386,7 +399,13 @@ public final class RatisNode implements AutoCloseable {
             }
             requireDisk();
             MemberView view = failover.view();
-            return new MemberView(view.term(), view.leaderDead(), view.lastEntry(), view.avoidsLeading() || isDiskSlow());
+            return new MemberView(
+                    view.term(), view.leaderDead(), view.lastEntry(), view.avoidsLeading() || isDiskSlow());
+        }
+
+        @Override
+        public int reachedNodes() {
+            return links.reachedNodes();
         }
 
         @Override
@@ -489,6 +508,7 @@ public final class RatisNode implements AutoCloseable {
     @Override
     public void close() throws IOException {
         trimming.close();
+        links.close();
         failovers.values().forEach(FastFailover::close);
         catchUps.forEach(CatchUpTrigger::close);
         divergenceCheck.close();

@@ -63,7 +63,9 @@ class NodeStatusCallsTest {
                 .isEqualTo("UNAVAILABLE: starting");
         assertThat(NodeStatusCalls.failureReason(Status.UNAVAILABLE)).isEqualTo("the call ended with UNAVAILABLE");
         assertThat(NodeStatusCalls.isTimeout(refused)).isFalse();
-        assertThat(NodeStatusCalls.isTimeout(refused.withCause(new ConnectException("connection timed out after 3000 ms")))).isTrue();
+        assertThat(NodeStatusCalls.isTimeout(
+                        refused.withCause(new ConnectException("connection timed out after 3000 ms"))))
+                .isTrue();
     }
 
     @Test

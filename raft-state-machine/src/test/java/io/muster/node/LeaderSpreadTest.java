@@ -13,6 +13,7 @@ import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.CoordinatorConfig;
+import io.muster.raft.RaftLink;
 import io.muster.raft.RatisNode;
 import io.muster.raft.StandaloneNodes;
 import io.muster.raft.apply.FatalHandler;
@@ -25,6 +26,7 @@ import io.muster.session.ShardLeadership;
 import io.muster.support.MusterVersion;
 import io.muster.testing.TestPorts;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,6 +40,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -182,6 +185,32 @@ final class LeaderSpreadTest {
         return new HungDiskHandOver(nodes.get(id).raft(), 3, new WriteProbe(dir, release::join));
     }
 
+    @Test
+    void cutLink_movesAllShardsToTheNodeThatReachesBothEnds_whereTheyStay() throws Exception {
+        // Given
+        List<RaftMember> members = members();
+        try (RaftLink toFirst = linkTo(members.get(0));
+                RaftLink toSecond = linkTo(members.get(1))) {
+            Map<String, List<RaftMember>> seen = Map.of(
+                    "n1", List.of(members.get(0), new RaftMember("n2", toSecond.address(), ""), members.get(2)),
+                    "n2", List.of(new RaftMember("n1", toFirst.address(), ""), members.get(1), members.get(2)));
+            startAll(id -> seen.getOrDefault(id, members));
+            awaitOneShardEach();
+        } // When the links close
+
+        // Then
+        await().atMost(TIMEOUT)
+                .during(Duration.ofSeconds(2))
+                .until(() -> led("n3").size() == 3);
+        await().atMost(TIMEOUT)
+                .until(() -> nodes.get("n1").shards().raftLinks().equals(Map.of("n2", false, "n3", true)));
+        assertThat(fatal).isEmpty();
+    }
+
+    private static RaftLink linkTo(RaftMember member) throws IOException {
+        return new RaftLink(URI.create("//" + member.address()).getPort());
+    }
+
     private boolean serves(String id) {
         return nodes.get(id).shards().leadership(0).here();
     }
@@ -275,11 +304,16 @@ final class LeaderSpreadTest {
 
     private List<RaftMember> startAll() throws Exception {
         List<RaftMember> members = members();
-        for (Future<SpreadingNode> started :
-                IDS.stream().map(id -> starts.submit(() -> start(id, members))).toList()) {
+        startAll(id -> members);
+        return members;
+    }
+
+    private void startAll(Function<String, List<RaftMember>> membersSeenBy) throws Exception {
+        for (Future<SpreadingNode> started : IDS.stream()
+                .map(id -> starts.submit(() -> start(id, membersSeenBy.apply(id))))
+                .toList()) {
             started.get();
         }
-        return members;
     }
 
     private void awaitOneShardEach() {

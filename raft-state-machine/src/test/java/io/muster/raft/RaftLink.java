@@ -8,17 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A TCP relay for the connections that one node opens to another. It plays a firewall that resets and refuses them. */
-final class RaftLink implements AutoCloseable {
+public final class RaftLink implements AutoCloseable {
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new ArrayList<>();
     private final int targetPort;
 
-    RaftLink(int targetPort) throws IOException {
+    public RaftLink(int targetPort) throws IOException {
         this.targetPort = targetPort;
         inBackground(this::accept);
     }
 
-    String address() {
+    public String address() {
         return "127.0.0.1:" + listener.getLocalPort();
     }
 

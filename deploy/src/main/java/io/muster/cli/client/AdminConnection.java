@@ -151,7 +151,12 @@ final class AdminConnection implements ClientInterceptor, AutoCloseable {
             case UNAUTHENTICATED ->
                 address + " wants the cluster's secret: --secret-file FILE or MUSTER_SECRET_FILE"
                         + (status.getDescription() == null ? "" : " (" + detail + ")");
-            case UNAVAILABLE -> detail.startsWith("io exception") || detail.startsWith("Keepalive failed") || status.getDescription() == null ? address + " cannot be reached" : detail;
+            case UNAVAILABLE ->
+                detail.startsWith("io exception")
+                                || detail.startsWith("Keepalive failed")
+                                || status.getDescription() == null
+                        ? address + " cannot be reached"
+                        : detail;
             case UNIMPLEMENTED ->
                 isMissingMethod(status) ? address + " runs a version without this call; finish the upgrade" : detail;
             default -> detail;

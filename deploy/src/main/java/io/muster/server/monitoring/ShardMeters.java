@@ -64,6 +64,14 @@ public final class ShardMeters {
 
     /** Registers the meters that last as long as a Raft server. */
     public static void registerRaft(NodeShards shards, RatisNode raft, Meters meters) {
+        raft.links().listen(nodeIds -> {
+            meters.removeAll("muster.raft.peer.");
+            nodeIds.forEach(id -> meters.with("peer", id)
+                    .flag(
+                            "muster.raft.peer.reachable",
+                            "Whether that node's raft port answers this node",
+                            () -> raft.links().reaches(id)));
+        });
         for (int shard = 0; shard < shards.count(); shard++) {
             new ShardMeters(shard, shards, meters).registerRaft(raft);
         }

@@ -25,7 +25,8 @@ final class ClusterChecks {
     static void quorum(ClusterReport report, CheckResults results) {
         report.status().getNodesList().stream()
                 .filter(node -> !node.getReachable())
-                .forEach(node -> unreachable(node, results));
+                .forEach(node -> unreachable(node, report, results));
+        report.status().getNodesList().forEach(node -> links(node.getNodeId(), report, results));
         slowAnswers(report, results);
         IntStream.range(0, report.status().getShards()).forEach(shard -> leadership(shard, report, results));
         int nodes = report.status().getNodesCount();
@@ -39,17 +40,41 @@ final class ClusterChecks {
         results.okIfEmpty("all " + nodes + " nodes answer, and every shard has a leader");
     }
 
-    private static void unreachable(NodeState node, CheckResults results) {
+    private static void links(String id, ClusterReport report, CheckResults results) {
+        String advice =
+                "Check the routes, firewalls and name resolution between the machines. Stop no node until then.";
+        for (String other : report.cutFrom(id)) {
+            if (!report.misses(id, other)) {
+                results.problem("the link from %s to %s is cut, although both run".formatted(other, id), advice);
+            } else if (id.compareTo(other) < 0) {
+                results.problem("the link between %s and %s is cut, although both run".formatted(id, other), advice);
+            }
+        }
+        long missed = report.status().getNodesList().stream()
+                .filter(other -> other.getTimedOut() && report.misses(id, other.getNodeId()))
+                .count();
+        if (missed > 1 && missed == report.status().getNodesCount() - 1) {
+            results.problem(
+                    id + " reaches no other node, so it may be the one that is cut off",
+                    "Ask another node with --admin.");
+        }
+    }
+
+    private static void unreachable(NodeState node, ClusterReport report, CheckResults results) {
         String id = node.getNodeId();
         if (node.getDisk().getState() == DiskStatus.State.STATE_STOPPING) {
             results.problem(
                     id + " does not coordinate: " + node.getTrouble(),
                     "It comes back once its disk has room. Stop no other node until then.");
+        } else if (!report.cutFrom(id).isEmpty()) {
+            results.warning(
+                    id + " runs, but the node that was asked does not reach it, so it was not checked",
+                    "Ask another node with --admin.");
         } else if (node.getSlow()) {
             results.warning(
                     "%s runs, but did not answer in time at %s, so it was not checked"
                             .formatted(id, node.getRpcAddress()),
-                    "Repeat with a longer --timeout. " + CHECK_MACHINE);
+                    "Repeat with a longer --timeout. " + CHECK_MACHINE + " Check the network to its rpc port.");
         } else if (node.getTimedOut()) {
             results.problem(
                     "%s did not answer in time at %s: it is very slow, paused, cut off or down"
@@ -87,7 +112,9 @@ final class ClusterChecks {
                 results.warning(
                         node.getNodeId() + " has no vote in shard " + shard + " yet",
                         "Wait until it has caught up. Stop no other node until then.");
-            } else if (!node.getDisk().getHung() && (replica.getLeaderId().isEmpty() || replica.getTerm() != leader.get().getTerm())) {
+            } else if (!node.getDisk().getHung()
+                    && (replica.getLeaderId().isEmpty()
+                            || replica.getTerm() != leader.get().getTerm())) {
                 results.warning(
                         node.getNodeId() + " does not follow the leader of shard " + shard,
                         "This passes within seconds after a start. If it stays, check the network to its raft port.");

@@ -34,15 +34,30 @@ public record ClusterReport(ClusterStatusResponse status, Map<String, Sample> fa
         return status.getNodesList().stream().filter(NodeState::getReachable).toList();
     }
 
+    /** Whether the first node has reported that it does not reach the second one's Raft port. */
+    boolean misses(String fromId, String toId) {
+        Sample from = facts.get(fromId);
+        return from != null && !from.facts().getRaftLinksOrDefault(toId, true);
+    }
+
+    /** The nodes that do not reach this one, although it has been running for some seconds: it pings others, or answers their pings. */
+    List<String> cutFrom(String nodeId) {
+        boolean runs = facts.entrySet().stream()
+                .anyMatch(node -> node.getKey().equals(nodeId)
+                        ? node.getValue().facts().getRaftLinksCount() > 0
+                        : node.getValue().facts().getRaftLinksOrDefault(nodeId, false));
+        return facts.keySet().stream().filter(id -> runs && misses(id, nodeId)).toList();
+    }
+
     /** Whether nothing is known of the shards, because no node answered and some may only be slow. */
     public boolean isInconclusive() {
         return reachable().isEmpty() && status.getNodesList().stream().anyMatch(NodeState::getTimedOut);
     }
 
-    /** Whether the shard is known to have no leader. It has one if a node follows a leader that is only too slow to answer. */
+    /** Whether the shard is known to have no leader. It has one if a node follows a leader that is only too slow to answer, or behind a cut link. */
     public boolean lacksLeader(int shard) {
         List<String> slow = status.getNodesList().stream()
-                .filter(NodeState::getSlow)
+                .filter(node -> node.getSlow() || !cutFrom(node.getNodeId()).isEmpty())
                 .map(NodeState::getNodeId)
                 .toList();
         return !isInconclusive()

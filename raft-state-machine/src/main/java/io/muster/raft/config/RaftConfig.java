@@ -74,7 +74,7 @@ public record RaftConfig(
      * @param electionTimeoutMinMillis lower bound of the election timeout, milliseconds
      * @param electionTimeoutMaxMillis upper bound, milliseconds
      * @param fastFailover whether a leader whose process has died is replaced without waiting for the election timeout
-     * @param spreadLeaders whether each of several shards returns to its preferred node
+     * @param spreadLeaders whether shards move away from a cut link, and each of several returns to its preferred node
      * @param warmUp whether the node runs a leader's code once after its start
      * @param snapshotThreshold log entries after which a snapshot is taken
      */

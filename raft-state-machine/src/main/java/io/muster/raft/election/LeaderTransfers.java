@@ -114,7 +114,8 @@ public final class LeaderTransfers {
             return false;
         }
         // Ratis refuses a transfer while the voters change, and before the term's first entry is written.
-        if (!transfer(RaftPeerId.valueOf(ready.get(0))).isSuccess() && division.getInfo().isLeader()) {
+        if (!transfer(RaftPeerId.valueOf(ready.get(0))).isSuccess()
+                && division.getInfo().isLeader()) {
             RatisReplies.require(transfer(null), "the leader of shard " + shard + " cannot step down");
         }
         return true;

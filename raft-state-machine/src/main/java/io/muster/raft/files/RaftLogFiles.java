@@ -115,7 +115,8 @@ public final class RaftLogFiles {
         SegmentFile.Position end = file.read(entry -> {});
         boolean complete =
                 segment.last().isPresent() && end.index() > segment.last().getAsLong();
-        if (complete || (file.endsAt(end) && (leavesNoGap(i, end) || segment.last().isEmpty()))) {
+        if (complete
+                || (file.endsAt(end) && (leavesNoGap(i, end) || segment.last().isEmpty()))) {
             return Optional.empty();
         }
         return Optional.of(

@@ -30,6 +30,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.slf4j.Logger;
@@ -65,6 +66,20 @@ public final class JoinClient implements AutoCloseable {
                 reply.getTerm(),
                 reply.getLastIndex(),
                 NodeDirectoryCodec.decode(reply.getNodes()));
+    }
+
+    /** How many nodes it reaches, or 0 if it does not say; within a second. */
+    int ping() throws IOException {
+        try {
+            return JoinWire.PingReply.parseFrom(
+                            call(JoinMethods.PING, JoinWire.PingRequest.newBuilder(), STATE_TIMEOUT_MILLIS))
+                    .getReachedNodes();
+        } catch (IOException e) {
+            if (Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED) {
+                return 0; // an older release has answered
+            }
+            throw e;
+        }
     }
 
     /** What it knows of the cluster's nodes. */

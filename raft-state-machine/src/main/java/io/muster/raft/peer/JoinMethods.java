@@ -17,6 +17,7 @@ final class JoinMethods {
     static final MethodDescriptor<byte[], byte[]> COMPARE = method("Compare");
     static final MethodDescriptor<byte[], byte[]> VIEW = method("View");
     static final MethodDescriptor<byte[], byte[]> NODES = method("Nodes");
+    static final MethodDescriptor<byte[], byte[]> PING = method("Ping");
 
     private JoinMethods() {}
 

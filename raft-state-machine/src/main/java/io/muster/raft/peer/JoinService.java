@@ -67,6 +67,9 @@ public final class JoinService {
          */
         byte[] configuration(UUID group, AppliedIndex at) throws IOException;
 
+        /** As {@link PeerLinks#reachedNodes()}. */
+        int reachedNodes();
+
         /** A member has called, so it is up. */
         void onContact(String id);
     }
@@ -96,6 +99,12 @@ public final class JoinService {
         add(service, JoinMethods.COMPARE, this::compare);
         add(service, JoinMethods.VIEW, this::view);
         add(service, JoinMethods.NODES, this::nodes);
+        add(
+                service,
+                JoinMethods.PING,
+                request -> JoinWire.PingReply.newBuilder()
+                        .setReachedNodes(shards.reachedNodes())
+                        .build());
         return service.build();
     }
 

@@ -57,7 +57,10 @@ public final class MemberGuard implements ServerInterceptor {
                 if (refused) {
                     return;
                 }
-                Optional<String> refusal = message instanceof RequestVoteRequestProto vote && vote.getPreVote() && diskHung.getAsBoolean() ? Optional.of("the disk hangs") : headerOf(message).flatMap(MemberGuard.this::refusal);
+                Optional<String> refusal =
+                        message instanceof RequestVoteRequestProto vote && vote.getPreVote() && diskHung.getAsBoolean()
+                                ? Optional.of("the disk hangs")
+                                : headerOf(message).flatMap(MemberGuard.this::refusal);
                 if (refusal.isEmpty()) {
                     super.onMessage(message);
                     return;

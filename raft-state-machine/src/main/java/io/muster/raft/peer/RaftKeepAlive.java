@@ -35,7 +35,8 @@ final class RaftKeepAlive {
      * @param delegate what gRPC shows its configurator of a channel's builder
      */
     static void configure(ManagedChannelBuilder<?> delegate) {
-        NettyChannelBuilder channel = (NettyChannelBuilder) field(field(delegate, "clientTransportFactoryBuilder"), "this$0");
+        NettyChannelBuilder channel =
+                (NettyChannelBuilder) field(field(delegate, "clientTransportFactoryBuilder"), "this$0");
         channel.withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS);
         if (Epoll.isAvailable()) {
             channel.withOption(ChannelOption.SO_KEEPALIVE, true)

@@ -69,7 +69,9 @@ public final class PeerGreetings {
             Status status = e.getStatus();
             return status.getCode() == Status.Code.FAILED_PRECONDITION
                     ? new Answer.Mismatch(peer.nodeId(), String.valueOf(status.getDescription()))
-                    : new Answer.NoAnswer(peer.nodeId(), status.getCode() + (status.getDescription() == null ? "" : ": " + status.getDescription()));
+                    : new Answer.NoAnswer(
+                            peer.nodeId(),
+                            status.getCode() + (status.getDescription() == null ? "" : ": " + status.getDescription()));
         } finally {
             channel.shutdownNow();
         }

@@ -81,6 +81,27 @@ class DiagnosisTest {
     }
 
     @Test
+    void cutLink_isNamed_whicheverNodeIsAsked() {
+        facts.get("a").putRaftLinks("b", false).putRaftLinks("c", true);
+        facts.get("b").putRaftLinks("a", false).putRaftLinks("c", true);
+        facts.get("c").putRaftLinks("a", true).putRaftLinks("b", true);
+        assertThat(remarks()).containsExactly("PROBLEM quorum: the link between a and b is cut, although both run");
+
+        facts.remove("a");
+        nodes.get("a").setReachable(false).setTrouble("No route to host");
+        assertThat(remarks())
+                .filteredOn(remark -> remark.contains("quorum"))
+                .containsExactly(
+                        "WARNING quorum: a runs, but the node that was asked does not reach it, so it was not checked",
+                        "PROBLEM quorum: the link from b to a is cut, although both run");
+
+        facts.get("c").putRaftLinks("a", false);
+        assertThat(remarks())
+                .contains("PROBLEM quorum: a does not answer at a:7070: No route to host")
+                .noneMatch(remark -> remark.contains("link"));
+    }
+
+    @Test
     void halfUpgradedCluster_hasOnlyANote() {
         facts.remove("c");
         nodes.get("c").setSupportedFeatureLevel(4);

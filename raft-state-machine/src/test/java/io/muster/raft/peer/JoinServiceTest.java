@@ -51,6 +51,11 @@ final class JoinServiceTest {
         JoinService service = new JoinService(
                 new JoinService.Shards() {
                     @Override
+                    public int reachedNodes() {
+                        return 0;
+                    }
+
+                    @Override
                     public PeerState state(UUID group) {
                         return PeerState.NOTHING;
                     }
