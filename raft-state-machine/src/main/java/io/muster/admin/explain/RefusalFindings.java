@@ -88,7 +88,7 @@ final class RefusalFindings {
                     "Set session.timeout.ms between the brokers' group.min.session.timeout.ms and group.max.session.timeout.ms."),
             entry(
                     "GROUP_ID_NOT_FOUND",
-                    "The group was deleted, is of another type, or still has members directly on the brokers. A group changes its protocol only while it is empty."),
+                    "The group was deleted, is of another type, or still has members directly on the brokers. To move a running classic group to Muster, see docs/migration.md."),
             entry("GROUP_MAX_SIZE_REACHED", "Stop some members, or raise maxSize in the nodes' configuration."),
             entry(
                     "UNSUPPORTED_ASSIGNOR",
