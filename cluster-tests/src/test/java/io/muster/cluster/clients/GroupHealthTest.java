@@ -47,7 +47,7 @@ class GroupHealthTest {
     private static final Duration POLL = Duration.ofMillis(50);
     private static final int GROUPS = 500;
 
-    // The ids of the ill groups come last in the alphabet.
+    // The ids of the unhealthy groups come last in the alphabet.
     private static final String FLAPPING = "health-x-flapping";
     private static final String STUCK = "health-y-stuck";
     private static final String READS_NOTHING = "health-z-reads-nothing";
@@ -105,11 +105,14 @@ class GroupHealthTest {
                 misspelt.poll(POLL);
                 crowd.forEach(request -> gateway.send(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, request));
                 crowd.forEach(request -> receiveResponse(gateway, request));
-                JsonNode ill = json(node, "groups list --ill --sort id").get("groups");
-                assertThat(ill.findValuesAsText("groupId")).containsExactly(FLAPPING, STUCK, READS_NOTHING);
+                JsonNode unhealthy =
+                        json(node, "groups list --unhealthy --sort id").get("groups");
+                assertThat(unhealthy.findValuesAsText("groupId")).containsExactly(FLAPPING, STUCK, READS_NOTHING);
+                assertThat(json(node, "groups list --ill --sort id").findValuesAsText("groupId"))
+                        .containsExactly(FLAPPING, STUCK, READS_NOTHING);
                 assertThat(List.of("/0/health/flapping", "/1/health/stuck", "/2/health/readsNothing"))
-                        .as("%s", ill)
-                        .allMatch(symptom -> ill.at(symptom).asBoolean());
+                        .as("%s", unhealthy)
+                        .allMatch(symptom -> unhealthy.at(symptom).asBoolean());
 
                 // Then
                 assertTheIllComeFirst(node);

@@ -221,7 +221,7 @@ class ConsoleTest {
     void groupList_hasIllGroupsFirst_andClassicOnes() throws Exception {
         try (NumberedTopic topic = new NumberedTopic(KAFKA.brokers().bootstrap(), "console-mail", 1);
                 KafkaConsumer<String, String> classic = classicConsumer("list-a-classic")) {
-            // Given a classic group that has read everything, and two ill groups whose ids come later
+            // Given a classic group that has read everything, and two unhealthy groups whose ids come later
             topic.write(10);
             commitOffsets("list-a-classic", topic.name(), 1, 10);
             commitOffsets("list-c-stuck", topic.name(), 1, 1);

@@ -50,7 +50,7 @@ public final class DoctorCommand implements Callable<Integer> {
     @Option(
             names = "--skip-groups",
             description =
-                    "Leaves out the applications' health, so that an ill group does not hold up work on the nodes.")
+                    "Leaves out the applications' health, so that an unhealthy group does not hold up work on the nodes.")
     private boolean skipGroups;
 
     /** The result of one check, also of {@code check-broker}. */

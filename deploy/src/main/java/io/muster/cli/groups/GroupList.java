@@ -53,8 +53,10 @@ final class GroupList {
             description = "Only these states: ${COMPLETION-CANDIDATES}.")
     private List<String> states = List.of();
 
-    @Option(names = "--ill", description = "Only groups with a problem or a warning.")
-    private boolean illOnly;
+    @Option(
+            names = {"--unhealthy", "--ill"},
+            description = "Only groups with a problem or a warning.")
+    private boolean unhealthyOnly;
 
     @Option(
             names = "--sort",
@@ -82,7 +84,7 @@ final class GroupList {
         }
     }
 
-    /** Groups in order, whether there are more than the limit allowed, and how many {@code --ill} could not judge. */
+    /** Groups in order, whether there are more than the limit allowed, and how many {@code --unhealthy} could not judge. */
     record Listing(List<GroupListing> groups, Set<Integer> missingShards, boolean more, int unsampled) {}
 
     /** The values of {@code --type}. */
@@ -114,7 +116,7 @@ final class GroupList {
                 .setIdContains(contains)
                 .setIncludeHealth(true)
                 .setIncludeClassic(!options.isJson())
-                .setIllOnly(illOnly)
+                .setIllOnly(unhealthyOnly)
                 .setOrder(Objects.requireNonNullElse(sort, options.isJson() ? Sort.id : Sort.health).order)
                 .setPageSize(Math.min(limit, PAGE_SIZE));
         for (String type : types) {

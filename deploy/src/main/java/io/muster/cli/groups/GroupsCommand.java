@@ -38,13 +38,13 @@ public final class GroupsCommand {
             footer = {
                 "%nExamples:",
                 "  muster groups list --admin muster1:7070,muster2:7070",
-                "  muster groups list --ill -o json",
+                "  muster groups list --unhealthy -o json",
                 "  muster groups list --sort lag --limit 10",
                 "  muster groups list --prefix billing- --state Assigning,Reconciling --watch"
             },
             exitCodeList = {"0:Done.", "1:Refused or failed.", "2:Wrong usage.", "3:The groups of a shard are missing."
             },
-            description = "The groups with their lag and health, the ill ones first; also live classic groups.")
+            description = "The groups with their lag and health, the unhealthy ones first; also live classic groups.")
     int list(@Mixin AdminOptions options, @Mixin GroupList list, @Mixin WatchOption watch) {
         AdminWire.ListGroupsRequest request = list.request(options);
         // Every change of a group moves its shard's applied index.

@@ -14,7 +14,7 @@ public final class GroupSelector {
     /** Each of a group's series repeats its id. */
     static final int MAX_ID_LENGTH = 255;
 
-    /** Ill groups come first, so that the bound hides no alert. The rest keep their places from scrape to scrape. */
+    /** Unhealthy groups come first, so that the bound hides no alert. The rest keep their places from scrape to scrape. */
     private static final Comparator<GroupListing> PRIORITY = Comparator.comparing(
                     (GroupListing group) -> !GroupSymptom.anyIn(group))
             .thenComparing(group -> group.getMembers() == 0)

@@ -1,4 +1,4 @@
-// The first page: the groups that are ill, nodes, shards, claims, brokers and gateways.
+// The first page: the groups that are unhealthy, nodes, shards, claims, brokers and gateways.
 import {html, nothing} from './lib/lit-html/lit-html.js';
 import {brokers} from './brokers.js';
 import {NONE, bytes, count, number, printable, sum, words} from './format.js';
@@ -54,7 +54,7 @@ export class ClusterPage {
     return this.#groups.error ? undefined : this.#groups.value?.counts;
   }
 
-  /** Says Healthy only if the groups have been checked, and none is ill. */
+  /** Says Healthy only if the groups have been checked, and none is unhealthy. */
   #verdict() {
     const counts = this.#counts();
     if (problems(this.#status, counts).length) return ['Needs attention', 'bad'];
@@ -137,9 +137,9 @@ function tiles(status, counts) {
 }
 
 function illTile(counts) {
-  if (!counts?.sampled) return tile('Ill groups', NONE, 'none is checked');
+  if (!counts?.sampled) return tile('Unhealthy groups', NONE, 'none is checked');
   const {sampled, problems: bad, warnings} = counts;
-  return tile('Ill groups', `${number(bad + warnings)} of ${number(sampled)}`, `${count(bad, 'problem')}, ${count(warnings, 'warning')}`,
+  return tile('Unhealthy groups', `${number(bad + warnings)} of ${number(sampled)}`, `${count(bad, 'problem')}, ${count(warnings, 'warning')}`,
     bad ? 'bad' : warnings ? 'warn' : '');
 }
 

@@ -62,7 +62,7 @@ export class GroupsPage {
         <input type="search" aria-label="The group id contains" placeholder="Group id contains…" .defaultValue=${this.#filters.contains}
           @input=${event => this.#type(event.target.value)}>
         ${select('states', 'State', STATES)} ${select('type', 'Type', TYPES)}
-        ${checkbox('Only ill ones', this.#filters.ill !== '', checked => this.#filter('ill', checked ? 'true' : ''))}`)}`;
+        ${checkbox('Only unhealthy ones', this.#filters.ill !== '', checked => this.#filter('ill', checked ? 'true' : ''))}`)}`;
   }
 
   #results() {
@@ -108,10 +108,10 @@ export class GroupsPage {
   }
 }
 
-/** The parameters for all groups with their health, the ill ones first. */
+/** The parameters for all groups with their health, the unhealthy ones first. */
 export const WITH_HEALTH = {health: true, classic: true, order: 'health'};
 
-/** How many of all groups are ill, whatever the filters. */
+/** How many of all groups are unhealthy, whatever the filters. */
 function healthBadges(counts) {
   if (!counts?.sampled) return nothing;
   return html`

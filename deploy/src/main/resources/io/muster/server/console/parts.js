@@ -2,7 +2,7 @@
 import {html, nothing} from './lib/lit-html/lit-html.js';
 import {number, printable, words} from './format.js';
 
-/** Stable has no tone, because a stable group can be ill. */
+/** Stable has no tone, because a stable group can be unhealthy. */
 const STATE_TONES = {ASSIGNING: 'info', RECONCILING: 'warn', NOT_READY: 'bad'};
 const SEVERITIES = {SEVERITY_WARNING: ['Warning', 'warn'], SEVERITY_PROBLEM: ['Problem', 'bad']};
 const MIGRATIONS = {VERDICT_READY: ['Can migrate', 'info'], VERDICT_BLOCKED: ['Cannot migrate', 'warn']};

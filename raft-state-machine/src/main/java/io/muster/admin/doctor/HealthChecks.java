@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /** Counts the groups that need attention. Their faults are mostly their applications', so none is a problem of the cluster. */
 final class HealthChecks {
     private static final String ADVICE =
-            "muster groups list --ill lists them, and muster groups explain GROUP says why.";
+            "muster groups list --unhealthy lists them, and muster groups explain GROUP says why.";
 
     private HealthChecks() {}
 
@@ -21,12 +21,12 @@ final class HealthChecks {
                 .toList();
         HealthCounts counts = HealthTotals.sum(parts);
         String unsampled = counts.getUnsampled() == 0 ? "" : "; " + counts.getUnsampled() + " more have no sample yet";
-        String ill = "of " + counts.getSampled() + " group(s), " + counts.getProblems() + " have a problem and "
+        String summary = "of " + counts.getSampled() + " group(s), " + counts.getProblems() + " have a problem and "
                 + counts.getWarnings() + " a warning: " + worst(counts) + unsampled;
         if (counts.getProblems() > 0) {
-            results.warning(ill, ADVICE);
+            results.warning(summary, ADVICE);
         } else if (counts.getWarnings() > 0) {
-            results.note(ill, ADVICE);
+            results.note(summary, ADVICE);
         }
         if (counts.getUnknownLag() > 0) {
             results.note(
