@@ -1,4 +1,4 @@
-# Scales the deployment "orders" by the lag of its group (docs/monitoring.md). monitoring.groups must match the group.
+# Scales the deployment "orders" by the lag of its group (docs/reference/monitoring.md). monitoring.groups must match the group.
 apiVersion: keda.sh/v1alpha1
 kind: ScaledObject
 metadata:

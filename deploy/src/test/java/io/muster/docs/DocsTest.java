@@ -22,7 +22,10 @@ class DocsTest {
     /** The changelog is left out: it may name what no longer exists. */
     static List<Path> pages() throws IOException {
         try (Stream<Path> docs = Files.walk(Path.of("../docs"))) {
-            return Stream.concat(Stream.of(Path.of("../README.md"), Path.of("../CONTRIBUTING.md")), docs)
+            return Stream.concat(
+                            Stream.of(
+                                    Path.of("../README.md"), Path.of("../CONTRIBUTING.md"), Path.of("../SECURITY.md")),
+                            docs)
                     .filter(file -> file.toString().endsWith(".md"))
                     .sorted()
                     .toList();

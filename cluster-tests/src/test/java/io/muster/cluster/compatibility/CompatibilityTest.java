@@ -27,7 +27,7 @@ class CompatibilityTest {
 
     private static final Path RELEASES = Path.of("src/test/resources/surfaces");
 
-    /** Where d3dc0ef7 contradicts be7ded4, as patterns of facts. The later one stays, and docs/upgrade.md says so. */
+    /** Where d3dc0ef7 contradicts be7ded4, as patterns of facts. The later one stays, and docs/reference/upgrade.md says so. */
     private static final Map<String, List<String>> SUPERSEDED = Map.of(
             "be7ded4",
             List.of(

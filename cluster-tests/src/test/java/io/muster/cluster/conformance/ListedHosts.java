@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 
-/** Holds Muster's endpoints for interactive queries to the rules in docs/streams.md, which are not Kafka's. */
+/** Holds Muster's endpoints for interactive queries to the rules in docs/reference/streams.md, which are not Kafka's. */
 final class ListedHosts {
     private static final int AWAY = -2;
 

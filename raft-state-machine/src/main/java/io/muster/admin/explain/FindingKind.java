@@ -6,7 +6,7 @@ import io.muster.rpc.proto.AdminWire.FindingOrBuilder;
 import java.util.Collection;
 import java.util.List;
 
-/** What a finding is about. The names are part of the admin API, and docs/groups.md lists them. */
+/** What a finding is about. The names are part of the admin API, and docs/reference/findings.md lists them. */
 enum FindingKind {
     CLAIM,
     MIGRATION,

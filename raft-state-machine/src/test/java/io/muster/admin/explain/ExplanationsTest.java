@@ -187,7 +187,7 @@ final class ExplanationsTest {
 
     @Test
     void docs_nameEveryKindOfFinding() throws IOException {
-        assertThat(Files.readString(Path.of("..", "docs", "groups.md")))
+        assertThat(Files.readString(Path.of("..", "docs", "reference", "findings.md")))
                 .contains(Stream.of(FindingKind.values())
                         .map(kind -> "`" + kind + "`")
                         .toList());
