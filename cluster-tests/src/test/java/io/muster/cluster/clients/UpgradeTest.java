@@ -40,8 +40,8 @@ import org.slf4j.LoggerFactory;
 @Tag("full")
 class UpgradeTest {
     private static final Logger LOG = LoggerFactory.getLogger(UpgradeTest.class);
-    /** The last commit of feature level 4. */
-    private static final String LOWER_LEVEL = "70695b24";
+    /** The oldest release that runs beside this build. It has feature level 5. */
+    private static final String LOWER_LEVEL = "d3dc0ef7";
 
     private static final Workload.Names NAMES = Workload.Names.of("upgraded");
     private static final int SHARDS = 3;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 public record PreviousRelease(Path home) {
     /** The newest release that has no tag. */
-    private static final String BEFORE_THE_FIRST_TAG = "d3dc0ef7";
+    private static final String BEFORE_THE_FIRST_TAG = "45e99001";
 
     private static final Path REPOSITORY = Path.of("..");
     private static final Path CACHE = Path.of("target", "previous-release").toAbsolutePath();

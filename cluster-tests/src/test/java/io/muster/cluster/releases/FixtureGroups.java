@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.cluster.kafka.RawKafka;
+import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.releases.FixtureMember.OfConsumerGroup;
 import io.muster.cluster.releases.FixtureMember.OfStreamsGroup;
 import java.time.Duration;
@@ -174,6 +175,7 @@ final class FixtureGroups {
         join(streams(versioned, "b", reading(0, "orders", "payments")));
     }
 
+    /** Groups with pauses and a drain, with a seek that is done, and with one that waits for a member. */
     void addGroupsOfLevel8() {
         String steered = id("steered");
         OfConsumerGroup stays = join(consumer(steered, "a"));
@@ -182,6 +184,36 @@ final class FixtureGroups {
         commands.require("groups", "pause", steered, "--topic=orders:0,1", "--no-wait");
         commands.require("members", "drain", steered, "b", "--no-wait");
         settle(steered, stays, drained);
+
+        String paused = id("streams-paused");
+        OfStreamsGroup instance = join(streams(paused, "a", reading(0, "orders")));
+        settle(paused, instance);
+        commands.require("groups", "pause", paused, "--topic=orders:1", "--for=24h", "--note=repair", "--no-wait");
+        settle(paused, instance);
+
+        String done = id("seek-done");
+        heartbeatUntil(done, "\"Stable\".*\"constraints\" : \\[ ]", beginSeek(done));
+        commands.require("groups", "seek", done, "--status");
+
+        beginSeek(id("seek-waiting")).heartbeat();
+    }
+
+    /** Returns the member that has to give up the partition. */
+    private OfConsumerGroup beginSeek(String groupId) {
+        OfConsumerGroup owner = join(consumer(groupId, "a"));
+        settle(groupId, owner);
+        owner.commit("orders");
+        AdminRun seek = commands.run(
+                FixtureNode.ALL.get(0),
+                "groups",
+                "seek",
+                groupId,
+                "--topic=orders:0",
+                "--to-earliest",
+                "--execute",
+                "--timeout=4");
+        assertThat(seek.output()).contains("The seek goes on");
+        return owner;
     }
 
     /** Changes the groups that were made with another prefix, so that the log removes what a snapshot holds. */

@@ -91,11 +91,7 @@ final class OpenedFixture implements AutoCloseable {
     JsonNode list() {
         return untilAnswered(() -> {
             assertThat(gateway.hasAllLeaders()).as("every shard has a leader").isTrue();
-            AdminRun run = AdminRun.of(List.of(
-                    "groups",
-                    "list",
-                    "-o=json",
-                    "--admin=" + FixtureNode.ALL.get(0).rpc()));
+            AdminRun run = run("groups", "list", "-o=json");
             assertThat(run.exit()).as(run.output()).isZero();
             return parse(run.output());
         });
@@ -114,6 +110,7 @@ final class OpenedFixture implements AutoCloseable {
                 "configs",
                 JSON.valueToTree(ask(new GroupCommand.DescribeConfigs(groupId), Response.Configs.class)
                         .configs()));
+        group.setAll(untilAnswered(() -> FixtureReports.of(groupId, OpenedFixture::run)));
         String type = group.at("/describe/type").asText();
         if (type.equals("streams")) {
             group.set("kafka", streamsGroup(groupId));
@@ -149,6 +146,12 @@ final class OpenedFixture implements AutoCloseable {
         channel.shutdownNow();
         gateway.close();
         stopNodes();
+    }
+
+    private static AdminRun run(String... command) {
+        List<String> arguments = new ArrayList<>(List.of(command));
+        arguments.add("--admin=" + FixtureNode.ALL.get(0).rpc());
+        return AdminRun.of(arguments);
     }
 
     private void stopNodes() {
@@ -206,7 +209,7 @@ final class OpenedFixture implements AutoCloseable {
     }
 
     /** Numbers get the types that they have when read from a fixture. */
-    private static JsonNode parse(String json) {
+    static JsonNode parse(String json) {
         try {
             return JSON.readTree(json);
         } catch (IOException e) {

@@ -220,6 +220,7 @@ class RecordFixturesTest {
             // It is computed from two clocks, so it differs from one print to the next. It is not stored.
             group.findParents("lastHeartbeat").forEach(member -> ((ObjectNode) member).remove("lastHeartbeat"));
             group.set("configs", configs(gateway, groupId));
+            group.setAll(FixtureReports.of(groupId, words -> commands.run(FixtureNode.ALL.get(0), words)));
             if (group.hasNonNull("describe")) {
                 boolean streams = group.at("/describe/type").asText().equalsIgnoreCase("streams");
                 group.set("kafka", streams ? streamsGroup(gateway, groupId) : consumerGroup(gateway, groupId));

@@ -46,6 +46,8 @@ class ReleasedDataTest {
     @MethodSource("dataDirectories")
     void nodes_haveEveryGroupAsTheReleasePrintedIt(String fixture) throws IOException {
         JsonNode printed = unpack(fixture);
+        // The leader samples a group's health, and does not store it.
+        printed.at("/list/groups").forEach(group -> ((ObjectNode) group).remove("health"));
 
         try (OpenedFixture cluster = OpenedFixture.start(directory, timeOf(printed))) {
             assertThat(differences("list", printed.get("list"), cluster.list())).isEmpty();
@@ -102,7 +104,7 @@ class ReleasedDataTest {
         return group;
     }
 
-    /** A restore drops the members, lets the epoch jump, and says so in the history. */
+    /** A restore drops the members with their drains and seeks, lets the epoch jump, and says so in the history. */
     private static void applyRestore(JsonNode group) {
         if (group.get("describe") instanceof ObjectNode describe) {
             int epoch = describe.get("groupEpoch").asInt() + RestoredRecords.EPOCH_JUMP;
@@ -112,6 +114,12 @@ class ReleasedDataTest {
                 // These follow from the members.
                 view.remove(List.of("assignor", "assignorName", "waiting"));
             }
+            if (describe.get("constraints") instanceof ArrayNode constraints) {
+                constraints.removeIf(each -> !each.get("kind").asText().equals("PAUSE"));
+            }
+            ((ObjectNode) group).remove("seek");
+            group.at("/topology/versions")
+                    .forEach(version -> ((ObjectNode) version).remove(List.of("members", "state")));
             ((ArrayNode) group.get("history")).addObject().put("groupEpoch", epoch);
         }
     }
