@@ -37,6 +37,7 @@ import io.muster.support.DaemonThreads;
 import io.muster.support.Scheduler;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -292,6 +293,11 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     @Override
     public void topicsCreated() {
         leaders.forEach(ShardLeader::topicsCreated);
+    }
+
+    @Override
+    public void gatewayLost(Duration ago) {
+        leaders.forEach(leader -> leader.gatewayLost(ago));
     }
 
     @Override

@@ -24,12 +24,14 @@ import io.muster.session.GatewayIdleDetector;
 import io.muster.session.GatewayPresence;
 import io.muster.session.LocalShards;
 import io.muster.session.NodeIdentity;
+import io.muster.session.Reach;
 import io.muster.session.ShardLeadership;
 import io.muster.wire.ClaimCodec;
 import io.muster.wire.CommandCodec;
 import io.muster.wire.InvalidFrameException;
 import io.muster.wire.NodeFrames;
 import io.muster.wire.PresenceCodec;
+import io.muster.wire.ReachCodec;
 import io.muster.wire.RefusalCodec;
 import io.muster.wire.ResponseCodec;
 import java.util.List;
@@ -170,6 +172,11 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
         send(Wire.NodeFrame.newBuilder().setLiveGateways(PresenceCodec.encode(live)));
     }
 
+    @Override
+    public void othersReach(Reach others) {
+        send(Wire.NodeFrame.newBuilder().setOthersReach(ReachCodec.encode(others)));
+    }
+
     /** Sends pending replies first, to keep the order. */
     private synchronized void send(Wire.NodeFrame.Builder frame) {
         writeReplies();
@@ -275,6 +282,9 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
         if (frame.getRefusalsCount() > 0) {
             opened.refusals(
                     frame.getRefusalsList().stream().map(RefusalCodec::decode).toList());
+        }
+        if (frame.hasReach()) {
+            opened.reach(ReachCodec.decode(frame.getReach()));
         }
         if (frame.hasPresence() || frame.getPulse()) {
             silence.expectPings();

@@ -26,6 +26,7 @@ import io.muster.runtime.query.GroupSelection;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.runtime.query.LeaderSnapshot;
 import io.muster.runtime.query.ShardCounters;
+import io.muster.runtime.timer.GatewayLosses;
 import io.muster.runtime.timer.GroupTimers;
 import io.muster.runtime.topic.ShardTopics;
 import java.util.List;
@@ -80,6 +81,7 @@ final class Leadership {
             StateBudget budget,
             GroupWatchers watchers,
             FailingGroups failing,
+            GatewayLosses losses,
             ShardCounters counters) {
         this.config = config;
         this.ports = ports;
@@ -88,7 +90,7 @@ final class Leadership {
         Clock clock = ports.clock();
         mailboxes = new GroupMailboxes(clock);
         term = new TermExecutor(number, inbox, ports.timers(), mailboxes);
-        timers = new GroupTimers(clock, ports.timers(), inbox::wakeUp);
+        timers = new GroupTimers(clock, ports.timers(), losses, inbox::wakeUp);
         directory = new GroupDirectory(ports.groups(), engine::evolve);
         owned = new OwnedGroupsAnnouncer(inbox.shard(), number, ports.announcements());
         groups = new LoadedGroups(engine, ports, mailboxes, timers, topics, directory, watchers, owned);

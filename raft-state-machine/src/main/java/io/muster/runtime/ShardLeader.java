@@ -30,8 +30,10 @@ import io.muster.runtime.query.GroupSummary;
 import io.muster.runtime.query.LeaderSnapshot;
 import io.muster.runtime.query.ShardCounters;
 import io.muster.runtime.query.ShardHealth;
+import io.muster.runtime.timer.GatewayLosses;
 import io.muster.runtime.timer.StuckThreadDetector;
 import io.muster.runtime.topic.ShardTopics;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,6 +64,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     private final FailingGroups failing;
     private final ShardCounters counters = new ShardCounters();
     private final GroupWatchers watchers = new GroupWatchers();
+    private final GatewayLosses losses = new GatewayLosses();
 
     /** The answers that are still owed, so that another thread can give them. */
     private final Set<CompletableFuture<Response>> unanswered = ConcurrentHashMap.newKeySet();
@@ -162,6 +165,12 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
             topicsCreatedAtMillis = ports.clock().monotonicMillis();
             leadership.ifPresent(current -> current.topics().created(topicsCreatedAtMillis));
         });
+    }
+
+    /** Gives the members that may have lost their gateway, up to so long ago, more time to find another. */
+    public void gatewayLost(Duration ago) {
+        long now = ports.clock().monotonicMillis();
+        inbox.put(() -> losses.add(now - ago.toMillis(), now));
     }
 
     /** All groups of the shard by id; completes exceptionally if this node does not lead it, or cannot read its store. */
@@ -279,7 +288,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
         logicalClock.begin(term);
         ShardTopics topics = new ShardTopics(inbox.shard(), ports.upstream().topics(), topicsCreatedAtMillis);
         Leadership next = new Leadership(
-                term, engine, config, ports, inbox, topics, logicalClock, budget, watchers, failing, counters);
+                term, engine, config, ports, inbox, topics, logicalClock, budget, watchers, failing, losses, counters);
         leadership = Optional.of(next);
         next.begin();
         budget.weigh(weigher);

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +43,7 @@ final class ClaimRequests implements UpstreamClaims {
     private static final ClaimOutcome TOO_LATE = new ClaimOutcome.Unavailable("the gateway did not report in time");
 
     private final List<ConnectedGateway> gateways;
+    private final Predicate<ConnectedGateway> missesBrokers;
     private final Timers timer;
     private final LocalShards shards;
 
@@ -54,8 +56,13 @@ final class ClaimRequests implements UpstreamClaims {
     @GuardedBy("this")
     private long conclusiveFromNanos;
 
-    ClaimRequests(List<ConnectedGateway> gateways, Timers timer, LocalShards shards) {
+    ClaimRequests(
+            List<ConnectedGateway> gateways,
+            Predicate<ConnectedGateway> missesBrokers,
+            Timers timer,
+            LocalShards shards) {
         this.gateways = gateways;
+        this.missesBrokers = missesBrokers;
         this.shards = shards;
         this.timer = timer;
         this.conclusiveFromNanos = timer.nanoTime();
@@ -136,14 +143,21 @@ final class ClaimRequests implements UpstreamClaims {
     }
 
     void onDisconnect(ConnectedGateway gateway) {
+        synchronized (this) {
+            conclusiveFromNanos = timer.nanoTime() + RECONNECT_NANOS;
+        }
+        failAll(gateway, "the gateway disconnected");
+    }
+
+    /** Reports the gateway's operations as unavailable, so that the leader asks again. */
+    void failAll(ConnectedGateway gateway, String reason) {
         List<Pending> lost;
         synchronized (this) {
             lost = List.copyOf(operationsOf(gateway).all.values());
             pending.remove(gateway);
-            conclusiveFromNanos = timer.nanoTime() + RECONNECT_NANOS;
         }
         lost.forEach(asked -> asked.deadline().cancel(false));
-        lost.forEach(asked -> asked.report().accept(new ClaimOutcome.Unavailable("the gateway disconnected")));
+        lost.forEach(asked -> asked.report().accept(new ClaimOutcome.Unavailable(reason)));
     }
 
     private synchronized boolean tryStart(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
@@ -210,13 +224,14 @@ final class ClaimRequests implements UpstreamClaims {
         }
     }
 
-    /** Prefers gateways that are not idle and keep up, then those with less to do. */
+    /** Prefers gateways that are not idle, reach the brokers and keep up, then those with less to do. */
     private Optional<ConnectedGateway> choose(ClaimOperation operation) {
         return gateways.stream()
                 .filter(ConnectedGateway::isReady)
                 .filter(gateway -> operation.featureLevel() == FeatureLevel.FIRST
                         || gateway.supportedFeatureLevel() >= operation.featureLevel())
                 .min(Comparator.comparing(ConnectedGateway::isIdle)
+                        .thenComparing(missesBrokers::test)
                         .thenComparing(gateway -> operationsOf(gateway).isSlow(timer.nanoTime()))
                         .thenComparing(gateway -> operationsOf(gateway).all.size())
                         .thenComparing(ConnectedGateway::gatewayId));

@@ -43,6 +43,9 @@ public interface ConnectedGateway {
     /** The gateways that have announced themselves to this node lately. Sent only to a gateway that announces its own presence. */
     void liveGateways(List<GatewayPresence> gateways);
 
+    /** What the other gateways of its pool can serve. Answers each of its own reports. */
+    void othersReach(Reach others);
+
     /**
      * The groups that a shard's leader owns. A snapshot may have several parts, and replaces the gateway's set once it is complete.
      *

@@ -5,8 +5,10 @@ import io.muster.runtime.port.ShardAnnouncements;
 import io.muster.runtime.port.TopicWatch;
 import io.muster.runtime.port.UpstreamClaims;
 import io.muster.support.Timers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -20,6 +22,16 @@ public final class ConnectedGateways implements ShardAnnouncements {
     /** The problem that a gateway reports while no broker answers it. Part of the protocol: {@code cluster status} looks for it. */
     public static final String UPSTREAM_UNREACHABLE = "upstream cannot be reached";
 
+    /** Begins the problem of a gateway that leaves its clients to others. Part of the protocol: {@code doctor} looks for it. */
+    public static final String STEPS_ASIDE = "steps aside";
+
+    /** How long it takes to notice a silent gateway. */
+    private static final Duration SILENCE_NOTICED_AFTER =
+            Duration.ofMillis(GatewayIdleDetector.LOST_TICKS * GatewayIdleDetector.TICK_MILLIS);
+
+    /** The longest that a gateway takes to notice that its clients are cut off. */
+    private static final Duration CLIENTS_MISSED_AFTER = Duration.ofSeconds(25);
+
     private static final Logger LOG = LoggerFactory.getLogger(ConnectedGateways.class);
 
     private final List<ConnectedGateway> connected = new CopyOnWriteArrayList<>();
@@ -30,6 +42,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
     private final Set<ConnectedGateway> behind = ConcurrentHashMap.newKeySet();
 
     private final RefusalTable refusals = new RefusalTable();
+    private final ReachDirectory reaches = new ReachDirectory();
     private final LocalShards shards;
     private final Timers timer;
     private final OwnedGroups owned;
@@ -42,8 +55,8 @@ public final class ConnectedGateways implements ShardAnnouncements {
         this.timer = timer;
         this.directory = new GatewayDirectory(timer::nanoTime);
         this.owned = new OwnedGroups();
-        this.claims = new ClaimRequests(connected, timer, shards);
-        this.topics = new TopicLeases(connected, shards);
+        this.claims = new ClaimRequests(connected, this::missesBrokers, timer, shards);
+        this.topics = new TopicLeases(connected, this::missesBrokers, shards);
     }
 
     /** @param whenLost called after every 5 s in which a gateway has sent nothing; must not block */
@@ -122,10 +135,15 @@ public final class ConnectedGateways implements ShardAnnouncements {
     /** Whether at least this many gateways are connected, and none of them reaches the brokers. */
     public boolean allMissUpstream(int atLeast) {
         List<ConnectedGateway> all = List.copyOf(connected);
-        return all.size() >= atLeast
-                && all.stream()
-                        .allMatch(gateway ->
-                                warnings.getOrDefault(gateway, List.of()).contains(UPSTREAM_UNREACHABLE));
+        return all.size() >= atLeast && all.stream().allMatch(this::missesAllBrokers);
+    }
+
+    private boolean missesAllBrokers(ConnectedGateway gateway) {
+        return warnings.getOrDefault(gateway, List.of()).contains(UPSTREAM_UNREACHABLE);
+    }
+
+    private boolean missesBrokers(ConnectedGateway gateway) {
+        return reaches.missesBrokers(gateway) || missesAllBrokers(gateway);
     }
 
     /** From the id of each connected gateway to its {@linkplain ConnectedGateway#version version}. */
@@ -167,6 +185,24 @@ public final class ConnectedGateways implements ShardAnnouncements {
         }
     }
 
+    void onReach(ConnectedGateway gateway, ReachReport report) {
+        Optional<ReachReport> before = reaches.put(gateway, report);
+        if (!connected.contains(gateway)) {
+            reaches.remove(gateway); // checked last, because another thread may be removing it
+            return;
+        }
+        gateway.othersReach(reaches.ofOthers(gateway, report.pool()));
+        if (report.missesBrokers() && before.filter(ReachReport::missesBrokers).isEmpty()) {
+            claims.failAll(gateway, "the gateway does not reach every broker");
+        }
+        if (report.missesBrokers()) {
+            topics.leaseAll();
+        }
+        if (report.missesClients() && before.filter(ReachReport::missesClients).isEmpty()) {
+            shards.gatewayLost(CLIENTS_MISSED_AFTER);
+        }
+    }
+
     TopicLeases topics() {
         return topics;
     }
@@ -174,6 +210,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
     void warnings(ConnectedGateway gateway, List<String> lines) {
         if (connected.contains(gateway)) {
             warnings.put(gateway, List.copyOf(lines));
+            topics.leaseAll();
         }
     }
 
@@ -192,6 +229,9 @@ public final class ConnectedGateways implements ShardAnnouncements {
         LOG.atInfo().addKeyValue("gatewayId", gateway.gatewayId()).log("a gateway disconnected");
         warnings.remove(gateway);
         behind.remove(gateway);
+        if (reaches.remove(gateway) && gateway.isIdle()) {
+            shards.gatewayLost(SILENCE_NOTICED_AFTER);
+        }
         directory.onDisconnect(gateway);
         owned.forget(gateway);
         claims.onDisconnect(gateway);

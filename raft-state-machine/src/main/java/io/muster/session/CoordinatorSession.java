@@ -112,6 +112,11 @@ public final class CoordinatorSession implements GatewayReports, AutoCloseable {
         gateways.onPresence(gateway, presence);
     }
 
+    @Override
+    public void reach(ReachReport report) {
+        gateways.onReach(gateway, report);
+    }
+
     /** The gateway keeps up again, see {@link ConnectedGateway#isReady}. */
     public void readyAgain() {
         gateways.readyAgain(gateway);

@@ -24,4 +24,7 @@ public interface GatewayReports {
 
     /** Where the gateway takes clients. The node answers with the live gateways. */
     void presence(GatewayPresence presence);
+
+    /** What the gateway can serve. The node answers with what the others can. */
+    void reach(ReachReport report);
 }

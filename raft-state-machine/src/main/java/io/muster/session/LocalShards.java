@@ -5,6 +5,7 @@ import io.muster.core.message.Response;
 import io.muster.core.value.ClaimMarks;
 import io.muster.runtime.port.TopicReport;
 import io.muster.runtime.query.GroupSummary;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -36,4 +37,7 @@ public interface LocalShards {
 
     /** A gateway saw topics being created. */
     void topicsCreated();
+
+    /** Members may be waiting at a gateway that they lost up to so long ago, and that could not close their connections. */
+    void gatewayLost(Duration ago);
 }

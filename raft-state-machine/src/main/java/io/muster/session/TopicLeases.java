@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks which gateway watches each shard's topics. Only reports under the current lease count. */
 final class TopicLeases {
     private final List<ConnectedGateway> gateways;
+    private final Predicate<ConnectedGateway> missesBrokers;
     private final LocalShards shards;
 
     @GuardedBy("this")
@@ -25,8 +27,9 @@ final class TopicLeases {
     @GuardedBy("this")
     private long lastLease;
 
-    TopicLeases(List<ConnectedGateway> gateways, LocalShards shards) {
+    TopicLeases(List<ConnectedGateway> gateways, Predicate<ConnectedGateway> missesBrokers, LocalShards shards) {
         this.gateways = gateways;
+        this.missesBrokers = missesBrokers;
         this.shards = shards;
     }
 
@@ -49,12 +52,7 @@ final class TopicLeases {
         lease.dropped.addAll(lease.sentNames.notIn(lease.names));
         lease.version++;
         lease.sent = false;
-        ConnectedGateway holder = lease.holder;
-        if (holder != null
-                && holder.isIdle()
-                && gateways.stream().anyMatch(other -> other.isReady() && !other.isIdle())) {
-            revoke(shard, lease);
-        }
+
         send(shard, lease);
     }
 
@@ -73,7 +71,7 @@ final class TopicLeases {
         }
     }
 
-    /** Assigns the leases that have no holder. */
+    /** Assigns the leases that have no holder, or one that cannot watch. */
     synchronized void leaseAll() {
         leases.forEach(this::send);
     }
@@ -120,14 +118,25 @@ final class TopicLeases {
         shards.topicsReported(shard, report);
     }
 
+    private boolean canWatch(ConnectedGateway gateway) {
+        return !gateway.isIdle() && !missesBrokers.test(gateway);
+    }
+
     private synchronized void send(int shard, Lease lease) {
+        if (lease.holder != null
+                && !canWatch(lease.holder)
+                && gateways.stream().anyMatch(other -> other.isReady() && canWatch(other))) {
+            revoke(shard, lease);
+        }
         if (lease.holder == null) {
             lease.holder = gateways.stream()
                     .min(Comparator.comparing((ConnectedGateway gateway) -> !gateway.isReady())
                             .thenComparing(ConnectedGateway::isIdle)
+                            .thenComparing(missesBrokers::test)
                             .thenComparing(ConnectedGateway::gatewayId))
                     .orElse(null);
             lease.number = ++lastLease;
+            lease.sent = false;
             lease.sentNames = NameSet.EMPTY;
         }
         if (lease.holder == null || lease.sent || !lease.holder.isReady()) {

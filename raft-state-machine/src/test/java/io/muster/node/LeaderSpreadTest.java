@@ -22,6 +22,7 @@ import io.muster.raft.config.RaftMember;
 import io.muster.session.ConnectedGateway;
 import io.muster.session.CoordinatorSession;
 import io.muster.session.GatewayPresence;
+import io.muster.session.Reach;
 import io.muster.session.ShardLeadership;
 import io.muster.support.MusterVersion;
 import io.muster.testing.TestPorts;
@@ -297,6 +298,9 @@ final class LeaderSpreadTest {
 
         @Override
         public void refreshTopics(TopicRefresh look) {}
+
+        @Override
+        public void othersReach(Reach others) {}
 
         @Override
         public void liveGateways(List<GatewayPresence> gateways) {}

@@ -24,7 +24,7 @@ class ClaimRequestsTest {
     private final Scheduler timer = new Scheduler("timer");
     private final List<ConnectedGateway> streams = new CopyOnWriteArrayList<>();
     private final FailingMarks shard = new FailingMarks();
-    private final ClaimRequests claims = new ClaimRequests(streams, timer, shard);
+    private final ClaimRequests claims = new ClaimRequests(streams, any -> false, timer, shard);
     private final List<ClaimOutcome> reported = new ArrayList<>();
 
     @AfterEach

@@ -8,6 +8,7 @@ import io.muster.rpc.RecordedFrames;
 import io.muster.rpc.proto.Wire;
 import io.muster.support.Timers;
 import io.muster.wire.PresenceCodec;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -39,7 +40,13 @@ class GatewayIdleDetectorTest {
             return new CompletableFuture<>();
         }
     };
-    private final OneShard shard = new OneShard();
+    private final List<Duration> losses = new ArrayList<>();
+    private final OneShard shard = new OneShard() {
+        @Override
+        public void gatewayLost(Duration ago) {
+            losses.add(ago);
+        }
+    };
     private final ConnectedGateways gateways = new ConnectedGateways(shard, timer);
     private final RecordedFrames stopped = new RecordedFrames();
     private final RecordedFrames live = new RecordedFrames();
@@ -109,6 +116,41 @@ class GatewayIdleDetectorTest {
 
         // Then
         assertThat(gateways.versions()).containsOnlyKeys("b", "older", "unread");
+    }
+
+    @Test
+    void gateway_thatMissesABroker_losesItsWork() {
+        // Given
+        ConnectedGateway cut = stopped.gateway(gateways, shard, OneShard.hello("a"), report(false));
+        gateways.topicWatch(0).watch(Set.of("t"));
+        gateways.upstreamClaims().start("g", JOIN, reported::add);
+
+        // When
+        RecordedFrames.receive(cut, report(true));
+        gateways.upstreamClaims().start("g", JOIN, reported::add);
+
+        // Then
+        assertThat(reported).singleElement().isInstanceOf(ClaimOutcome.Unavailable.class);
+        assertThat(live.frames).filteredOn(Wire.NodeFrame::hasClaimRequest).hasSize(1);
+        assertThat(watched(live)).containsExactly("t");
+    }
+
+    @Test
+    void sessions_areExtendedForASilentGateway_butNotForASidecarOrOneThatClosesItsStream() {
+        new RecordedFrames().gateway(gateways, shard, OneShard.hello("sidecar"), PING);
+        gateways.remove(new RecordedFrames().gateway(gateways, shard, OneShard.hello("killed"), PING, report(false)));
+        pass(GatewayIdleDetector.LOST_TICKS);
+        assertThat(losses).isEmpty();
+
+        stopped.gateway(gateways, shard, OneShard.hello("a"), PING, report(false));
+        pass(GatewayIdleDetector.LOST_TICKS);
+        assertThat(losses).containsExactly(Duration.ofSeconds(5));
+    }
+
+    private static Wire.GatewayFrame report(boolean missesBrokers) {
+        return PING.toBuilder()
+                .setReach(Wire.ReachReport.newBuilder().setMissesBrokers(missesBrokers))
+                .build();
     }
 
     private void pass(int ticks) {

@@ -9,6 +9,7 @@ import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.Wire;
 import io.muster.runtime.port.TopicReport;
 import io.muster.runtime.query.GroupSummary;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -63,6 +64,9 @@ public class OneShard implements LocalShards {
 
     @Override
     public void topicsReported(int shard, TopicReport report) {}
+
+    @Override
+    public void gatewayLost(Duration ago) {}
 
     @Override
     public void topicsCreated() {}

@@ -10,6 +10,7 @@ import io.muster.rpc.proto.Wire;
 import io.muster.runtime.port.TopicReport;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.support.Scheduler;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +22,7 @@ class TopicLeasesTest {
     private final Scheduler timer = new Scheduler("timer");
     private final NoShards shards = new NoShards();
     private final ConnectedGateway holder = gateway.gateway(new ConnectedGateways(shards, timer), shards);
-    private final TopicLeases leases = new TopicLeases(List.of(holder), shards);
+    private final TopicLeases leases = new TopicLeases(List.of(holder), any -> false, shards);
 
     @AfterEach
     void stop() {
@@ -106,6 +107,9 @@ class TopicLeasesTest {
         public CompletableFuture<Response> raiseFeatureLevel(int shard, int level) {
             throw new UnsupportedOperationException();
         }
+
+        @Override
+        public void gatewayLost(Duration ago) {}
 
         @Override
         public void topicsCreated() {}

@@ -5,6 +5,7 @@ import io.muster.gateway.config.GatewayLocation;
 import io.muster.gateway.coordinator.AdvertisedGateway;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.VirtualBrokers;
+import io.muster.gateway.serving.Shortfall;
 import io.muster.session.AddressScheme;
 import io.muster.session.BootstrapServers;
 import io.muster.session.GatewayPresence;
@@ -29,6 +30,10 @@ final class Advertisement implements AdvertisedGateway {
     private final Coordinator coordinator;
     private volatile boolean withdrawn;
     private volatile List<GatewayPresence> live = List.of();
+    private volatile Shortfall shortfall = Shortfall.NONE;
+
+    /** The other gateways of the last list that had one that served. A gateway that is cut off from all nodes sends its clients there. */
+    private volatile List<GatewayPresence> lastOthers = List.of();
 
     Advertisement(GatewayConfig config, GatewayPorts ports, VirtualBrokers brokers, Coordinator coordinator) {
         this.config = config;
@@ -49,9 +54,21 @@ final class Advertisement implements AdvertisedGateway {
         announce();
     }
 
+    /** Makes all gateways advertise others for what this one cannot serve. */
+    void onShortfall(Shortfall next) {
+        shortfall = next;
+        announce();
+        spread();
+    }
+
+    /** Whether this gateway's responses can lead clients to another. */
+    boolean knowsOthers() {
+        return !lastOthers.isEmpty();
+    }
+
     @Override
     public GatewayPresence presence(boolean cutOff) {
-        return offer(withdrawn ? Set.of() : brokers.ids(), cutOff);
+        return offer(withdrawn ? Set.of() : shortfall.keptOf(brokers.ids()), cutOff || shortfall.isCutOff());
     }
 
     /** The open ports, by broker id. */
@@ -85,12 +102,30 @@ final class Advertisement implements AdvertisedGateway {
 
     @Override
     public void liveGateways(List<GatewayPresence> gateways) {
-        brokers.advertiseAt(BrokerSpread.over(gateways));
-        brokers.lostGateways().onLive(gateways, System.nanoTime());
         live = gateways;
+        spread();
         LOG.atInfo()
                 .addKeyValue("bootstrap.servers", bootstrapServers())
                 .addKeyValue("gateways", gateways)
                 .log("the live gateways changed");
+    }
+
+    private synchronized void spread() {
+        if (config.advertise() != GatewayConfig.Advertise.ALL) {
+            return;
+        }
+        List<GatewayPresence> listed = live;
+        String own = presence(false).address();
+        List<GatewayPresence> others = listed.stream()
+                .filter(gateway -> !gateway.address().equals(own)
+                        && !gateway.cutOff()
+                        && !gateway.brokerIds().isEmpty())
+                .toList();
+        if (!others.isEmpty()) {
+            lastOthers = others;
+        }
+        List<GatewayPresence> gateways = shortfall.leaders() && others.isEmpty() ? lastOthers : listed;
+        brokers.advertiseAt(BrokerSpread.over(gateways));
+        brokers.lostGateways().onLive(gateways, System.nanoTime());
     }
 }

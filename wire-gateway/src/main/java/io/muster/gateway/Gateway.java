@@ -36,6 +36,7 @@ import io.muster.gateway.kafka.permissions.PermissionMemory;
 import io.muster.gateway.kafka.permissions.PermissionRefresh;
 import io.muster.gateway.metrics.Meters;
 import io.muster.gateway.proxy.BrokerHealthProbe;
+import io.muster.gateway.serving.Shortfall;
 import io.muster.gateway.tls.ClientTls;
 import io.muster.gateway.tls.ScramLogin;
 import io.muster.gateway.tls.UpstreamTls;
@@ -80,6 +81,7 @@ public final class Gateway implements AutoCloseable {
     private final BrokerWatch watch;
     private final GatewayWarnings warnings;
     private final Advertisement advertisement;
+    private final Serving serving;
     private final BrokerClient client;
     private final TopicListReader topics;
     private final HostNames names = new HostNames();
@@ -132,10 +134,16 @@ public final class Gateway implements AutoCloseable {
         this.bootstrap = new BootstrapBrokerSelector(brokers, health::probe);
         this.sharedPort = new SharedPort(config.location().addresses(), brokers, bootstrap);
         this.quota = new ConnectionQuota(config.limits().connections());
+        this.advertisement = new Advertisement(config, ports, brokers, coordinator);
+        this.serving = new Serving(config, client, advertisement, warnings, unfinished);
         this.services = new GatewayServices(
                 ApiRegistry.all(
                         coordinator,
-                        new LiveBrokers(brokers, health::isSilent),
+                        // A broker that only this gateway misses is alive, and advertised at another.
+                        new LiveBrokers(
+                                brokers,
+                                id -> health.isSilent(id)
+                                        && !shortfall().brokerIds().contains(id)),
                         versions,
                         topics,
                         new EndOffsetReader(client),
@@ -154,11 +162,12 @@ public final class Gateway implements AutoCloseable {
                 new GatewayServices.Offsets(coordinator, new TopicNames()),
                 PermissionRefresh.every(config.permissionRefresh()),
                 new LongAdder());
-        this.advertisement = new Advertisement(config, ports, brokers, coordinator);
+
         this.watch = new BrokerWatch(client, brokers, versions, warnings);
         this.meters = meters.map(
                 target -> new GatewayMeters(target, services.timeouts().request()));
         meters.ifPresent(this::publishGauges);
+        serving.start(coordinator);
     }
 
     /** Starts; completes when the ports of the first brokers are open, exceptionally if none or a required one cannot be. */
@@ -179,6 +188,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     private void publishGauges(Meters target) {
+        serving.publishGauges(target);
         target.flag(
                 "muster.gateway.upstream.reachable",
                 "Whether a broker answered the last check",
@@ -200,6 +210,11 @@ public final class Gateway implements AutoCloseable {
     /** Whether a broker answered the gateway's last check of the cluster. */
     public boolean isUpstreamReachable() {
         return warnings.isUpstreamReachable();
+    }
+
+    /** What this gateway leaves to the others now. */
+    public Shortfall shortfall() {
+        return serving.shortfall();
     }
 
     /** The open ports, by broker id. */
@@ -264,6 +279,7 @@ public final class Gateway implements AutoCloseable {
 
     /** Has all gateways send new clients elsewhere. Returns at once, and goes on serving. */
     public void withdraw() {
+        serving.withdraw();
         advertisement.withdraw();
     }
 
@@ -328,6 +344,7 @@ public final class Gateway implements AutoCloseable {
         ClientConnection connection = ClientConnection.serve(channel, brokerId, login, services, freshness);
         unfinished.add(connection);
         var unused = connection.finished().thenRun(() -> unfinished.remove(connection));
+        serving.onConnection(channel, connection);
     }
 
     private final class BrokerListeners implements VirtualBrokers.Listeners {

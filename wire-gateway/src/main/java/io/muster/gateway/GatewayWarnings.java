@@ -3,6 +3,7 @@ package io.muster.gateway;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.gateway.broker.metadata.BrokerWatch;
 import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.serving.Shortfall;
 import io.muster.session.ConnectedGateways;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,9 @@ final class GatewayWarnings implements BrokerWatch.Listener {
 
     @GuardedBy("this")
     private List<String> unreachable = List.of();
+
+    @GuardedBy("this")
+    private Shortfall shortfall = Shortfall.NONE;
 
     private volatile boolean upstreamReachable;
 
@@ -58,6 +62,11 @@ final class GatewayWarnings implements BrokerWatch.Listener {
         }
     }
 
+    synchronized void onShortfall(Shortfall next) {
+        shortfall = next;
+        reportAll();
+    }
+
     boolean isUpstreamReachable() {
         return upstreamReachable;
     }
@@ -66,6 +75,7 @@ final class GatewayWarnings implements BrokerWatch.Listener {
     private void reportAll() {
         List<String> lines = new ArrayList<>(leftOut);
         lines.addAll(unreachable);
+        shortfall.reasons().forEach(reason -> lines.add(ConnectedGateways.STEPS_ASIDE + ": " + reason));
         if (!upstreamReachable) {
             lines.add(ConnectedGateways.UPSTREAM_UNREACHABLE);
         }

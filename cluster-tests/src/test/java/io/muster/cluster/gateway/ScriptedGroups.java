@@ -12,6 +12,7 @@ import io.muster.core.value.ShardTime;
 import io.muster.core.value.Topology.InternalTopic;
 import io.muster.gateway.coordinator.AdvertisedGateway;
 import io.muster.gateway.coordinator.ClientRefusal;
+import io.muster.gateway.coordinator.ComparedGateway;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.coordinator.ObservedGroups;
 import io.muster.runtime.query.GroupSummary;
@@ -94,6 +95,9 @@ final class ScriptedGroups implements Coordinator {
 
     @Override
     public void advertise(AdvertisedGateway gateway) {}
+
+    @Override
+    public void compare(ComparedGateway gateway) {}
 
     /** Asks for an internal topic with the member's name. */
     private static Response askingForATopic(String memberId) {

@@ -14,6 +14,7 @@ import io.muster.session.LocalShards;
 import io.muster.session.NodeIdentity;
 import io.muster.session.ShardLeadership;
 import io.muster.support.Timers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -123,6 +124,9 @@ final class ShardSessions implements LocalShards, Executor {
     public void topicsReported(int shard, TopicReport report) {
         process.shard().topicsReported(report);
     }
+
+    @Override
+    public void gatewayLost(Duration ago) {}
 
     @Override
     public void topicsCreated() {

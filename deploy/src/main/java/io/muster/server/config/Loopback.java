@@ -1,19 +1,18 @@
 package io.muster.server.config;
 
+import io.muster.gateway.config.GatewayLocation;
 import io.muster.server.config.MusterConfig.ConfiguredNode;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Checks whether the nodes can be reached from other machines; then they need credentials. Nothing is looked up. */
 final class Loopback {
-    private static final Pattern ADDRESS = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[?::1]?");
 
     private Loopback() {}
 
     static boolean is(String host) {
-        return ADDRESS.matcher(host).matches();
+        return GatewayLocation.isLoopback(host);
     }
 
     /** The first host that is not a loopback address. */

@@ -14,13 +14,14 @@ import java.util.function.Predicate;
  * no heartbeat could arrive. Confined to the shard's thread.
  */
 public final class GroupTimers {
-    private final TimerQueue timers = new TimerQueue();
+    private final TimerQueue timers;
     private final Clock clock;
     private final ThreadOwner owner = new ThreadOwner();
     private final PauseDetector pauseDetector;
 
     /** @param wakeUp makes the shard check its timers; called on any thread */
-    public GroupTimers(Clock clock, TimerService service, Runnable wakeUp) {
+    public GroupTimers(Clock clock, TimerService service, GatewayLosses losses, Runnable wakeUp) {
+        this.timers = new TimerQueue(losses);
         this.clock = clock;
         this.pauseDetector = new PauseDetector(clock, service, wakeUp);
     }

@@ -38,6 +38,9 @@ public final class TimerQueue {
         private long dueMillis;
         private boolean cancelled;
 
+        /** Equals {@link #dueMillis} while that includes an extension for a lost gateway. */
+        private long extendedToMillis = Long.MIN_VALUE;
+
         /** For a session: the member's last accepted heartbeat. A new leader arms sessions without one. */
         private long lastHeartbeatMillis = LeaderMemory.NEVER;
         /** Its sort key in the queue; at or before {@link #dueMillis}. */
@@ -99,9 +102,14 @@ public final class TimerQueue {
     /** Due timers of busy groups, by group id. They stay out of the queue, which every heartbeat looks at. */
     private final Map<String, List<Armed>> held = new HashMap<>();
 
+    private final GatewayLosses losses;
     private long lastOrder;
     private long sliceEndsMillis = Long.MIN_VALUE;
     private int inSlice;
+
+    TimerQueue(GatewayLosses losses) {
+        this.losses = losses;
+    }
 
     /** Arms a timer, or arms it again. */
     void arm(TimerId id, long nowMillis, long delayMillis, int epoch) {
@@ -185,6 +193,9 @@ public final class TimerQueue {
         if (timer.cancelled) {
             return;
         }
+        if (timer.isSession() && timer.firstStopMillis() <= nowMillis) {
+            extendOnce(timer);
+        }
         if (timer.firstStopMillis() > nowMillis) {
             enqueue(timer, nowMillis);
         } else if (busy.test(timer.id.groupId())) {
@@ -196,6 +207,14 @@ public final class TimerQueue {
         } else {
             cancel(timer.id);
             due.add(new Due(timer.id, timer.epoch, 0));
+        }
+    }
+
+    private void extendOnce(Armed session) {
+        long extensionMillis = losses.extensionMillis(session.dueMillis - session.delayMillis, session.delayMillis);
+        if (extensionMillis > 0 && session.extendedToMillis != session.dueMillis) {
+            session.dueMillis += extensionMillis;
+            session.extendedToMillis = session.dueMillis;
         }
     }
 

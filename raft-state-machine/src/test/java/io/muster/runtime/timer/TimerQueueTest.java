@@ -16,7 +16,7 @@ final class TimerQueueTest {
     private static final int SESSIONS = 200;
     private static final long END_MILLIS = 3;
 
-    private final TimerQueue timers = new TimerQueue();
+    private final TimerQueue timers = new TimerQueue(new GatewayLosses());
 
     @BeforeEach
     void takeTheFirstSlice() {

@@ -38,6 +38,8 @@ public enum CloseReason {
     /** Its requests waited while the gateway stood still, so the client may have repeated them elsewhere. */
     GATEWAY_PAUSED(Level.WARN),
     GATEWAY_STOPPING(Level.INFO),
+    /** The gateway does not reach a leader or the broker, and another gateway does. */
+    STEPPED_ASIDE(Level.INFO),
     /** A defect of the gateway. */
     INTERNAL_ERROR(Level.ERROR);
 

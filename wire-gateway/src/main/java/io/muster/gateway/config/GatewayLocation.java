@@ -3,6 +3,7 @@ package io.muster.gateway.config;
 import io.muster.session.AddressScheme;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Where clients find a gateway (ADR 11).
@@ -21,6 +22,8 @@ public record GatewayLocation(
         String rack,
         Optional<Path> portsFile) {
     public static final int HIGHEST_PORT = 65_535;
+
+    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[?::1]?");
 
     /**
      * A port just below the base port would often be a broker's port of another gateway on the machine, and so would one at a round
@@ -78,5 +81,10 @@ public record GatewayLocation(
 
     public boolean isBootstrap(int port) {
         return bootstrap.filter(own -> own.port() == port).isPresent();
+    }
+
+    /** Whether only its own machine reaches this host. Nothing is looked up. */
+    public static boolean isLoopback(String host) {
+        return LOOPBACK.matcher(host).matches();
     }
 }

@@ -55,6 +55,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /** Replies to requests that arrived together are sent together, this many at a time. */
     private static final int FLUSH_AFTER = 64;
 
+    /** How long a connection that is sent to another gateway waits for its last responses. */
+    private static final Duration STUCK_AFTER = Duration.ofMillis(200);
+
     private static final RequestOrder.Begun NOTHING =
             new RequestOrder.Begun(false, CompletableFuture.completedFuture(null));
 
@@ -426,6 +429,20 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             draining = true;
             gate.setPaused(ReadGate.PauseReason.DRAINING, true);
             closeIfAnswered();
+        });
+    }
+
+    /**
+     * Drains the connection after the delay. If a request is stuck then, both sockets are reset, so that it is not delivered when
+     * the network heals. Any thread.
+     */
+    public void sendAwayAfter(Duration delay) {
+        CloseReason.STEPPED_ASIDE.note(channel, null);
+        drainAfter(delay);
+        var unused = thread.schedule(delay.plus(STUCK_AFTER), () -> {
+            if (channel.isOpen() || !finished.isDone()) {
+                freshness.reset();
+            }
         });
     }
 

@@ -190,7 +190,8 @@ public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
         reset();
     }
 
-    private void reset() {
+    /** Drops the connection's requests, and resets both of its sockets. */
+    void reset() {
         if (reset) {
             return;
         }

@@ -23,6 +23,7 @@ import io.muster.session.ConnectedGateway.TopicRefresh;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.GatewayPresence;
 import io.muster.session.LocalCoordinator;
+import io.muster.session.Reach;
 import io.muster.session.ShardLeadership;
 import io.muster.support.MusterVersion;
 import io.muster.support.Timers;
@@ -51,6 +52,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     private final ObservedGroups observed;
     private final Map<Integer, ShardTime> times = new ConcurrentHashMap<>();
     private final PresenceExchange presences;
+    private final ReachExchange reaches;
     private final AtomicLong lastNumber = new AtomicLong();
     private final NodeTransport transport;
     private final Timers timer;
@@ -78,11 +80,17 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         this.claims = claims;
         this.topics = new LeasedTopics(topics);
         this.observed = new ObservedGroups(timer::nanoTime);
-        this.presences = new PresenceExchange(routing::hasAllLeaders, timer::nanoTime);
+        this.reaches = new ReachExchange(config.gatewayId());
+        this.presences = new PresenceExchange(this::hasAllLeaders, timer::nanoTime);
         this.refusals = new RefusalReports(config.gatewayId(), (step, delayMillis) -> timer.after(delayMillis, step));
         transport.connect(NodeEventListener::new);
         timer.every(TICK_MILLIS, () -> routing.expire(timer.nanoTime()));
-        timer.every(GatewayPresence.INTERVAL.toMillis(), presences::announce);
+        timer.every(GatewayPresence.INTERVAL.toMillis(), this::report);
+    }
+
+    private void report() {
+        reaches.tick(transport.sessions().size(), this::hasAllLeaders);
+        presences.announce();
     }
 
     @Override
@@ -159,9 +167,9 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         return routing.hasLeader(groupId);
     }
 
-    /** Whether this gateway has a session with the leader of every shard. No network. */
+    /** Whether the leader of every shard answers this gateway. No network. */
     public boolean hasAllLeaders() {
-        return routing.hasAllLeaders();
+        return routing.hasAllLeaders(reaches::answers);
     }
 
     @Override
@@ -220,6 +228,11 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     }
 
     @Override
+    public void compare(ComparedGateway gateway) {
+        reaches.compare(gateway);
+    }
+
+    @Override
     public void close() {
         routing.close();
         transport.close();
@@ -237,11 +250,13 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
             return;
         }
         long startedNanos = timer.nanoTime();
+        int brokerLosses = reaches.brokerLosses();
         long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(task.timeoutMillis());
         // A later leader knows nothing of this operation: a deferred join would leave a claim without an owner.
         claims.start(
                 new ClaimExecutor.Task(task.groupId(), task.operation(), task.marks()),
                 () -> session.hasEnded()
+                        || reaches.brokerLosses() != brokerLosses
                         || timer.nanoTime() - startedNanos > timeoutNanos
                         || routing.leaderTerm(routing.shardOf(task.groupId())) > task.term(),
                 outcome -> session.reports().claimReported(task.operationId(), outcome));
@@ -288,10 +303,12 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     private final class NodeEventListener implements NodeSession.Listener {
         private final NodeSession session;
         private final Executor eventThread;
+        private final ReachExchange.NodeAnswer reach;
 
         NodeEventListener(NodeSession session, Executor eventThread) {
             this.session = session;
             this.eventThread = eventThread;
+            this.reach = new ReachExchange.NodeAnswer(session);
         }
 
         @Override
@@ -325,12 +342,14 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
             routing.onOpened(session, maxInFlight);
             session.reports().setWarnings(warnings);
             presences.onOpened(session);
+            reaches.onOpened(reach);
             refusals.onOpened(session, System.currentTimeMillis());
         }
 
         /** Redirects are deferred too: one that arrives while its request is being sent would cause endless resends. */
         @Override
         public void onAnswer(long number, CoordinatorAnswer answer) {
+            reach.onReceived();
             if (answer.isCheapToDeliver()) {
                 routing.onAnswer(session, number, answer);
             } else {
@@ -378,6 +397,11 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         }
 
         @Override
+        public void othersReach(Reach others) {
+            reach.set(others);
+        }
+
+        @Override
         public void onNodes(NodeDirectory directory) {
             eventThread.execute(() -> transport.nodes().offer(directory));
         }
@@ -394,6 +418,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
                 owned.onClosed(session);
                 topics.onClosed(session);
                 presences.onClosed(session);
+                reaches.onClosed(reach);
             });
         }
     }

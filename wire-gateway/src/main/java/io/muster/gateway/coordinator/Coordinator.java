@@ -64,6 +64,9 @@ public interface Coordinator {
     /** Announces this gateway to the others, now and periodically, and passes it their presences. Call it again to announce a change at once. */
     void advertise(AdvertisedGateway gateway);
 
+    /** Lets this gateway compare what it can serve with the others, periodically. */
+    void compare(ComparedGateway gateway);
+
     /**
      * An answer to {@link #listGroups}.
      *

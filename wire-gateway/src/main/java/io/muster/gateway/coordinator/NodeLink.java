@@ -132,6 +132,9 @@ final class NodeLink implements NodeStream.Lifecycle, AutoCloseable {
             }
         }
         logEnd(status);
+        if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+            channel.enterIdle(); // the next stream resolves the name again, and gets a new connection
+        }
         timer.after(REOPEN_MILLIS, this::open);
     }
 

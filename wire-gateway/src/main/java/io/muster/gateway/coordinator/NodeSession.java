@@ -24,6 +24,9 @@ interface NodeSession {
     /** Shows the node that this process runs. A gateway that announces its presence need not. */
     void ping();
 
+    /** The node has not answered for seconds. A session with another process ends, so that a new one can be opened. */
+    default void onSilent() {}
+
     /** Gives each session its listener. */
     interface Events {
         /** @param eventThread runs, in order, what may be slow */

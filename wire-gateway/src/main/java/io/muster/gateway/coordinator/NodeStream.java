@@ -13,11 +13,13 @@ import io.muster.runtime.port.TopicReport;
 import io.muster.security.RefusedPeerLog;
 import io.muster.session.GatewayPresence;
 import io.muster.session.GatewayReports;
+import io.muster.session.ReachReport;
 import io.muster.session.RefusalTally;
 import io.muster.wire.ClaimCodec;
 import io.muster.wire.InvalidFrameException;
 import io.muster.wire.NodeFrames;
 import io.muster.wire.PresenceCodec;
+import io.muster.wire.ReachCodec;
 import io.muster.wire.RefusalCodec;
 import java.util.List;
 import java.util.Set;
@@ -191,6 +193,18 @@ final class NodeStream
                 .setPulse(true));
     }
 
+    @Override
+    public void reach(ReachReport report) {
+        send(Wire.GatewayFrame.newBuilder()
+                .setRequests(Wire.Requests.getDefaultInstance())
+                .setReach(ReachCodec.encode(report)));
+    }
+
+    @Override
+    public void onSilent() {
+        refuse(Status.DEADLINE_EXCEEDED.withDescription("the node has sent nothing for too long"));
+    }
+
     /** Sends the stream's first frame. */
     void hello(Wire.Hello hello) {
         send(Wire.GatewayFrame.newBuilder().setHello(hello));
@@ -242,6 +256,7 @@ final class NodeStream
             case TOPIC_LOOK -> listener.refreshTopics(NodeFrames.decode(frame.getTopicLook()));
             case NODES -> listener.onNodes(NodeFrames.decode(frame.getNodes()));
             case LIVE_GATEWAYS -> listener.liveGateways(PresenceCodec.decode(frame.getLiveGateways()));
+            case OTHERS_REACH -> listener.othersReach(ReachCodec.decode(frame.getOthersReach()));
             case FRAME_NOT_SET -> unknown.add(nodeId, "unknown kind of frame");
         }
     }
@@ -278,7 +293,7 @@ final class NodeStream
         end(Status.OK);
     }
 
-    /** Ends the stream from this side, before anything of it counted. */
+    /** Ends the stream from this side. */
     void refuse(Status reason) {
         end(reason);
         ClientCallStreamObserver<Wire.GatewayFrame> call = out;

@@ -5,6 +5,7 @@ import io.muster.session.ShardLeadership;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,11 @@ final class ShardQueue {
 
     boolean hasLeader() {
         return route != null;
+    }
+
+    boolean hasLeaderThat(Predicate<NodeSession> answers) {
+        LeaderRoute known = route;
+        return known != null && answers.test(known.leader().session());
     }
 
     /** 0 if there is no leader. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -48,8 +49,8 @@ final class ShardRouting {
         return queues.get(shardOf(groupId)).hasLeader();
     }
 
-    boolean hasAllLeaders() {
-        return queues.stream().allMatch(ShardQueue::hasLeader);
+    boolean hasAllLeaders(Predicate<NodeSession> answers) {
+        return queues.stream().allMatch(queue -> queue.hasLeaderThat(answers));
     }
 
     /** The term of this shard's leader, 0 if none is known. */

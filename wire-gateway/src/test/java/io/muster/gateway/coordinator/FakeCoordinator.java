@@ -46,4 +46,7 @@ public abstract class FakeCoordinator implements Coordinator {
 
     @Override
     public void advertise(AdvertisedGateway gateway) {}
+
+    @Override
+    public void compare(ComparedGateway gateway) {}
 }

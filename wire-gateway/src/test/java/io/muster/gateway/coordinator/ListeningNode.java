@@ -4,6 +4,7 @@ import io.muster.core.message.ClaimOutcome;
 import io.muster.runtime.port.TopicReport;
 import io.muster.session.GatewayPresence;
 import io.muster.session.GatewayReports;
+import io.muster.session.ReachReport;
 import io.muster.session.RefusalTally;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,19 @@ final class ListeningNode implements NodeSession, GatewayReports {
     final List<GatewayPresence> presences = new ArrayList<>();
     final List<List<RefusalTally>> refusals = new ArrayList<>();
 
+    final List<ReachReport> reaches = new ArrayList<>();
     int pings;
+    boolean givenUp;
+
+    @Override
+    public void reach(ReachReport report) {
+        reaches.add(report);
+    }
+
+    @Override
+    public void onSilent() {
+        givenUp = true;
+    }
 
     @Override
     public void ping() {

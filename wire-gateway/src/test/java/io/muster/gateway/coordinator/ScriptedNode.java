@@ -17,6 +17,7 @@ import io.muster.session.ShardLeadership;
 import io.muster.support.Scheduler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -107,6 +108,9 @@ final class ScriptedNode implements LocalShards {
     public CompletableFuture<Response> raiseFeatureLevel(int shard, int level) {
         return CompletableFuture.completedFuture(new Response.Done());
     }
+
+    @Override
+    public void gatewayLost(Duration ago) {}
 
     @Override
     public void topicsCreated() {

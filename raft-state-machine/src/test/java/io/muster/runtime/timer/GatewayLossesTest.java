@@ -1,0 +1,38 @@
+package io.muster.runtime.timer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Sessions of 45 s, and a gateway that was lost at 100 s. */
+final class GatewayLossesTest {
+    private final GatewayLosses losses = new GatewayLosses();
+    private final TimerQueue timers = new TimerQueue(losses);
+
+    @ParameterizedTest
+    @CsvSource({"80, 125", "96, 231", "103, 238", "115, 160"})
+    void session_isExtended_onlyIfItsLastHeartbeatWasNearTheLoss(int heartbeatSecond, int endSecond) {
+        losses.add(100_000, 105_000);
+
+        assertThat(endOfSessionFrom(heartbeatSecond)).isEqualTo(endSecond);
+    }
+
+    @Test
+    void session_isExtendedOnce_howeverManyGatewaysAreLost() {
+        IntStream.range(10, 40).forEach(i -> losses.add(i * 10_000L, i * 10_000L + 5_000));
+
+        assertThat(endOfSessionFrom(100)).isEqualTo(235);
+    }
+
+    private int endOfSessionFrom(int second) {
+        timers.arm(TimerId.session("g", "m"), second * 1_000L, 45_000, 1);
+        return IntStream.range(second, 1_000)
+                .filter(now ->
+                        timers.takeDue(now * 1_000L, groupId -> false).stream().anyMatch(due -> due.leftMillis() == 0))
+                .findFirst()
+                .orElseThrow();
+    }
+}

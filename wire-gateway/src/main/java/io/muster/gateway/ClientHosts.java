@@ -1,0 +1,126 @@
+package io.muster.gateway;
+
+import io.muster.gateway.channel.CloseReason;
+import io.muster.gateway.serving.ServingCheck;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.epoll.EpollTcpInfo;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Asks the kernel which hosts of clients still acknowledge packets. A client that is idle or stopped still does, so silence means a dead
+ * host or a broken link. Needs epoll; without it no host is ever silent. Thread-safe, but only one thread may ask.
+ */
+final class ClientHosts implements ServingCheck.Clients {
+    /** Above the default heartbeat interval, so that members' connections need no keep-alive packets. */
+    private static final int KEEP_ALIVE_IDLE_SECONDS = 6;
+
+    private static final int KEEP_ALIVE_INTERVAL_SECONDS = 3;
+
+    /** The most that Linux allows. An open connection shows when the link is back. */
+    private static final int KEEP_ALIVE_PROBES = 127;
+
+    private static final long CONNECTED_MILLIS = 7_000;
+    private static final long SILENT_MILLIS = 10_000;
+
+    /** Bounds a report. One live host among the silent ones is proof enough. */
+    private static final int MAX_SILENT = 64;
+
+    /** A search costs a system call per host. */
+    private static final int TICKS_PER_SEARCH = 4;
+
+    /** A silent host is forgotten after 20 s without a connection at any gateway. */
+    private static final int REMEMBERED_TICKS = 40;
+
+    private final Map<String, Set<EpollSocketChannel>> byHost = new ConcurrentHashMap<>();
+
+    /** The silent hosts, each with the last tick at which it had a connection here or elsewhere. */
+    private final Map<String, Long> silent = new ConcurrentHashMap<>();
+
+    private long tick;
+
+    /** Watches a client's connection until it closes. */
+    void watch(Channel client) {
+        if (!(client instanceof EpollSocketChannel socket)
+                || socket.remoteAddress() == null
+                || socket.remoteAddress().getAddress().isLoopbackAddress()) {
+            return;
+        }
+        socket.config()
+                .setKeepAlive(true)
+                .setTcpKeepIdle(KEEP_ALIVE_IDLE_SECONDS)
+                .setTcpKeepIntvl(KEEP_ALIVE_INTERVAL_SECONDS)
+                .setTcpKeepCnt(KEEP_ALIVE_PROBES);
+        String host = socket.remoteAddress().getAddress().getHostAddress();
+        byHost.compute(host, (key, known) -> {
+            Set<EpollSocketChannel> sockets = known == null ? ConcurrentHashMap.newKeySet() : known;
+            sockets.add(socket);
+            return sockets;
+        });
+        onPacket(host);
+        var unused = socket.closeFuture().addListener(closed -> {
+            byHost.computeIfPresent(
+                    host, (key, sockets) -> sockets.remove(socket) && sockets.isEmpty() ? null : sockets);
+            if (CloseReason.of(socket).isByClient()) {
+                onPacket(host);
+            }
+        });
+    }
+
+    /** A link is back. The hosts that have no connection left cannot show it, and the others are found again if they are still silent. */
+    private void onPacket(String host) {
+        if (silent.containsKey(host)) {
+            silent.clear();
+        }
+    }
+
+    @Override
+    public Set<String> silent(Set<String> connectedElsewhere) {
+        long now = ++tick;
+        if (now % TICKS_PER_SEARCH == 0) {
+            silent.keySet().stream().filter(this::isConnected).forEach(this::onPacket);
+            byHost.forEach((host, sockets) -> {
+                if (isSilent(sockets)) {
+                    silent.put(host, now);
+                }
+            });
+        }
+        connectedElsewhere.forEach(host -> silent.replace(host, now + 1));
+        silent.values().removeIf(seen -> now - seen > REMEMBERED_TICKS);
+        return silent.entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .limit(MAX_SILENT)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public boolean isConnected(String host) {
+        return states(byHost.getOrDefault(host, Set.of())).anyMatch(state -> quietMillis(state) < CONNECTED_MILLIS);
+    }
+
+    /** The kernel asks a client that does not read ever more rarely, so a long quiet counts only with packets that went unanswered. */
+    private static boolean isSilent(Set<EpollSocketChannel> sockets) {
+        return states(sockets).allMatch(state -> quietMillis(state) >= SILENT_MILLIS)
+                && states(sockets).anyMatch(state -> state.retransmits() > 1 || state.probes() > 1);
+    }
+
+    private static long quietMillis(EpollTcpInfo state) {
+        return Math.min(state.lastAckRecv(), state.lastDataRecv());
+    }
+
+    private static Stream<EpollTcpInfo> states(Set<EpollSocketChannel> sockets) {
+        return sockets.stream().flatMap(socket -> {
+            try {
+                return Stream.of(socket.tcpInfo());
+            } catch (ChannelException closed) {
+                return Stream.empty();
+            }
+        });
+    }
+}

@@ -1,0 +1,107 @@
+package io.muster.gateway.serving;
+
+import io.muster.core.collection.SafeCopies;
+import io.muster.gateway.broker.BrokerConnection;
+import io.muster.gateway.broker.BrokerNetwork;
+import io.muster.gateway.broker.KnownBrokers;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.requests.ApiVersionsRequest;
+import org.jspecify.annotations.Nullable;
+
+/** Sends each broker an ApiVersions request about once a second, on a connection that serves nothing else. Thread-safe. */
+public final class BrokerProbes implements ServingCheck.Brokers {
+    private static final long INTERVAL_NANOS = Duration.ofMillis(900).toNanos();
+    private static final long VALID_NANOS = Duration.ofMillis(1_900).toNanos();
+
+    /** A firewall may stop only new connections. */
+    private static final long RECONNECT_NANOS = Duration.ofSeconds(30).toNanos();
+
+    /** TCP repeats a lost packet ever more rarely, so a longer wait would notice a broker's return late. */
+    private static final int TIMEOUT_MILLIS = 4_000;
+
+    private final BrokerNetwork network;
+    private final KnownBrokers known;
+    private final Map<Integer, Long> answeredNanos = new ConcurrentHashMap<>();
+
+    /** Confined to the network's thread. */
+    private final Map<Node, Probe> probes = new HashMap<>();
+
+    public BrokerProbes(BrokerNetwork network, KnownBrokers known) {
+        this.network = network;
+        this.known = known;
+    }
+
+    @Override
+    public Set<Integer> probe() {
+        network.execute(this::sendAll);
+        answeredNanos.values().removeIf(atNanos -> network.nanoTime() - atNanos > VALID_NANOS);
+        return SafeCopies.setOf(answeredNanos.keySet());
+    }
+
+    private void sendAll() {
+        Set<Node> brokers = new LinkedHashSet<>(known.brokers());
+        probes.values().removeIf(probe -> !brokers.contains(probe.broker) && probe.tryEnd());
+        brokers.forEach(broker -> probes.computeIfAbsent(broker, Probe::new).sendIfDue());
+    }
+
+    private final class Probe {
+        private final Node broker;
+        private @Nullable BrokerConnection connection;
+        private long connectedNanos;
+        private long dueNanos = network.nanoTime();
+        private boolean waiting;
+
+        Probe(Node broker) {
+            this.broker = broker;
+        }
+
+        void sendIfDue() {
+            if (waiting || network.nanoTime() - dueNanos < 0) {
+                return;
+            }
+            waiting = true;
+            dueNanos = network.nanoTime() + INTERVAL_NANOS;
+            var unused = connect()
+                    .thenCompose(open -> open.call(new ApiVersionsRequest.Builder((short) 0), TIMEOUT_MILLIS))
+                    .whenComplete((response, failure) -> {
+                        waiting = false;
+                        if (failure == null) {
+                            answeredNanos.put(broker.id(), network.nanoTime());
+                        }
+                    });
+        }
+
+        boolean tryEnd() {
+            if (!waiting) {
+                disconnect();
+            }
+            return !waiting;
+        }
+
+        private CompletableFuture<BrokerConnection> connect() {
+            if (connection != null && connection.isOpen() && network.nanoTime() - connectedNanos < RECONNECT_NANOS) {
+                return CompletableFuture.completedFuture(connection);
+            }
+            disconnect();
+            return network.connect(broker, TIMEOUT_MILLIS).thenApply(opened -> {
+                connection = opened;
+                connectedNanos = network.nanoTime();
+                return opened;
+            });
+        }
+
+        private void disconnect() {
+            if (connection != null) {
+                connection.close();
+                connection = null;
+            }
+        }
+    }
+}

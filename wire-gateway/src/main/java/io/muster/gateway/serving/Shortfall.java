@@ -1,0 +1,61 @@
+package io.muster.gateway.serving;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What a gateway leaves to the others. Its advertisement, its connections, {@code /readyz} and {@code doctor} all follow from this.
+ *
+ * @param leaders whether it misses the leader of some shard; it then takes no client at all
+ * @param brokerIds the brokers that it misses
+ * @param clients the addresses of client hosts that miss it; it is then not advertised, but keeps the clients that it has
+ */
+public record Shortfall(boolean leaders, List<Integer> brokerIds, List<String> clients) {
+    public static final Shortfall NONE = new Shortfall(false, List.of(), List.of());
+
+    public Shortfall {
+        brokerIds = brokerIds.stream().sorted().toList();
+        clients = clients.stream().sorted().toList();
+    }
+
+    /** Whether the other gateways are advertised for all brokers. */
+    public boolean isCutOff() {
+        return leaders || missesClients();
+    }
+
+    public boolean missesBrokers() {
+        return !brokerIds.isEmpty();
+    }
+
+    public boolean missesClients() {
+        return !clients.isEmpty();
+    }
+
+    /** Whether the clients of this broker must go to another gateway. */
+    public boolean sendsAway(int brokerId) {
+        return leaders || brokerIds.contains(brokerId);
+    }
+
+    /** Those of these brokers that the gateway does not miss. */
+    public Set<Integer> keptOf(Set<Integer> all) {
+        return all.stream().filter(id -> !brokerIds.contains(id)).collect(Collectors.toSet());
+    }
+
+    /** One clause per cause, for operators. */
+    public List<String> reasons() {
+        List<String> reasons = new ArrayList<>();
+        if (leaders) {
+            reasons.add("it does not reach the leader of every shard");
+        }
+        if (missesBrokers()) {
+            reasons.add("it does not reach broker "
+                    + brokerIds.stream().map(String::valueOf).collect(Collectors.joining(", ")));
+        }
+        if (missesClients()) {
+            reasons.add("the clients at " + String.join(", ", clients) + " do not reach it");
+        }
+        return reasons;
+    }
+}

@@ -1,0 +1,182 @@
+package io.muster.gateway.serving;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.gateway.coordinator.ComparedGateway.NodeAnswers;
+import io.muster.session.Reach;
+import io.muster.session.ReachReport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** One gateway of three, in front of two brokers. */
+class ServingCheckTest {
+    private static final Set<Integer> BOTH = Set.of(1, 2);
+    private static final int LONG = 200;
+
+    private final List<Shortfall> changes = new ArrayList<>();
+    private final Surroundings around = new Surroundings();
+    private final ServingCheck check = new ServingCheck("", around, around, around, changes::add);
+    private boolean leaders = true;
+    private int answering = 3;
+    private Reach others = others(true, BOTH);
+
+    @Test
+    void gateway_thatMissesALeader_stepsAside_andReturnsOnlyWhenItsLinkIsStable() {
+        pass(1);
+        for (int flap = 0; flap < 3; flap++) {
+            leaders = false;
+            assertThat(pass(StepAside.LEAVE_TICKS).reach().brokerIds()).isEmpty();
+            leaders = true;
+            pass(StepAside.RETURN_TICKS - 1);
+        }
+        assertThat(changes).extracting(Shortfall::leaders).containsExactly(true);
+
+        assertThat(pass(1).reach().leaders()).isTrue();
+        assertThat(changes).endsWith(Shortfall.NONE);
+    }
+
+    @Test
+    void gateway_thatStartsSlowly_servesAsSoonAsItCan() {
+        leaders = false;
+        pass(LONG);
+        leaders = true;
+        pass(1);
+
+        assertThat(changes).extracting(Shortfall::leaders).containsExactly(true, false);
+    }
+
+    @Test
+    void outage_thatTheOthersNoticeLaterAndGetOverSooner_movesNobody() {
+        pass(1);
+        leaders = false;
+        around.reached = Set.of();
+        pass(StepAside.LEAVE_TICKS - 1);
+        others = others(false, Set.of());
+        pass(LONG);
+        others = others(true, BOTH);
+        pass(StepAside.LEAVE_TICKS - 1);
+
+        assertThat(changes).isEmpty();
+        assertThat(around.asked).isFalse();
+    }
+
+    @Test
+    void broker_isLeftToTheOthers_forAsLongAsOneOfThemReachesIt() {
+        around.reached = Set.of(1);
+        assertThat(pass(StepAside.LEAVE_TICKS).missesBrokers()).isTrue();
+        others = others(true, Set.of(1));
+        pass(StepAside.ALONE_TICKS);
+
+        assertThat(changes).containsExactly(new Shortfall(false, List.of(2), List.of()), Shortfall.NONE);
+    }
+
+    @Test
+    void onlyGatewayWithBrokers_staysWithoutALeader() {
+        leaders = false;
+        others = others(true, Set.of());
+        pass(LONG);
+
+        assertThat(changes).isEmpty();
+    }
+
+    @Test
+    void isolatedGateway_stepsAside_onlyWhileTheWitnessSaysThatAnotherServes() {
+        isolate();
+        pass(LONG);
+        assertThat(changes).isEmpty();
+
+        around.confirms = true;
+        pass(1);
+        around.confirms = false;
+        pass(StepAside.ALONE_TICKS);
+        assertThat(changes).extracting(Shortfall::leaders).containsExactly(true, false);
+    }
+
+    @Test
+    void gateway_thatReachesNothingAtAll_stepsAside() {
+        isolate();
+        around.reached = Set.of();
+        pass(StepAside.LEAVE_TICKS);
+
+        assertThat(changes).extracting(Shortfall::leaders).containsExactly(true);
+    }
+
+    @Test
+    void witness_isAnsweredOnlyWithTheLeaders_andWhileSomebodyIsMissing() {
+        pass(LONG);
+        answering = 2;
+        leaders = false;
+        pass(1);
+        assertThat(around.answered).isFalse();
+
+        leaders = true;
+        pass(1);
+        assertThat(around.answered).isTrue();
+    }
+
+    @Test
+    void silentHost_countsOnlyIfAnotherGatewayIsConnectedToIt() {
+        around.silent = Set.of("dead", "cut");
+        pass(LONG);
+        assertThat(changes).isEmpty();
+
+        others = new Reach(2, true, BOTH, Set.of(), Set.of("cut"));
+        assertThat(pass(ServingCheck.CLIENTS_LEAVE_TICKS).missesClients()).isTrue();
+        assertThat(changes).containsExactly(new Shortfall(false, List.of(), List.of("cut")));
+    }
+
+    private void isolate() {
+        pass(1);
+        leaders = false;
+        answering = 1;
+        others = Reach.NONE;
+    }
+
+    private ReachReport pass(int ticks) {
+        NodeAnswers answers = new NodeAnswers("gateway", leaders, 3, answering, others);
+        IntStream.range(1, ticks).forEach(tick -> check.compare(answers));
+        return check.compare(answers);
+    }
+
+    private static Reach others(boolean leaders, Set<Integer> brokerIds) {
+        return new Reach(2, leaders, brokerIds, Set.of(), Set.of());
+    }
+
+    private static final class Surroundings
+            implements ServingCheck.Brokers, ServingCheck.Witness, ServingCheck.Clients {
+        Set<Integer> reached = BOTH;
+        Set<String> silent = Set.of();
+        boolean confirms;
+        boolean asked;
+        boolean answered;
+
+        @Override
+        public Set<Integer> probe() {
+            return reached;
+        }
+
+        @Override
+        public boolean ask(String gatewayId) {
+            asked = true;
+            return confirms;
+        }
+
+        @Override
+        public void answer() {
+            answered = true;
+        }
+
+        @Override
+        public Set<String> silent(Set<String> connectedElsewhere) {
+            return silent;
+        }
+
+        @Override
+        public boolean isConnected(String host) {
+            return false;
+        }
+    }
+}
