@@ -66,7 +66,9 @@ final class ClientHosts implements ServingCheck.Clients {
         var unused = socket.closeFuture().addListener(closed -> {
             byHost.computeIfPresent(
                     host, (key, sockets) -> sockets.remove(socket) && sockets.isEmpty() ? null : sockets);
-            if (CloseReason.of(socket).isByClient()) {
+            // A reset answers a packet of ours. An ordinary close also passes a link that is cut one way.
+            CloseReason.Noted end = CloseReason.of(socket);
+            if (end.isByClient() && end.reason() == CloseReason.NETWORK_ERROR) {
                 onPacket(host);
             }
         });

@@ -9,11 +9,8 @@ import java.util.Deque;
  * the shard's thread.
  */
 public final class GatewayLosses {
-    /** In session timeouts. At the defaults, the whole leaves room for four of the Java client's request timeouts. */
-    private static final int EXTENSION = 2;
-
-    /** A new leader may start its members' sessions this long after the loss was noticed. */
-    private static final long FAILOVER_MILLIS = 5_000;
+    /** At the defaults, this leaves room for four of the Java client's request timeouts. */
+    private static final int SESSION_TIMEOUTS = 3;
 
     private static final int MAX_REMEMBERED = 32;
 
@@ -29,11 +26,17 @@ public final class GatewayLosses {
         losses.add(new Loss(earliestMillis, noticedMillis));
     }
 
-    /** What is added to a session that was last renewed at this time. A member that was silent well before a loss gets nothing. */
-    long extensionMillis(long renewedMillis, long timeoutMillis) {
-        boolean affected = losses.stream()
-                .anyMatch(loss -> renewedMillis >= loss.earliestMillis() - timeoutMillis / 3
-                        && renewedMillis <= loss.noticedMillis() + FAILOVER_MILLIS);
-        return affected ? EXTENSION * timeoutMillis : 0;
+    /**
+     * The earliest end of a session that began at this time. A member that was silent well before a loss gains nothing.
+     *
+     * @param byHeartbeat false if the session began when a leader loaded the group, so that its member may still be waiting
+     */
+    long earliestEndMillis(long beganMillis, boolean byHeartbeat, long timeoutMillis) {
+        return losses.stream()
+                .filter(loss -> beganMillis >= loss.earliestMillis() - timeoutMillis / 3)
+                .filter(loss -> !byHeartbeat || beganMillis <= loss.noticedMillis())
+                .mapToLong(loss -> loss.noticedMillis() + SESSION_TIMEOUTS * timeoutMillis)
+                .max()
+                .orElse(Long.MIN_VALUE);
     }
 }

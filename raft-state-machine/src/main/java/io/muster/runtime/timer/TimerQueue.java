@@ -211,9 +211,12 @@ public final class TimerQueue {
     }
 
     private void extendOnce(Armed session) {
-        long extensionMillis = losses.extensionMillis(session.dueMillis - session.delayMillis, session.delayMillis);
-        if (extensionMillis > 0 && session.extendedToMillis != session.dueMillis) {
-            session.dueMillis += extensionMillis;
+        long endMillis = losses.earliestEndMillis(
+                session.dueMillis - session.delayMillis,
+                session.lastHeartbeatMillis != LeaderMemory.NEVER,
+                session.delayMillis);
+        if (endMillis > session.dueMillis && session.extendedToMillis != session.dueMillis) {
+            session.dueMillis = endMillis;
             session.extendedToMillis = session.dueMillis;
         }
     }

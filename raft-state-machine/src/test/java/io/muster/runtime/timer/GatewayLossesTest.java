@@ -13,22 +13,33 @@ final class GatewayLossesTest {
     private final TimerQueue timers = new TimerQueue(losses);
 
     @ParameterizedTest
-    @CsvSource({"80, 125", "96, 231", "103, 238", "115, 160"})
+    @CsvSource({"80, 125", "96, 240", "103, 240", "115, 160"})
     void session_isExtended_onlyIfItsLastHeartbeatWasNearTheLoss(int heartbeatSecond, int endSecond) {
         losses.add(100_000, 105_000);
 
-        assertThat(endOfSessionFrom(heartbeatSecond)).isEqualTo(endSecond);
+        assertThat(endOfSessionFrom(heartbeatSecond, true)).isEqualTo(endSecond);
     }
 
     @Test
     void session_isExtendedOnce_howeverManyGatewaysAreLost() {
         IntStream.range(10, 40).forEach(i -> losses.add(i * 10_000L, i * 10_000L + 5_000));
 
-        assertThat(endOfSessionFrom(100)).isEqualTo(235);
+        assertThat(endOfSessionFrom(100, true)).isEqualTo(250);
     }
 
-    private int endOfSessionFrom(int second) {
+    @ParameterizedTest
+    @CsvSource({"102, 240", "130, 240", "220, 265"})
+    void session_thatALaterLeaderStarts_endsNoSooner(int loadSecond, int endSecond) {
+        losses.add(100_000, 105_000);
+
+        assertThat(endOfSessionFrom(loadSecond, false)).isEqualTo(endSecond);
+    }
+
+    private int endOfSessionFrom(int second, boolean byHeartbeat) {
         timers.arm(TimerId.session("g", "m"), second * 1_000L, 45_000, 1);
+        if (byHeartbeat) {
+            timers.find(TimerId.session("g", "m")).orElseThrow().recordHeartbeat(second * 1_000L);
+        }
         return IntStream.range(second, 1_000)
                 .filter(now ->
                         timers.takeDue(now * 1_000L, groupId -> false).stream().anyMatch(due -> due.leftMillis() == 0))
