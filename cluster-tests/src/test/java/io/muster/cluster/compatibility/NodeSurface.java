@@ -71,6 +71,11 @@ final class NodeSurface {
         commands.addOnce("groups describe", "wrong usage");
         commands.addOnce("groups delete " + CONSUMERS, "not empty");
         commands.addOnce("groups release " + CONSUMERS, "not empty");
+        if (hasHealth()) {
+            // The members' silence becomes a finding.
+            commands.addOnceDone("groups list", "severity");
+            commands.addOnceDone("groups lag " + CONSUMERS, "\"at\"");
+        }
         if (hasHttp()) {
             HttpSurface http = new HttpSurface(surface);
             http.addMonitoring(monitoringPort);
@@ -117,6 +122,10 @@ final class NodeSurface {
         return !build.source("docs/monitoring.md").isEmpty();
     }
 
+    private boolean hasHealth() throws IOException {
+        return build.source("docs/configuration.md").contains("## health");
+    }
+
     private Path config(String data) throws IOException {
         String file = """
                 cluster: {name: surface}
@@ -135,6 +144,7 @@ final class NodeSurface {
                 console: {port: %d}
                 disk: {warnBelowMegabytes: 0, refuseBelowMegabytes: 0, stopBelowMegabytes: 0}
                 """.formatted(monitoringPort, consolePort);
-        return Files.writeString(directory.resolve(data + ".yaml"), hasHttp() ? file + later : file);
+        String health = hasHealth() ? "health: {interval: 500ms}\n" : "";
+        return Files.writeString(directory.resolve(data + ".yaml"), hasHttp() ? file + later + health : file);
     }
 }

@@ -55,7 +55,10 @@ final class Surface {
     /** Each as {@code subject: fact}. */
     Set<String> missingIn(Surface other) {
         Set<String> missing = lines();
-        missing.removeAll(other.lines());
+        Set<String> offered = other.lines();
+        missing.removeAll(offered);
+        // A null only shows that the key exists. Whether it has a value can depend on the moment.
+        offered.forEach(line -> missing.remove(line.replaceFirst(":[a-z]+$", ":null")));
         return missing;
     }
 
