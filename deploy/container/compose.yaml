@@ -38,6 +38,8 @@ services:
       KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
       KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR: 1
       KAFKA_TRANSACTION_STATE_LOG_MIN_ISR: 1
+      KAFKA_LOG_DIRS: /var/lib/kafka/data
+    volumes: ["kafka:/var/lib/kafka/data"]
 
   # Runs once. All keys share one volume, including the CA's: that is for a trial only.
   certs:
@@ -65,7 +67,9 @@ services:
     ports: ["127.0.0.1:19293:19293", "127.0.0.1:18291:18291"]
     volumes: ["./node3.yaml:/etc/muster/muster.yaml:ro", "tls:/etc/muster/tls:ro", "node3:/var/lib/muster"]
 
+# They outlast docker compose down, unless it is given --volumes.
 volumes:
+  kafka:
   tls:
   node1:
   node2:

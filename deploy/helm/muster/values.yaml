@@ -32,6 +32,7 @@ racks: []
 
 # Keep the memory limit well above the heap: RocksDB and the network buffers are outside it (docs/install.md).
 heap: 1g
+# For the server only. Commands in kubectl exec do not get them, so an agent or a JMX port is safe here.
 jvmOptions: ""
 resources:
   requests: {cpu: "1", memory: 2Gi}
@@ -45,7 +46,14 @@ storage:
 # Raise it together with gateway.drainTimeout.
 terminationGracePeriodSeconds: 90
 
-# Default: no two nodes share a machine.
+# The pods keep their volumes and run no node, so that kubectl exec can run muster restore or muster nodes recover. This stops the whole
+# cluster. Helm prints the steps.
+maintenance: false
+
+# Lets nodes share a machine, for a trial. On a small machine, lower their requests too:
+#   --set shareMachines=true,heap=512m,resources.requests.cpu=200m,resources.requests.memory=512Mi
+shareMachines: false
+# Replaces the rule that no two nodes share a machine.
 affinity: {}
 nodeSelector: {}
 tolerations: []

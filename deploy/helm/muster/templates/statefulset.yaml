@@ -40,7 +40,7 @@ spec:
         {{- end }}
       {{- end }}
       affinity:
-        {{- if .Values.affinity }}
+        {{- if or .Values.affinity .Values.shareMachines }}
         {{- toYaml .Values.affinity | nindent 8 }}
         {{- else }}
         podAntiAffinity:
@@ -76,7 +76,16 @@ spec:
         - name: muster
           image: {{ include "muster.image" . | quote }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
+          {{- if .Values.maintenance }}
+          # A container's first process ignores SIGTERM unless it has a handler.
+          command: [sh, -c, "trap 'kill $!; exit 0' TERM; sleep 2147483647 & wait"]
+          {{- else }}
+          {{- with .Values.jvmOptions }}
+          # kubectl exec would inherit these options from the container's environment.
+          command: [env, {{ printf "MUSTER_JVM_OPTIONS=$(MUSTER_JVM_OPTIONS) %s" . | quote }}, muster]
+          {{- end }}
           args: [server, --config, "/etc/muster/config/$(POD_NAME).yaml"]
+          {{- end }}
           env:
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
@@ -84,7 +93,7 @@ spec:
               value: {{ .Values.heap | quote }}
             # A restarted pod has a new address. Java and gRPC would each keep the old one for 30 s.
             - name: MUSTER_JVM_OPTIONS
-              value: {{ printf "-Dsun.net.inetaddr.ttl=1 -Dnetworkaddress.cache.ttl=1 %s" .Values.jvmOptions | trim | quote }}
+              value: "-Dsun.net.inetaddr.ttl=1 -Dnetworkaddress.cache.ttl=1"
             # For the admin commands in kubectl exec.
             - name: MUSTER_ADMIN
               value: "$(POD_NAME).{{ include "muster.domain" . }}:7070"
@@ -97,6 +106,7 @@ spec:
             - {name: rpc, containerPort: 7070}
             - {name: raft, containerPort: 7071}
             - {name: monitoring, containerPort: 9190}
+          {{- if not .Values.maintenance }}
           startupProbe:
             httpGet: {path: /livez, port: monitoring}
             periodSeconds: 2
@@ -106,6 +116,7 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+          {{- end }}
           # Updates and drains wait for a pod that is catching up or that alone misses the brokers, but not for a Kafka outage.
           readinessProbe:
             httpGet: {path: "/readyz?exclude=outage", port: monitoring}

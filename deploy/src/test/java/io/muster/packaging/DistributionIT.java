@@ -98,6 +98,15 @@ class DistributionIT {
         }
     }
 
+    @Test
+    void composeKafka_keepsItsDataInANamedVolume() throws Exception {
+        JsonNode compose = new YAMLMapper().readTree(CONTAINER.resolve("compose.yaml").toFile());
+        JsonNode kafka = compose.at("/services/kafka");
+
+        assertThat(kafka.at("/volumes/0").asText()).isEqualTo("kafka:" + kafka.at("/environment/KAFKA_LOG_DIRS").asText());
+        assertThat(compose.get("volumes").has("kafka")).isTrue();
+    }
+
     /** @param glob a path in the distribution, with wildcards in its last part */
     private static List<Path> files(String glob) throws IOException {
         Path pattern = Built.DISTRIBUTION.resolve(glob);

@@ -1,5 +1,7 @@
 package io.muster.packaging;
 
+import static org.awaitility.Awaitility.await;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -128,6 +130,39 @@ class HelmChartIT {
     }
 
     @Test
+    void nodes_shareAMachine_onlyWhenAsked() throws Exception {
+        String trial = ",shareMachines=true,heap=512m,resources.requests.cpu=200m,resources.requests.memory=512Mi";
+
+        assertThat(pod(LEAST).getAffinity().getPodAntiAffinity().getRequiredDuringSchedulingIgnoredDuringExecution()).hasSize(1);
+        assertThat(pod(LEAST + trial).getAffinity().getPodAntiAffinity()).isNull();
+    }
+
+    @Test
+    void execInAPod_getsNoJvmOptions_andRestoresAndRecoversDuringMaintenance() throws Exception {
+        String values = LEAST + ",replicas=1,heap=256m,jvmOptions=-XX:TieredStopAtLevel=1 -XX:+PrintCommandLineFlags";
+        String config = " --config /etc/muster/config/muster-0.yaml";
+        PodSpec serving = pod(values);
+        PodSpec idle = pod(values + ",maintenance=true");
+        assertThat(idle.getContainers().get(0).getStartupProbe()).isNull();
+        assertThat(idle.getContainers().get(0).getLivenessProbe()).isNull();
+
+        try (LocalPod pod = new LocalPod(scratch, read(render("muster", "--set", values), Secret.class))) {
+            pod.replace(serving);
+            pod.awaitLog("Muster has started");
+            assertThat(pod.log()).contains("PrintCommandLineFlags");
+            await().atMost(LocalPod.LIMIT).untilAsserted(() -> assertThat(pod.exec("muster backup muster.backup")).doesNotContain("PrintCommandLineFlags"));
+
+            pod.replace(idle);
+            assertThat(pod.exec("muster nodes recover --confirm" + config)).contains("Recovered");
+            pod.exec("mv /var/lib/muster/data /var/lib/muster/old && mkdir /var/lib/muster/data");
+            assertThat(pod.exec("muster restore muster.backup" + config)).contains("Restored");
+
+            pod.replace(serving);
+            pod.awaitLog("Muster has started");
+        }
+    }
+
+    @Test
     void missingOrMisspelledValue_isRefused() throws Exception {
         helm("muster", "--set", "tlsSecret=tls").assertFailed(1, "set config.upstream.bootstrapServers");
         helm("muster", "--set", LEAST + ",tlsSecret=").assertFailed(1, "set tlsSecret");
@@ -138,6 +173,10 @@ class HelmChartIT {
     void fieldThatKubernetesLacks_isNoticed() {
         assertThatThrownBy(() -> STRICT.readValue("spec: {template: {spec: {contaners: []}}}", StatefulSet.class))
                 .hasMessageContaining("contaners");
+    }
+
+    private static PodSpec pod(String values) throws Exception {
+        return read(render("muster", "--set", values), StatefulSet.class).getSpec().getTemplate().getSpec();
     }
 
     private static CommandRun helm(String release, String option, String values) throws Exception {
