@@ -93,6 +93,7 @@
             <configuration>
               <systemPropertyVariables>
                 <junit.jupiter.execution.parallel.enabled>false</junit.jupiter.execution.parallel.enabled>
+                <nodes.warmUp>true</nodes.warmUp>
               </systemPropertyVariables>
             </configuration>
           </plugin>

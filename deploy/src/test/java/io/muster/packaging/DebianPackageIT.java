@@ -85,7 +85,6 @@ class DebianPackageIT {
         machine.run("""
             echo '127.0.0.1 muster1 kafka1 kafka2' >>/etc/hosts
             sed -i '/- {id: node[23],/d' /etc/muster/muster.yaml
-            echo 'raft: {warmUp: false}' >>/etc/muster/muster.yaml
             echo MUSTER_HEAP=200m >>/etc/default/muster
             echo MUSTER_JVM_OPTIONS=-XX:TieredStopAtLevel=1 >>/etc/default/muster
             echo MUSTER_CACHE= >>/etc/default/muster

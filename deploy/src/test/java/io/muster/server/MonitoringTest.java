@@ -134,7 +134,6 @@ class MonitoringTest {
                 node: {id: %s, roles: [%s], dataDirectory: '%s'}
                 nodes: [%s, %s]
                 upstream: {bootstrapServers: ['127.0.0.1:1']}
-                raft: {warmUp: false}
                 monitoring: {port: %d}
                 """.formatted(id, role, data, node("a"), node("b"), ports.get(id)));
         MusterServer server = new MusterServer(

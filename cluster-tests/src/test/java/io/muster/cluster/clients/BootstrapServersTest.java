@@ -47,7 +47,7 @@ class BootstrapServersTest {
 
     private static void assertEveryClientGetsMetadata(String server) {
         for (int i = 0; i < 10; i++) {
-            try (RawKafka client = new RawKafka(Utils.getPort(server)).waitAtMost(LIMIT)) {
+            try (RawKafka client = RawKafka.reconnecting(Utils.getPort(server)).waitAtMost(LIMIT)) {
                 assertThat(client.call(ApiKeys.METADATA, 12, new MetadataRequestData(), MetadataResponseData.class)
                                 .brokers())
                         .isNotEmpty();

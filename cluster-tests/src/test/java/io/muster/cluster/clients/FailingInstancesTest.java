@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 class FailingInstancesTest {
     private static final int PARTITIONS = 2;
-    private static final String SETTINGS = MusterCluster.NEVER_STALE + """
+    private static final String SETTINGS = """
             coordinator:
               consumer:
                 heartbeatInterval: 500ms

@@ -81,9 +81,9 @@ class GroupHealthTest {
         String brokers = KAFKA.brokers().bootstrap();
         NumberedTopic.create(brokers, IDLE_TOPIC, 1, 1);
         writeAbortedRecords(brokers);
-        try (MusterCluster muster = MusterCluster.startOne(KAFKA.brokers(), CONFIG + MusterCluster.NEVER_STALE);
+        try (MusterCluster muster = MusterCluster.startOne(KAFKA.brokers(), CONFIG);
                 NumberedTopic busy = new NumberedTopic(brokers, BUSY_TOPIC, 1);
-                RawKafka gateway = new RawKafka(muster.nodes().get(0).gatewayPort());
+                RawKafka gateway = RawKafka.reconnecting(muster.nodes().get(0).gatewayPort());
                 ConsumingMember classic = new ConsumingMember(
                         Map.of("bootstrap.servers", muster.bootstrap(), "group.protocol", "classic"),
                         CLASSIC,

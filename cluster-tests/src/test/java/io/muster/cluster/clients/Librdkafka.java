@@ -126,6 +126,11 @@ public final class Librdkafka implements AutoCloseable {
         return name;
     }
 
+    /** The log of all clients that have had its name. */
+    String log() throws IOException {
+        return Files.readString(LOGS.resolve(name + ".log"));
+    }
+
     /** Those of these kinds so far, in their order. */
     public List<Event> events(Kind... kinds) {
         List<Kind> wanted = List.of(kinds);

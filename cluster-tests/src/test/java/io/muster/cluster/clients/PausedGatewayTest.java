@@ -59,7 +59,8 @@ class PausedGatewayTest {
                 KafkaConsumer<String, String> consumer = classicMember(brokers);
                 RawKafka oldProducer = served(muster);
                 RawKafka oldConsumer = served(muster);
-                RawKafka idle = served(muster)) {
+                RawKafka idle = served(muster);
+RawKafka repeating = RawKafka.reconnecting(muster.nodes().get(0).gatewayPort()).waitAtMost(LIMIT)) {
             // Given
             MusterNode node = muster.nodes().get(0);
             producer.initTransactions();
@@ -69,6 +70,7 @@ class PausedGatewayTest {
             node.pause();
             oldProducer.send(ApiKeys.END_TXN, 3, commitOf(first));
             oldConsumer.send(ApiKeys.OFFSET_COMMIT, 8, commitOf(consumer, 100));
+            repeating.send(ApiKeys.API_VERSIONS, 2, new ApiVersionsRequestData());
             producer.commitTransaction();
             write(producer, "aborted");
             consumer.commitSync(Map.of(PARTITION, new OffsetAndMetadata(200)));
@@ -89,6 +91,8 @@ class PausedGatewayTest {
                             .get())
                     .containsEntry(PARTITION, new OffsetAndMetadata(200));
             assertServed(idle);
+            repeating.receive(ApiKeys.API_VERSIONS, 2);
+            assertThat(repeating.reconnects()).isPositive();
         }
     }
 

@@ -102,7 +102,7 @@ record SampleGroups(int gatewayPort) {
     }
 
     private <T extends ApiMessage> T call(ApiKeys api, int version, ApiMessage request, Class<T> type) {
-        try (RawKafka gateway = new RawKafka(gatewayPort)) {
+        try (RawKafka gateway = RawKafka.reconnecting(gatewayPort)) {
             return gateway.call(api, version, request, type);
         }
     }

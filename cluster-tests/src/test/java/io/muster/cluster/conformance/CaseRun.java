@@ -1,5 +1,6 @@
 package io.muster.cluster.conformance;
 
+import java.net.SocketException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.IntNode;
@@ -55,7 +56,7 @@ final class CaseRun {
      * Runs a case.
      *
      * @return the transcript, in the form of the expected one
-     * @throws IOException if the target does not let itself be set up
+     * @throws IOException if the target does not let itself be set up, or resets a connection
      */
     static JsonNode transcript(ConformanceCase script, Target target) throws IOException {
         try (CaseConnections connections = new CaseConnections(target)) {
@@ -89,6 +90,8 @@ final class CaseRun {
         } catch (SocketTimeoutException e) {
             record.outcome("no-response");
             connections.close();
+        } catch (SocketException reset) {
+            throw reset;
         } catch (IOException e) {
             record.outcome("io-error");
             record.written().put("detail", String.valueOf(e.getMessage()));

@@ -21,6 +21,10 @@ record RandomComparison(int steps, Optional<String> difference, List<Explanation
     /** A sequence of steps on both targets. */
     record Sequence(RandomKind kind, long seed, int count) {
         RandomComparison on(Target kafka, Target muster) throws IOException {
+            return RepeatableRun.untilNotReset(() -> once(kafka, muster));
+        }
+
+        private RandomComparison once(Target kafka, Target muster) throws IOException {
             String suffix = "r" + seed + "x" + Long.toString(System.nanoTime(), Character.MAX_RADIX);
             try (RandomGroup onKafka = kind.open(new RandomTarget(kafka, suffix + "a", false), seed);
                     RandomGroup onMuster = kind.open(new RandomTarget(muster, suffix + "b", !RandomRun.SELF), seed)) {

@@ -476,7 +476,7 @@ class ConsoleTest {
     }
 
     private RawKafka connect() {
-        return new RawKafka(shown.gatewayPort()).waitAtMost(LIMIT);
+        return RawKafka.reconnecting(shown.gatewayPort()).waitAtMost(LIMIT);
     }
 
     /** Runs the step for each number from 0, on several connections. */

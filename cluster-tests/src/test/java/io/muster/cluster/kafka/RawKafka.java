@@ -1,5 +1,10 @@
 package io.muster.cluster.kafka;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import java.net.SocketException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import io.muster.gateway.tls.ScramCredentials;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -26,8 +31,15 @@ import org.apache.kafka.common.requests.ResponseHeader;
 
 /** One connection to one broker or gateway port that sends exactly the request, in exactly the version, that it is told to. */
 public final class RawKafka implements AutoCloseable {
-    private final Socket socket;
-    private final DataInputStream in;
+    private static final Logger LOG = LoggerFactory.getLogger(RawKafka.class);
+    private static final int MAX_RECONNECTS = 3;
+
+    private final Deque<byte[]> unanswered = new ArrayDeque<>();
+    private Socket socket;
+    private DataInputStream in;
+    private Runnable login = () -> {};
+    private boolean reconnecting;
+    private int reconnects;
     private String clientId = "raw";
     private int correlationId;
 
@@ -48,6 +60,20 @@ public final class RawKafka implements AutoCloseable {
         }
     }
 
+    /**
+     * A client that survives a reset, which is how a gateway ends connections after a busy machine has held it up. Like Kafka's clients, it
+     * connects and logs in again, and repeats its unanswered requests. An orderly close, a timeout and a fourth reset still fail.
+     */
+    public static RawKafka reconnecting(int port) {
+        RawKafka client = new RawKafka(port);
+        client.reconnecting = true;
+        return client;
+    }
+
+    public int reconnects() {
+        return reconnects;
+    }
+
     /** How long an answer may take from now on; without this, any time. */
     public RawKafka waitAtMost(Duration limit) {
         try {
@@ -60,12 +86,16 @@ public final class RawKafka implements AutoCloseable {
 
     /** Says who is asking, by SASL/PLAIN; the password is the name. */
     public RawKafka as(String user) {
+        return logIn(() -> plainLogin(user));
+    }
+
+    private void plainLogin(String user) {
         call(
                 ApiKeys.SASL_HANDSHAKE,
                 1,
                 new SaslHandshakeRequestData().setMechanism("PLAIN"),
                 SaslHandshakeResponseData.class);
-        return authenticate(user);
+authenticate(user);
     }
 
     /** Says who is asking, after a handshake for SASL/PLAIN. */
@@ -76,6 +106,10 @@ public final class RawKafka implements AutoCloseable {
 
     /** Says who is asking, by SCRAM; the password is the name. */
     public RawKafka asByScram(String user) {
+        return logIn(() -> scramLogin(user));
+    }
+
+    private void scramLogin(String user) {
         ScramCredentials credentials = new ScramCredentials("SCRAM-SHA-256", user, user, false);
         call(
                 ApiKeys.SASL_HANDSHAKE,
@@ -89,7 +123,6 @@ public final class RawKafka implements AutoCloseable {
         } catch (SaslException e) {
             throw new UncheckedIOException(e);
         }
-        return this;
     }
 
     private byte[] saslStep(String user, byte[] credentials) {
@@ -106,6 +139,10 @@ public final class RawKafka implements AutoCloseable {
 
     /** Says who is asking as old clients do: after SaslHandshake 0 follow bare tokens, without requests around them. */
     public RawKafka asByBareTokens(String user) {
+        return logIn(() -> bareTokenLogin(user));
+    }
+
+    private void bareTokenLogin(String user) {
         call(
                 ApiKeys.SASL_HANDSHAKE,
                 0,
@@ -124,7 +161,6 @@ public final class RawKafka implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return this;
     }
 
     /** Sends the request and waits for the answer. */
@@ -134,7 +170,7 @@ public final class RawKafka implements AutoCloseable {
     }
 
     public void send(ApiKeys api, int version, ApiMessage request) {
-        write(frame(api, version, request));
+        sendTogether(new Sending(api, version, request));
     }
 
     /** Sets the client id of the following requests. */
@@ -150,7 +186,11 @@ public final class RawKafka implements AutoCloseable {
     public void sendTogether(Sending... requests) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (Sending one : requests) {
-            all.writeBytes(frame(one.api(), one.version(), one.request()));
+            byte[] frame = frame(one.api(), one.version(), one.request());
+            all.writeBytes(frame);
+            if (reconnecting) {
+                unanswered.add(frame);
+            }
         }
         write(all.toByteArray());
     }
@@ -170,7 +210,7 @@ public final class RawKafka implements AutoCloseable {
         try {
             socket.getOutputStream().write(bytes);
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            reconnectAfter(e);
         }
     }
 
@@ -182,9 +222,55 @@ public final class RawKafka implements AutoCloseable {
             ResponseHeader.parse(buffer, api.responseHeaderVersion((short) version));
             ApiMessage response = api.messageType.newResponse();
             response.read(new ByteBufferAccessor(buffer), (short) version);
+            if (reconnecting) {
+                unanswered.remove();
+            }
             return response;
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            reconnectAfter(e);
+            return receive(api, version);
+        }
+    }
+
+    /** A login is repeated as a whole, and not request by request. */
+    private RawKafka logIn(Runnable steps) {
+        login = steps;
+        try {
+            logInOnce();
+        } catch (UncheckedIOException e) {
+            reconnectAfter(e.getCause());
+        }
+        return this;
+    }
+
+    private void logInOnce() {
+        boolean before = reconnecting;
+        reconnecting = false;
+        try {
+            login.run();
+        } finally {
+            reconnecting = before;
+        }
+    }
+
+    private void reconnectAfter(IOException failure) {
+        if (!reconnecting || !(failure instanceof SocketException) || socket.isClosed() || reconnects == MAX_RECONNECTS) {
+            throw new UncheckedIOException(failure);
+        }
+        reconnects++;
+        LOG.warn("reconnecting to port {}: {}", socket.getPort(), failure.toString());
+        try (Socket old = socket) {
+            socket = new Socket(old.getInetAddress(), old.getPort());
+            socket.setSoTimeout(old.getSoTimeout());
+            in = new DataInputStream(socket.getInputStream());
+            logInOnce();
+            for (byte[] frame : unanswered) {
+                socket.getOutputStream().write(frame);
+            }
+        } catch (IOException e) {
+            reconnectAfter(e);
+        } catch (UncheckedIOException e) {
+            reconnectAfter(e.getCause());
         }
     }
 

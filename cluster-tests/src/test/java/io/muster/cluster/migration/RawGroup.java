@@ -59,7 +59,7 @@ final class RawGroup {
 
     /** The classic member joins without partitions, gives itself partition 0 and commits it. */
     void joinClassic() {
-        try (RawKafka gateway = new RawKafka(port)) {
+        try (RawKafka gateway = RawKafka.reconnecting(port)) {
             until("has a coordinator", () -> findCoordinator(gateway));
             until("is joined", () -> join(gateway));
             assertThat(sync(gateway)).as("the sync of %s", id).isEqualTo(Errors.NONE);
@@ -89,14 +89,14 @@ final class RawGroup {
 
     /** The classic member must still be known at its generation afterwards. */
     void joinModern() {
-        try (RawKafka gateway = new RawKafka(port)) {
+        try (RawKafka gateway = RawKafka.reconnecting(port)) {
             until("is upgraded", () -> heartbeat(gateway, 0));
         }
         commit(topic);
     }
 
     void leaveModern() {
-        try (RawKafka gateway = new RawKafka(port)) {
+        try (RawKafka gateway = RawKafka.reconnecting(port)) {
             until("is left", () -> heartbeat(gateway, -1));
         }
         commit(topic);
@@ -112,7 +112,7 @@ final class RawGroup {
                         .setName(ofTopic)
                         .setPartitions(List.of(new OffsetCommitRequestData.OffsetCommitRequestPartition()
                                 .setCommittedOffset(++offset)))));
-        try (RawKafka gateway = new RawKafka(port)) {
+        try (RawKafka gateway = RawKafka.reconnecting(port)) {
             until(
                     "commits",
                     () -> Errors.forCode(gateway.call(ApiKeys.OFFSET_COMMIT, 8, request, OffsetCommitResponseData.class)

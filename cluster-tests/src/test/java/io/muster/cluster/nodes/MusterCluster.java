@@ -22,12 +22,6 @@ import org.awaitility.Awaitility;
  * stay in {@code target/muster}.
  */
 public final class MusterCluster implements AutoCloseable {
-    /**
-     * The extra section of a test whose clients close at once, or never reconnect. A gateway that a busy machine has held up for
-     * seconds then keeps their connections.
-     */
-    public static final String NEVER_STALE = "gateway:\n  staleAfter: 10m\n";
-
     private static final int NODES = 3;
     private static final int SHARD = 0;
     private static final Duration LEADER_LIMIT = Duration.ofSeconds(30);
@@ -91,9 +85,9 @@ public final class MusterCluster implements AutoCloseable {
         return start(cluster);
     }
 
-    /** Starts a single node in this JVM, for what depends neither on the number of nodes nor on a process. It is {@link #NEVER_STALE}. */
+    /** Starts a single node in this JVM, for what depends neither on the number of nodes nor on a process. */
     public static MusterCluster startOne(KafkaBrokers upstream) {
-        return startOne(upstream, NEVER_STALE);
+        return startOne(upstream, "");
     }
 
     /** @param extra more sections of the configuration, in YAML; may be empty */

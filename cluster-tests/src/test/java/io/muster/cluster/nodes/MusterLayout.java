@@ -39,6 +39,9 @@ record MusterLayout(
         boolean tls) {
     static final String SECRET = "known to the test's cluster only";
 
+    /** A cluster's warm-up keeps two cores busy for many seconds, so only the soak and the benchmark have it. A single node skips it anyway. */
+    private static final boolean WARM_UP = Boolean.getBoolean("nodes.warmUp") || Benchmark.isOn();
+
     MusterLayout {
         places = List.copyOf(places);
     }
@@ -226,7 +229,7 @@ record MusterLayout(
                         place.host().address(),
                         advertise,
                         extraKeys("gateway"),
-                        Benchmark.isOn(),
+                        WARM_UP || places.size() == 1,
                         extraKeys("raft"),
                         quoted(upstream),
                         section("(?:gateway|raft)").matcher(extra).replaceAll(""));

@@ -167,7 +167,7 @@ public final class MusterNode implements AutoCloseable {
                 place.host().surroundings(),
                 id(),
                 place.log(),
-                List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
+                List.of("-ea", "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
                 release == null ? System.getProperty("java.class.path") : release.classPath(),
                 List.of(
                         "io.muster.cli.Main",

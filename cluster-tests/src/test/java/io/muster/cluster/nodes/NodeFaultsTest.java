@@ -51,7 +51,7 @@ class NodeFaultsTest {
 
     @BeforeAll
     void start() {
-        muster = MusterCluster.start(KAFKA.brokers(), LONG_SESSIONS + MusterCluster.NEVER_STALE);
+        muster = MusterCluster.start(KAFKA.brokers(), LONG_SESSIONS);
         join("nodes-first", muster.nodes().get(0));
     }
 
@@ -175,7 +175,7 @@ class NodeFaultsTest {
         }
 
         // Then
-        try (RawKafka gateway = new RawKafka(node.gatewayPort()).waitAtMost(LIMIT)) {
+        try (RawKafka gateway = RawKafka.reconnecting(node.gatewayPort()).waitAtMost(LIMIT)) {
             assertThat(heartbeat(gateway, "nodes-beside")).isEqualTo(Errors.NONE);
         }
         assertThat(term(node)).isEqualTo(term);
@@ -222,7 +222,7 @@ class NodeFaultsTest {
 
     /** A member joins a group, and so stands in every store. */
     private static void join(String group, MusterNode through) {
-        try (RawKafka gateway = new RawKafka(through.gatewayPort()).waitAtMost(LIMIT)) {
+        try (RawKafka gateway = RawKafka.reconnecting(through.gatewayPort()).waitAtMost(LIMIT)) {
             Awaitility.await("a member in " + group)
                     .atMost(LIMIT)
                     .until(() -> heartbeat(gateway, group) == Errors.NONE);
@@ -232,7 +232,7 @@ class NodeFaultsTest {
     /** Many members with long names of racks: a store keeps 16 MB in memory. */
     private static void fillStores(MusterNode through) {
         String rack = "r".repeat(FILLING_RACK_CHARACTERS);
-        try (RawKafka gateway = new RawKafka(through.gatewayPort()).waitAtMost(LIMIT)) {
+        try (RawKafka gateway = RawKafka.reconnecting(through.gatewayPort()).waitAtMost(LIMIT)) {
             for (int i = 0; i < FILLING_GROUPS; i++) {
                 String group = "nodes-filling-" + i;
                 Awaitility.await("a member in " + group)

@@ -48,7 +48,7 @@ class SecureClusterTest {
     void start() {
         String properties = "  properties: {ssl.key.password: " + PASSWORD + "}\n";
         layout = MusterLayout.of(
-                        3, KAFKA.brokers(), properties + MusterCluster.NEVER_STALE, IntUnaryOperator.identity())
+                        3, KAFKA.brokers(), properties, IntUnaryOperator.identity())
                 .withTls();
         muster = MusterCluster.start(layout, KAFKA.brokers());
     }
@@ -166,7 +166,7 @@ class SecureClusterTest {
                 .setRebalanceTimeoutMs(60_000)
                 .setSubscribedTopicNames(List.of("secure-absent"))
                 .setTopicPartitions(List.of());
-        try (RawKafka gateway = new RawKafka(through.gatewayPort()).waitAtMost(LIMIT)) {
+        try (RawKafka gateway = RawKafka.reconnecting(through.gatewayPort()).waitAtMost(LIMIT)) {
             Awaitility.await("a member in " + group)
                     .atMost(LIMIT)
                     .until(

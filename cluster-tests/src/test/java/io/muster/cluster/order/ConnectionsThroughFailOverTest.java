@@ -35,7 +35,7 @@ class ConnectionsThroughFailOverTest {
 
     @BeforeAll
     void start() throws Exception {
-        muster = MusterCluster.start(KAFKA.brokers(), MusterCluster.NEVER_STALE);
+        muster = MusterCluster.start(KAFKA.brokers(), "");
         clients = new OrdinaryClients(KAFKA.brokers().bootstrap(), muster.bootstrap());
         topic = "through-fail-over";
         topicId = clients.create(topic);
@@ -74,9 +74,17 @@ class ConnectionsThroughFailOverTest {
             assertThat(member.commit(2)).isEqualTo(Errors.NONE);
             assertThat(member.heartbeat()).isEqualTo(Errors.NONE);
         }
+        assertResetOnlyAfterAPause(moved, restarted);
+        assertResetOnlyAfterAPause(staying, muster.others(killed).get(1));
         moved.forEach(Member::close);
         staying.forEach(Member::close);
         killed.restart();
+    }
+
+    private static void assertResetOnlyAfterAPause(List<Member> members, MusterNode node) {
+        if (members.stream().anyMatch(member -> member.connection().raw().reconnects() > 0)) {
+            assertThat(node.said()).contains("gateway_paused");
+        }
     }
 
     private List<Member> membersAt(MusterNode node, String kind) {
@@ -91,7 +99,7 @@ class ConnectionsThroughFailOverTest {
     }
 
     private GroupConnection open(MusterNode node, String group) {
-        return GroupConnection.open(node.gatewayPort(), group, topic, topicId);
+        return GroupConnection.reconnecting(node.gatewayPort(), group, topic, topicId);
     }
 
     /** The only member of its group. */
@@ -99,7 +107,7 @@ class ConnectionsThroughFailOverTest {
         Member movedTo(MusterNode node) {
             connection.close();
             return new Member(
-                    GroupConnection.open(
+                    GroupConnection.reconnecting(
                             node.gatewayPort(), connection.group(), connection.topic(), connection.topicId()),
                     epoch);
         }

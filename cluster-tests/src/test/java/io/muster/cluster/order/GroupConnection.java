@@ -46,6 +46,11 @@ public record GroupConnection(RawKafka raw, String group, String topic, Uuid top
         return new GroupConnection(new RawKafka(port).waitAtMost(LIMIT), group, topic, topicId);
     }
 
+    /** See {@link RawKafka#reconnecting}. */
+    static GroupConnection reconnecting(int port, String group, String topic, Uuid topicId) {
+        return new GroupConnection(RawKafka.reconnecting(port).waitAtMost(LIMIT), group, topic, topicId);
+    }
+
     /** Sends all in one write; the answers in their order. */
     public List<ApiMessage> callTogether(Sending... requests) {
         raw.sendTogether(requests);

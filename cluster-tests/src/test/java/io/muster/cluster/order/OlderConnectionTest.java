@@ -207,6 +207,6 @@ class OlderConnectionTest {
     }
 
     private GroupConnection open(String group) {
-        return GroupConnection.open(muster.nodes().get(0).gatewayPort(), group, TOPIC, topicId);
+        return GroupConnection.reconnecting(muster.nodes().get(0).gatewayPort(), group, TOPIC, topicId);
     }
 }

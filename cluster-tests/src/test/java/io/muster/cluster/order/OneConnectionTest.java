@@ -61,10 +61,11 @@ class OneConnectionTest {
 
     @BeforeAll
     void start() throws Exception {
-        muster = MusterCluster.startOne(KAFKA.brokers(), SOON + MusterCluster.NEVER_STALE);
+        muster = MusterCluster.startOne(KAFKA.brokers(), SOON);
         clients = new OrdinaryClients(KAFKA.brokers().bootstrap(), muster.bootstrap());
         try (GroupConnection first = connection()) {
-            var unused = first.join("m");
+            // A cold node and broker could take longer than gateway.staleAfter over a closed connection's requests.
+            first.callTogether(first.commitById("m", first.join("m"), 1), first.heartbeat("m", LEAVE));
         }
     }
 
@@ -342,7 +343,7 @@ class OneConnectionTest {
         // Given
         String topic = fresh("topic");
         var id = clients.create(topic);
-        try (GroupConnection watcher = GroupConnection.open(port(), fresh("group"), topic, id)) {
+        try (GroupConnection watcher = GroupConnection.reconnecting(port(), fresh("group"), topic, id)) {
             var unused = watcher.join("watcher");
 
             for (int i = 0; i < ROUNDS; i++) {
@@ -367,11 +368,11 @@ class OneConnectionTest {
 
     private GroupConnection connection() throws ExecutionException, InterruptedException {
         String topic = fresh("topic");
-        return GroupConnection.open(port(), fresh("group"), topic, clients.create(topic));
+        return GroupConnection.reconnecting(port(), fresh("group"), topic, clients.create(topic));
     }
 
     private GroupConnection same(GroupConnection other) {
-        return GroupConnection.open(port(), other.group(), other.topic(), other.topicId());
+        return GroupConnection.reconnecting(port(), other.group(), other.topic(), other.topicId());
     }
 
     private int port() {

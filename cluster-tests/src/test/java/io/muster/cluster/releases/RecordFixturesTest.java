@@ -89,7 +89,7 @@ class RecordFixturesTest {
     /** The claims of empty groups are released at once here, and held in the second run. */
     private void recordOrderlyStop(Path cluster) throws IOException {
         start(cluster, "1s");
-        try (RawKafka gateway = new RawKafka(gatewayPort).waitAtMost(TIMEOUT)) {
+        try (RawKafka gateway = RawKafka.reconnecting(gatewayPort).waitAtMost(TIMEOUT)) {
             FixtureGroups groups = new FixtureGroups(gateway, commands, "first-");
             groups.addGroupsWithoutMembers();
             groups.addConsumerGroups();
@@ -106,7 +106,7 @@ class RecordFixturesTest {
     /** All changes of this run are in the logs only, and the last node misses half of them. */
     private void recordCrash(Path cluster, Path backup) throws IOException {
         start(cluster, "20d");
-        try (RawKafka gateway = new RawKafka(gatewayPort).waitAtMost(TIMEOUT)) {
+        try (RawKafka gateway = RawKafka.reconnecting(gatewayPort).waitAtMost(TIMEOUT)) {
             FixtureGroups groups = new FixtureGroups(gateway, commands, "second-");
             if (supportsLevel(5)) {
                 storeNodeDirectory();

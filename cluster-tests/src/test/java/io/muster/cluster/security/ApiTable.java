@@ -145,7 +145,7 @@ final class ApiTable {
 
     /** Gives both groups a live member, and the transaction a coordinator. */
     static void join(int port) {
-        try (RawKafka owner = new RawKafka(port).waitAtMost(LIMIT).as(ALLOWED)) {
+        try (RawKafka owner = RawKafka.reconnecting(port).waitAtMost(LIMIT).as(ALLOWED)) {
             Row transactions = new Row(
                     3,
                     new FindCoordinatorRequestData()
@@ -159,7 +159,7 @@ final class ApiTable {
 
     /** The authorization errors that a user gets. */
     static List<Errors> denials(int port, String user, Row row) {
-        try (RawKafka connection = new RawKafka(port).waitAtMost(LIMIT).asByScram(user)) {
+        try (RawKafka connection = RawKafka.reconnecting(port).waitAtMost(LIMIT).asByScram(user)) {
             return lastingErrors(connection, row).stream()
                     .filter(error -> error.exception() instanceof AuthorizationException)
                     .toList();

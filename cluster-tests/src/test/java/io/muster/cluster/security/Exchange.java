@@ -20,7 +20,7 @@ record Exchange(int port, RawKafka connection, List<String> answers) {
 
     /** Goes on as another user, on a connection of its own. */
     void as(String user, Consumer<Exchange> question) {
-        try (RawKafka other = new RawKafka(port).waitAtMost(LIMIT).as(user)) {
+        try (RawKafka other = RawKafka.reconnecting(port).waitAtMost(LIMIT).as(user)) {
             question.accept(new Exchange(port, other, answers));
         }
     }

@@ -107,7 +107,7 @@ class HiddenPermissionsTest {
                 .until(() ->
                         admin.describeAcls(AclBindingFilter.ANY).values().get().size() == acls.size());
         muster = MusterCluster.startOne(
-                brokers, USERS.upstreamProperties(Users.ADMINISTRATOR) + MusterCluster.NEVER_STALE);
+                brokers, USERS.upstreamProperties(Users.ADMINISTRATOR));
         join("app-readers", "app-in", "secret");
     }
 
@@ -287,7 +287,7 @@ class HiddenPermissionsTest {
     }
 
     private <T extends ApiMessage> T call(String user, int version, ApiMessage request, Class<T> type) {
-        try (RawKafka connection = new RawKafka(muster.nodes().get(0).gatewayPort())
+        try (RawKafka connection = RawKafka.reconnecting(muster.nodes().get(0).gatewayPort())
                 .waitAtMost(LIMIT)
                 .as(user)) {
             return connection.call(ApiKeys.forId(request.apiKey()), version, request, type);

@@ -68,7 +68,7 @@ class PermissionsOnKafkaTest {
                 withSessions(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4)).withUsers(USERS));
         Places.prepare(stock.bootstrap(), USERS);
         Places.prepare(upstream.bootstrap(), USERS);
-        muster = MusterCluster.startOne(upstream, Places.musterConfig(USERS) + MusterCluster.NEVER_STALE);
+        muster = MusterCluster.startOne(upstream, Places.musterConfig(USERS));
         onKafka = new Requests(stock.port(0));
         throughMuster = new Requests(muster.nodes().get(0).gatewayPort());
         onKafka.found();
@@ -109,7 +109,7 @@ class PermissionsOnKafkaTest {
         MusterNode node = muster.nodes().get(0);
 
         // When
-        try (RawKafka denied = new RawKafka(node.gatewayPort()).as(ApiTable.DENIED)) {
+        try (RawKafka denied = RawKafka.reconnecting(node.gatewayPort()).as(ApiTable.DENIED)) {
             denied.call(
                     ApiKeys.FIND_COORDINATOR,
                     4,
@@ -209,7 +209,7 @@ class PermissionsOnKafkaTest {
     @Test
     void leave_ofAnotherMemberBehindALongPoll_isRefusedAndRemovesNobody() {
         // Given
-        try (RawKafka reader = new RawKafka(muster.nodes().get(0).gatewayPort())
+        try (RawKafka reader = RawKafka.reconnecting(muster.nodes().get(0).gatewayPort())
                 .waitAtMost(LIMIT)
                 .as(Requests.READER)) {
             // When
@@ -242,7 +242,7 @@ class PermissionsOnKafkaTest {
     }
 
     private List<String> membersOf(String group) {
-        try (RawKafka administrator = new RawKafka(muster.nodes().get(0).gatewayPort())
+        try (RawKafka administrator = RawKafka.reconnecting(muster.nodes().get(0).gatewayPort())
                 .waitAtMost(LIMIT)
                 .as(Users.ADMINISTRATOR)) {
             return administrator
@@ -264,7 +264,7 @@ class PermissionsOnKafkaTest {
     @MethodSource("places")
     void client_thatSaysWhoItIsByBareTokens_isLetIn(String place) {
         // Given
-        try (RawKafka reader = new RawKafka(portOf(place)).waitAtMost(LIMIT).asByBareTokens(Requests.READER)) {
+        try (RawKafka reader = RawKafka.reconnecting(portOf(place)).waitAtMost(LIMIT).asByBareTokens(Requests.READER)) {
             // Then
             assertThat(joined(reader, "open-by-tokens")).isEqualTo(Errors.NONE);
             assertThat(joined(reader, "secret")).isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED);

@@ -54,7 +54,7 @@ final class Requests {
         if (asked == null) {
             throw new IllegalArgumentException(name);
         }
-        try (RawKafka connection = new RawKafka(port).waitAtMost(LIMIT).asByScram(asked.user())) {
+        try (RawKafka connection = RawKafka.reconnecting(port).waitAtMost(LIMIT).asByScram(asked.user())) {
             Exchange exchange = new Exchange(port, connection, new ArrayList<>());
             asked.exchange().accept(exchange);
             return exchange.answers();
@@ -63,7 +63,7 @@ final class Requests {
 
     /** Has the administrator join every group: {@code shown} reads a topic that others may not see. */
     void found() {
-        try (RawKafka connection = new RawKafka(port).waitAtMost(LIMIT).as(Users.ADMINISTRATOR)) {
+        try (RawKafka connection = RawKafka.reconnecting(port).waitAtMost(LIMIT).as(Users.ADMINISTRATOR)) {
             for (String group : GROUPS) {
                 awaitCoordinator(connection, group);
                 String topic = group.equals("shown") ? "secret" : "in";

@@ -67,7 +67,7 @@ class SecretSourcesTest {
             MusterNode node = muster.nodes().get(0);
 
             try (RawKafka client =
-                    new RawKafka(node.gatewayPort()).waitAtMost(LIMIT).as(Users.ADMINISTRATOR)) {
+                    RawKafka.reconnecting(node.gatewayPort()).waitAtMost(LIMIT).as(Users.ADMINISTRATOR)) {
                 Awaitility.await().atMost(LIMIT).until(() -> join(client).errorCode() == 0);
             }
 

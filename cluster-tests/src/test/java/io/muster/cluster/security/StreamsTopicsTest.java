@@ -80,7 +80,7 @@ class StreamsTopicsTest {
         muster = MusterCluster.startOne(
                 brokers,
                 USERS.upstreamProperties(MUSTER) + "coordinator:\n  streams:\n    initialRebalanceDelay: 0ms\n"
-                        + MusterCluster.NEVER_STALE + "  permissionRefresh: 1s\n");
+                        + "gateway:\n  permissionRefresh: 1s\n");
     }
 
     @AfterAll
@@ -196,7 +196,7 @@ class StreamsTopicsTest {
         create(admin, topic("secret-source", 1), topic("app-source", 1));
         StreamsGroupHeartbeatRequestData changed =
                 StreamsQuestions.join("app-changed", "app-source").setMemberId("new");
-        try (RawKafka administrator = new RawKafka(muster.nodes().get(0).gatewayPort()).as(Users.ADMINISTRATOR);
+        try (RawKafka administrator = RawKafka.reconnecting(muster.nodes().get(0).gatewayPort()).as(Users.ADMINISTRATOR);
                 RawKafka member = connect()) {
             // Given
             answerTo(administrator, StreamsQuestions.join("app-changed", "secret-source"), Errors.NONE);
@@ -271,7 +271,7 @@ class StreamsTopicsTest {
     }
 
     private RawKafka connect() {
-        return new RawKafka(muster.nodes().get(0).gatewayPort()).as(MEMBER);
+        return RawKafka.reconnecting(muster.nodes().get(0).gatewayPort()).as(MEMBER);
     }
 
     private static NewTopic topic(String name, int partitions) {
