@@ -100,10 +100,12 @@ class DistributionIT {
 
     @Test
     void composeKafka_keepsItsDataInANamedVolume() throws Exception {
-        JsonNode compose = new YAMLMapper().readTree(CONTAINER.resolve("compose.yaml").toFile());
+        JsonNode compose =
+                new YAMLMapper().readTree(CONTAINER.resolve("compose.yaml").toFile());
         JsonNode kafka = compose.at("/services/kafka");
 
-        assertThat(kafka.at("/volumes/0").asText()).isEqualTo("kafka:" + kafka.at("/environment/KAFKA_LOG_DIRS").asText());
+        assertThat(kafka.at("/volumes/0").asText())
+                .isEqualTo("kafka:" + kafka.at("/environment/KAFKA_LOG_DIRS").asText());
         assertThat(compose.get("volumes").has("kafka")).isTrue();
     }
 

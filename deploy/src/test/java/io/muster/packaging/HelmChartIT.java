@@ -1,9 +1,8 @@
 package io.muster.packaging;
 
-import static org.awaitility.Awaitility.await;
-import io.fabric8.kubernetes.api.model.PodSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,6 +12,7 @@ import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
@@ -133,7 +133,8 @@ class HelmChartIT {
     void nodes_shareAMachine_onlyWhenAsked() throws Exception {
         String trial = ",shareMachines=true,heap=512m,resources.requests.cpu=200m,resources.requests.memory=512Mi";
 
-        assertThat(pod(LEAST).getAffinity().getPodAntiAffinity().getRequiredDuringSchedulingIgnoredDuringExecution()).hasSize(1);
+        assertThat(pod(LEAST).getAffinity().getPodAntiAffinity().getRequiredDuringSchedulingIgnoredDuringExecution())
+                .hasSize(1);
         assertThat(pod(LEAST + trial).getAffinity().getPodAntiAffinity()).isNull();
     }
 
@@ -150,7 +151,9 @@ class HelmChartIT {
             pod.replace(serving);
             pod.awaitLog("Muster has started");
             assertThat(pod.log()).contains("PrintCommandLineFlags");
-            await().atMost(LocalPod.LIMIT).untilAsserted(() -> assertThat(pod.exec("muster backup muster.backup")).doesNotContain("PrintCommandLineFlags"));
+            await().atMost(LocalPod.LIMIT)
+                    .untilAsserted(() -> assertThat(pod.exec("muster backup muster.backup"))
+                            .doesNotContain("PrintCommandLineFlags"));
 
             pod.replace(idle);
             assertThat(pod.exec("muster nodes recover --confirm" + config)).contains("Recovered");
@@ -176,7 +179,10 @@ class HelmChartIT {
     }
 
     private static PodSpec pod(String values) throws Exception {
-        return read(render("muster", "--set", values), StatefulSet.class).getSpec().getTemplate().getSpec();
+        return read(render("muster", "--set", values), StatefulSet.class)
+                .getSpec()
+                .getTemplate()
+                .getSpec();
     }
 
     private static CommandRun helm(String release, String option, String values) throws Exception {

@@ -97,7 +97,8 @@ final class LocalPod implements AutoCloseable {
 
     /** Goes through {@code env}, because Java would search its own PATH. */
     private Process start(Stream<String> command, String log) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of("env"), command.map(this::local)).toList())
+        ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of("env"), command.map(this::local))
+                        .toList())
                 .directory(root.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(root.resolve(log).toFile());

@@ -24,8 +24,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -52,7 +52,8 @@ class ClientsThroughPausesTest {
         long start = System.nanoTime();
         try (NumberedTopic input = new NumberedTopic(brokers, INPUT, 1);
                 MusterCluster muster = MusterCluster.startOneProcess(KAFKA.brokers(), "");
-                Librdkafka librdkafka = Librdkafka.copier(muster.bootstrap(), INPUT + UUID.randomUUID(), INPUT, LIBRDKAFKA_COPY, "debug=broker");
+                Librdkafka librdkafka = Librdkafka.copier(
+                        muster.bootstrap(), INPUT + UUID.randomUUID(), INPUT, LIBRDKAFKA_COPY, "debug=broker");
                 Copier reader = new Copier(muster.bootstrap(), INPUT + "-reader", INPUT);
                 JavaCopier copier = new JavaCopier(muster.bootstrap())) {
             // Given
@@ -83,12 +84,17 @@ class ClientsThroughPausesTest {
             assertThat(node.said()).contains("gateway_paused");
             assertThat(librdkafka.log()).contains("reset by peer");
             copier.copyUpTo(input.eachOnce().size());
-            await().atMost(LIMIT).until(() -> librdkafka.events(Kind.COMMITTED).size() >= input.eachOnce().size() || !librdkafka.events(Kind.FATAL).isEmpty());
+            await().atMost(LIMIT)
+                    .until(() -> librdkafka.events(Kind.COMMITTED).size()
+                                    >= input.eachOnce().size()
+                            || !librdkafka.events(Kind.FATAL).isEmpty());
             assertThat(librdkafka.events(Kind.LOST, Kind.REVOKED, Kind.FATAL)).isEmpty();
             assertThat(copier.consumer.groupMetadata()).isEqualTo(member);
             assertThat(reader.committed().get()).isEqualTo(BATCH);
             for (String copy : List.of(JAVA_COPY, LIBRDKAFKA_COPY)) {
-                await().atMost(LIMIT).untilAsserted(() -> assertThat(Copier.output(brokers, copy)).isEqualTo(input.eachOnce()));
+                await().atMost(LIMIT)
+                        .untilAsserted(
+                                () -> assertThat(Copier.output(brokers, copy)).isEqualTo(input.eachOnce()));
             }
         }
     }
@@ -125,8 +131,12 @@ class ClientsThroughPausesTest {
                             "group.protocol", "consumer",
                             "auto.offset.reset", "earliest",
                             "enable.auto.commit", "false"),
-                    new StringDeserializer(), new StringDeserializer());
-            producer = new KafkaProducer<>(Map.of("bootstrap.servers", bootstrap, "transactional.id", JAVA_COPY), new StringSerializer(), new StringSerializer());
+                    new StringDeserializer(),
+                    new StringDeserializer());
+            producer = new KafkaProducer<>(
+                    Map.of("bootstrap.servers", bootstrap, "transactional.id", JAVA_COPY),
+                    new StringSerializer(),
+                    new StringSerializer());
             consumer.subscribe(List.of(INPUT));
             producer.initTransactions();
         }
@@ -154,7 +164,8 @@ class ClientsThroughPausesTest {
         }
 
         void sendOffsets() {
-            producer.sendOffsetsToTransaction(Map.of(new TopicPartition(INPUT, 0), new OffsetAndMetadata(produced)), consumer.groupMetadata());
+            producer.sendOffsetsToTransaction(
+                    Map.of(new TopicPartition(INPUT, 0), new OffsetAndMetadata(produced)), consumer.groupMetadata());
         }
 
         void commit() {

@@ -52,7 +52,9 @@ class DormantStateTest {
     void dormantState_thatReachesTheEnd_makesItsOwnerActiveAtOnce() throws ExecutionException, InterruptedException {
         try (MusterCluster muster = MusterCluster.startOne(KAFKA.brokers());
                 Admin admin = Admin.create(Map.of("bootstrap.servers", muster.bootstrap()));
-                RawKafka connection = RawKafka.reconnecting(muster.nodes().get(0).gatewayPort()).waitAtMost(LIMIT)) {
+                RawKafka connection = RawKafka.reconnecting(
+                                muster.nodes().get(0).gatewayPort())
+                        .waitAtMost(LIMIT)) {
             // Given an instance that runs both tasks
             prepare(admin);
             Instance running = new Instance(connection, "running", 0);

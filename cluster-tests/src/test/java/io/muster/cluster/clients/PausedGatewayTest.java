@@ -60,7 +60,8 @@ class PausedGatewayTest {
                 RawKafka oldProducer = served(muster);
                 RawKafka oldConsumer = served(muster);
                 RawKafka idle = served(muster);
-RawKafka repeating = RawKafka.reconnecting(muster.nodes().get(0).gatewayPort()).waitAtMost(LIMIT)) {
+                RawKafka repeating = RawKafka.reconnecting(muster.nodes().get(0).gatewayPort())
+                        .waitAtMost(LIMIT)) {
             // Given
             MusterNode node = muster.nodes().get(0);
             producer.initTransactions();

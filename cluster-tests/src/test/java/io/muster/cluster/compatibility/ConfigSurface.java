@@ -211,7 +211,7 @@ final class ConfigSurface {
                             section + "." + cells.get(0)[i],
                             Stream.concat(Stream.of(cells.get(2)[i]), Stream.of(range.split(" (to|or) ")))
                                     .filter(value -> !value.equals("-") && !value.equals(range))
-.map(value -> value.contains(", ") ? "[" + value.replace(" ", "") + "]" : value)
+                                    .map(value -> value.contains(", ") ? "[" + value.replace(" ", "") + "]" : value)
                                     .toList());
                 }
             }

@@ -42,6 +42,8 @@ final class CaseRuns implements AutoCloseable {
     }
 
     private void submit(ConformanceCase script, Target target) {
-        transcripts.put(script.name(), threads.submit(() -> RepeatableRun.untilNotReset(() -> CaseRun.transcript(script, target))));
+        transcripts.put(
+                script.name(),
+                threads.submit(() -> RepeatableRun.untilNotReset(() -> CaseRun.transcript(script, target))));
     }
 }

@@ -1,10 +1,5 @@
 package io.muster.cluster.kafka;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.net.SocketException;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import io.muster.gateway.tls.ScramCredentials;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -12,9 +7,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import javax.net.SocketFactory;
 import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
@@ -28,6 +26,8 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.ResponseHeader;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One connection to one broker or gateway port that sends exactly the request, in exactly the version, that it is told to. */
 public final class RawKafka implements AutoCloseable {
@@ -95,7 +95,7 @@ public final class RawKafka implements AutoCloseable {
                 1,
                 new SaslHandshakeRequestData().setMechanism("PLAIN"),
                 SaslHandshakeResponseData.class);
-authenticate(user);
+        authenticate(user);
     }
 
     /** Says who is asking, after a handshake for SASL/PLAIN. */
@@ -254,7 +254,10 @@ authenticate(user);
     }
 
     private void reconnectAfter(IOException failure) {
-        if (!reconnecting || !(failure instanceof SocketException) || socket.isClosed() || reconnects == MAX_RECONNECTS) {
+        if (!reconnecting
+                || !(failure instanceof SocketException)
+                || socket.isClosed()
+                || reconnects == MAX_RECONNECTS) {
             throw new UncheckedIOException(failure);
         }
         reconnects++;

@@ -47,8 +47,7 @@ class SecureClusterTest {
     @BeforeAll
     void start() {
         String properties = "  properties: {ssl.key.password: " + PASSWORD + "}\n";
-        layout = MusterLayout.of(
-                        3, KAFKA.brokers(), properties, IntUnaryOperator.identity())
+        layout = MusterLayout.of(3, KAFKA.brokers(), properties, IntUnaryOperator.identity())
                 .withTls();
         muster = MusterCluster.start(layout, KAFKA.brokers());
     }

@@ -106,8 +106,7 @@ class HiddenPermissionsTest {
                 .atMost(LIMIT)
                 .until(() ->
                         admin.describeAcls(AclBindingFilter.ANY).values().get().size() == acls.size());
-        muster = MusterCluster.startOne(
-                brokers, USERS.upstreamProperties(Users.ADMINISTRATOR));
+        muster = MusterCluster.startOne(brokers, USERS.upstreamProperties(Users.ADMINISTRATOR));
         join("app-readers", "app-in", "secret");
     }
 

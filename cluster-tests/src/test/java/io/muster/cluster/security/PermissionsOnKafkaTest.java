@@ -242,7 +242,8 @@ class PermissionsOnKafkaTest {
     }
 
     private List<String> membersOf(String group) {
-        try (RawKafka administrator = RawKafka.reconnecting(muster.nodes().get(0).gatewayPort())
+        try (RawKafka administrator = RawKafka.reconnecting(
+                        muster.nodes().get(0).gatewayPort())
                 .waitAtMost(LIMIT)
                 .as(Users.ADMINISTRATOR)) {
             return administrator
@@ -264,7 +265,8 @@ class PermissionsOnKafkaTest {
     @MethodSource("places")
     void client_thatSaysWhoItIsByBareTokens_isLetIn(String place) {
         // Given
-        try (RawKafka reader = RawKafka.reconnecting(portOf(place)).waitAtMost(LIMIT).asByBareTokens(Requests.READER)) {
+        try (RawKafka reader =
+                RawKafka.reconnecting(portOf(place)).waitAtMost(LIMIT).asByBareTokens(Requests.READER)) {
             // Then
             assertThat(joined(reader, "open-by-tokens")).isEqualTo(Errors.NONE);
             assertThat(joined(reader, "secret")).isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED);

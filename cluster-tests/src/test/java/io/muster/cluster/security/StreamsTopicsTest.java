@@ -196,7 +196,9 @@ class StreamsTopicsTest {
         create(admin, topic("secret-source", 1), topic("app-source", 1));
         StreamsGroupHeartbeatRequestData changed =
                 StreamsQuestions.join("app-changed", "app-source").setMemberId("new");
-        try (RawKafka administrator = RawKafka.reconnecting(muster.nodes().get(0).gatewayPort()).as(Users.ADMINISTRATOR);
+        try (RawKafka administrator = RawKafka.reconnecting(
+                                muster.nodes().get(0).gatewayPort())
+                        .as(Users.ADMINISTRATOR);
                 RawKafka member = connect()) {
             // Given
             answerTo(administrator, StreamsQuestions.join("app-changed", "secret-source"), Errors.NONE);
