@@ -1,0 +1,84 @@
+package io.muster.gateway.kafka.api.offsets;
+
+import io.muster.gateway.kafka.Api;
+import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.message.KafkaFrames;
+import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.kafka.message.MalformedRequestException;
+import io.muster.gateway.kafka.order.OrderingKey;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.DescribeTransactionsRequestData;
+import org.apache.kafka.common.message.DescribeTransactionsResponseData;
+import org.apache.kafka.common.message.DescribeTransactionsResponseData.TransactionState;
+import org.apache.kafka.common.message.EndTxnRequestData;
+import org.apache.kafka.common.message.EndTxnResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * EndTxn. A commit that has waited for a lost gateway may find its transaction timed out. A broker with the bug KAFKA-20785 then answers
+ * INVALID_TXN_STATE, which ends a Streams application. The client gets PRODUCER_FENCED, as from a broker without that bug (ADR 11).
+ */
+final class EndTxnApi implements Api {
+    /** Transactions version 2 (KIP-890). */
+    private static final short FIRST_WITH_EPOCH_BUMP = 5;
+
+    private static final Set<String> ABORTED_STATES = Set.of("PrepareAbort", "CompleteAbort");
+    private static final Duration DESCRIBE_TIMEOUT = Duration.ofSeconds(10);
+
+    @Override
+    public OrderingKey orderingKey(KafkaRequest request) {
+        return OrderingKey.ofAllGroups(OrderingKey.Kind.TRANSACTION_END, true);
+    }
+
+    @Override
+    public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
+        if (request.version() < FIRST_WITH_EPOCH_BUMP) {
+            return Route.Forward.UNREAD;
+        }
+        EndTxnRequestData end = request.body(EndTxnRequestData.class);
+        return end.committed()
+                ? Route.Forward.rewritten(new FencedIfAborted(end, request.version(), session))
+                : Route.Forward.UNREAD;
+    }
+
+    /** A commit without a transaction gets the same error, and rightly, so the broker must confirm the abort. */
+    private record FencedIfAborted(EndTxnRequestData commit, short version, ClientSession session)
+            implements Route.ResponseRewrite {
+        @Override
+        public Optional<ApiMessage> rewrite(ByteBuffer body) {
+            EndTxnResponseData answer = (EndTxnResponseData) KafkaFrames.readResponse(body, ApiKeys.END_TXN, version);
+            return answer.errorCode() == Errors.INVALID_TXN_STATE.code() ? Optional.of(answer) : Optional.empty();
+        }
+
+        /** Asks as the client, whose right to WRITE a transactional id includes DESCRIBE. */
+        @Override
+        public CompletableFuture<ApiMessage> review(ApiMessage refusal) {
+            DescribeTransactionsRequestData describe =
+                    new DescribeTransactionsRequestData().setTransactionalIds(List.of(commit.transactionalId()));
+            CompletableFuture<Boolean> lookup = session.upstream()
+                    .call(ApiKeys.DESCRIBE_TRANSACTIONS, (short) 0, describe)
+                    .thenApply(DescribeTransactionsResponseData.class::cast)
+                    .thenApply(answer -> answer.transactionStates().stream().anyMatch(this::isFencedByAbort));
+            return session.thread()
+                    .orTimeout(lookup, DESCRIBE_TIMEOUT)
+                    .exceptionally(unknown -> false)
+                    .thenApply(fenced -> fenced
+                            ? ((EndTxnResponseData) refusal).setErrorCode(Errors.PRODUCER_FENCED.code())
+                            : refusal);
+        }
+
+        /** An abort at the last epoch changes the producer id. */
+        private boolean isFencedByAbort(TransactionState state) {
+            return ABORTED_STATES.contains(state.transactionState())
+                    && (state.producerId() != commit.producerId() || state.producerEpoch() > commit.producerEpoch());
+        }
+    }
+}
