@@ -14,7 +14,7 @@ public final class CachedCoordinators {
 
     private final long openedAtNanos;
     private OptionalLong metadataAtNanos = OptionalLong.empty();
-    private OptionalLong handledLoss = OptionalLong.empty();
+    private OptionalLong remedyAtNanos = OptionalLong.empty();
     private @Nullable CoordinatorAlias alias;
     private long aliasAtNanos;
 
@@ -35,11 +35,13 @@ public final class CachedCoordinators {
         return metadataAtNanos.isPresent() && metadataAtNanos.getAsLong() - nanos > 0;
     }
 
-    /** Returns true once for each loss of a gateway. */
-    public boolean markHandled(long lossNanos) {
-        boolean first = !handledLoss.equals(OptionalLong.of(lossNanos));
-        handledLoss = OptionalLong.of(lossNanos);
-        return first;
+    /** Notes that the client is made to forget a coordinator. */
+    public void onRemedy(long nowNanos) {
+        remedyAtNanos = OptionalLong.of(nowNanos);
+    }
+
+    public boolean hasRemedySince(long nanos) {
+        return remedyAtNanos.isPresent() && remedyAtNanos.getAsLong() - nanos >= 0;
     }
 
     /** Notes an alias that the client may look for in Metadata. */

@@ -1,6 +1,7 @@
 package io.muster.gateway.kafka;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.muster.session.AddressScheme;
 import io.muster.session.GatewayPresence;
 import java.time.Duration;
 import java.util.HashMap;
@@ -20,13 +21,15 @@ public final class LostGateways {
     @GuardedBy("this")
     private final Map<Port, Long> lostAtNanos = new HashMap<>();
 
-    @GuardedBy("this")
-    private List<Port> live = List.of();
-
+    private volatile List<Port> live = List.of();
     private volatile OptionalLong latestLoss = OptionalLong.empty();
     private volatile OptionalLong start = OptionalLong.empty();
 
-    private record Port(String gateway, int brokerId) {}
+    private record Port(BrokerAddress address, int brokerId) {
+        static Port of(AddressScheme gateway, int brokerId) {
+            return new Port(new BrokerAddress(gateway.hostOf(brokerId), gateway.portOf(brokerId)), brokerId);
+        }
+    }
 
     /**
      * Notes the live gateways, after the brokers have been spread over them. A gateway also counts as lost if it drains, if it is cut off and
@@ -52,8 +55,13 @@ public final class LostGateways {
         boolean allCutOff = gateways.stream().allMatch(GatewayPresence::cutOff);
         return gateways.stream()
                 .filter(gateway -> allCutOff || !gateway.cutOff())
-                .flatMap(gateway -> gateway.brokerIds().stream().map(id -> new Port(gateway.address(), id)))
+                .flatMap(gateway -> gateway.brokerIds().stream().map(id -> Port.of(gateway.addresses(), id)))
                 .toList();
+    }
+
+    /** Whether a gateway that is listed, and not lost, offers the broker at this address. */
+    boolean isLive(BrokerAddress address, int brokerId) {
+        return live.contains(new Port(address, brokerId));
     }
 
     /** When the last of the missing gateways was lost; empty if all are back. */

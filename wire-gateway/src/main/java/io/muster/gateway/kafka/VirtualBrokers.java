@@ -257,6 +257,19 @@ public final class VirtualBrokers {
         return Optional.ofNullable(spread.get(brokerId)).or(() -> ownPort(brokerId));
     }
 
+    /**
+     * The same for one kind of client. librdkafka gets a single broker at this gateway, unless that has withdrawn. Another may just have died,
+     * and librdkafka may not bootstrap again after an answer with nothing but a dead address (ADR 11).
+     */
+    public Optional<BrokerAddress> advertisedTo(ClientSoftware software, int brokerId) {
+        if (software != ClientSoftware.LIBRDKAFKA || spread.size() != 1) {
+            return advertised(brokerId);
+        }
+        return ownPort(brokerId)
+                .filter(own -> lostGateways.isLive(own, brokerId))
+                .or(() -> advertised(brokerId));
+    }
+
     /** The broker's address at this gateway; empty if no broker is shown here, as when this gateway drains or is cut off. */
     public Optional<BrokerAddress> advertisedHere(int brokerId) {
         boolean named = ids().stream().anyMatch(id -> advertised(id).equals(ownPort(id)));

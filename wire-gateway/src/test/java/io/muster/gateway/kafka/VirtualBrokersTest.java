@@ -2,6 +2,7 @@ package io.muster.gateway.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.session.GatewayPresence;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +34,34 @@ class VirtualBrokersTest {
         assertThat(brokers.advertised(3)).contains(new BrokerAddress("gateway", BASE_PORT + 3));
         assertThat(brokers.upstreamOf(3)).contains(new BrokerAddress("kafka3", 9092));
         assertThat(brokers.settled()).isDone();
+    }
+
+    @Test
+    void singleBroker_isShownHereToLibrdkafka_whileThisGatewayServesIt() {
+        // Given
+        BrokerAddress here = new BrokerAddress("gateway", BASE_PORT + 3);
+        BrokerAddress there = new BrokerAddress("other", BASE_PORT + 3);
+        brokers.learn(3, "kafka3", 9092);
+        opened.get(3).complete(null);
+        brokers.advertiseAt(Map.of(3, there));
+
+        // Then
+        assertThat(shownToLibrdkafka(Set.of(), false)).isEqualTo(there);
+        assertThat(shownToLibrdkafka(Set.of(3), true)).isEqualTo(there);
+        assertThat(shownToLibrdkafka(Set.of(3), false)).isEqualTo(here);
+        assertThat(brokers.advertisedTo(ClientSoftware.JAVA, 3)).contains(there);
+
+        // When
+        brokers.advertiseAt(Map.of(3, there, 4, new BrokerAddress("gateway", BASE_PORT + 4)));
+
+        // Then
+        assertThat(shownToLibrdkafka(Set.of(3, 4), false)).isEqualTo(there);
+    }
+
+    private BrokerAddress shownToLibrdkafka(Set<Integer> offeredHere, boolean cutOff) {
+        GatewayPresence own = new GatewayPresence("gateway", BASE_PORT, offeredHere, cutOff);
+        brokers.lostGateways().onLive(List.of(own, new GatewayPresence("other", BASE_PORT, Set.of(3), false)), 0);
+        return brokers.advertisedTo(ClientSoftware.LIBRDKAFKA, 3).orElseThrow();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.muster.gateway.kafka.api.proxy;
 
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.kafka.ClientSoftware;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.message.KafkaFrames;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
@@ -63,12 +65,12 @@ final class AddressRewrites {
     private AddressRewrites() {}
 
     /** Changes the fields that precede the topics. */
-    static void rewriteMetadata(MetadataResponseData answer, VirtualBrokers brokers) {
+    static void rewriteMetadata(MetadataResponseData answer, VirtualBrokers brokers, ClientSoftware software) {
         if (brokers.isForeign(answer.clusterId())) {
             // Clients ignore an answer without brokers.
             answer.brokers().clear();
         }
-        METADATA.move(brokers, answer.brokers());
+        METADATA.move(brokers, answer.brokers(), id -> brokers.advertisedTo(software, id));
         answer.setControllerId(controller(
                 answer.controllerId(),
                 answer.brokers().stream().map(MetadataResponseBroker::nodeId).toList()));
@@ -154,10 +156,14 @@ final class AddressRewrites {
          * @return whether any was named
          */
         boolean move(VirtualBrokers brokers, Collection<N> named) {
+            return move(brokers, named, brokers::advertised);
+        }
+
+        boolean move(VirtualBrokers brokers, Collection<N> named, IntFunction<Optional<BrokerAddress>> advertised) {
             boolean any = !named.isEmpty();
             named.removeIf(one -> {
                 brokers.learn(id.applyAsInt(one), host.apply(one), port.applyAsInt(one));
-                Optional<BrokerAddress> here = brokers.advertised(id.applyAsInt(one));
+                Optional<BrokerAddress> here = advertised.apply(id.applyAsInt(one));
                 here.ifPresent(at -> set.accept(one, at));
                 return here.isEmpty();
             });

@@ -77,17 +77,17 @@ final class FindCoordinatorApi implements Api {
             brokers.learn(one.nodeId(), one.host(), one.port());
             int shown = group && live.isKnownSilent(one.nodeId()) ? alive(session) : one.nodeId();
             one.setNodeId(shown);
-            show(one, shown);
+            show(one, shown, session);
         }
         if (group && one.errorCode() == Errors.COORDINATOR_NOT_AVAILABLE.code()) {
             one.setErrorCode(Errors.NONE.code()).setErrorMessage("").setNodeId(alive(session));
-            show(one, alive(session));
+            show(one, alive(session), session);
         }
     }
 
     /** Treats a coordinator without a gateway port as missing. */
-    private void show(Coordinator one, int brokerId) {
-        Optional<BrokerAddress> here = brokers.advertised(brokerId);
+    private void show(Coordinator one, int brokerId, ClientSession session) {
+        Optional<BrokerAddress> here = brokers.advertisedTo(session.software(), brokerId);
         if (here.isPresent()) {
             one.setHost(here.get().host()).setPort(here.get().port());
         } else {
@@ -141,7 +141,7 @@ final class FindCoordinatorApi implements Api {
         FindCoordinatorResponseData answer = new FindCoordinatorResponseData();
         if (version < FIRST_WITH_KEYS) {
             Coordinator one = new Coordinator().setNodeId(alive(session));
-            show(one, alive(session));
+            show(one, alive(session), session);
             return answer.setErrorCode(one.errorCode())
                     .setErrorMessage("")
                     .setNodeId(one.nodeId())
@@ -150,7 +150,7 @@ final class FindCoordinatorApi implements Api {
         }
         asked.coordinatorKeys().forEach(id -> {
             Coordinator one = new Coordinator().setKey(id).setErrorMessage("").setNodeId(alive(session));
-            show(one, alive(session));
+            show(one, alive(session), session);
             answer.coordinators().add(one);
         });
         return answer;

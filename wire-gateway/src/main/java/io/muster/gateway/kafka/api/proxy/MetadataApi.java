@@ -42,7 +42,7 @@ record MetadataApi(VirtualBrokers brokers) implements Api {
 
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
-        Consumer<MetadataResponseData> change = brokerChange(request, session.cachedCoordinators());
+        Consumer<MetadataResponseData> change = brokerChange(request, session);
         short upstreamMax = session.upstream().maxVersion(ApiKeys.METADATA);
         short version = (short) Math.min(request.version(), upstreamMax);
         if (upstreamMax >= FIRST_WITH_LOOKUP_BY_ID || (version == request.version() && version < FIRST_WITH_IDS)) {
@@ -67,13 +67,14 @@ record MetadataApi(VirtualBrokers brokers) implements Api {
     }
 
     /** Rewrites the addresses, notes that the client gets them, and lists the alias that it may be looking for. */
-    private Consumer<MetadataResponseData> brokerChange(KafkaRequest request, CachedCoordinators cached) {
+    private Consumer<MetadataResponseData> brokerChange(KafkaRequest request, ClientSession session) {
+        CachedCoordinators cached = session.cachedCoordinators();
         boolean brokersOnly = request.decodedBody()
                 .map(body -> ((MetadataRequestData) body).topics())
                 .filter(List::isEmpty)
                 .isPresent();
         return answer -> {
-            AddressRewrites.rewriteMetadata(answer, brokers);
+            AddressRewrites.rewriteMetadata(answer, brokers, session.software());
             if (answer.brokers().isEmpty()) {
                 return;
             }

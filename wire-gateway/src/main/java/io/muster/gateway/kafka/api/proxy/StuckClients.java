@@ -22,7 +22,7 @@ final class StuckClients {
     /** Above the back-off of clients that only retry, and above the 500 ms after which librdkafka checks a new coordinator once more. */
     private static final long REPEAT_NANOS = Duration.ofMillis(750).toNanos();
 
-    /** An alias costs librdkafka its connection, so a producer gets time to make a new one. */
+    /** A remedy costs librdkafka its connection, so it gets time to make a new one. */
     private static final long RECONNECT_NANOS = Duration.ofSeconds(5).toNanos();
 
     /** Clients ask after each failed connection attempt, which can take 30 s. */
@@ -95,7 +95,7 @@ final class StuckClients {
         LastAnswer before = take(lookup, nowNanos);
         boolean repeats = before != null && !before.aliased() && nowNanos - before.repeatFromNanos() >= 0;
         boolean suspect = lookup.isOld() && connection.wasOpenAt(lossNanos) && (lookup.ofGroup() || before == null);
-        Remedy remedy = repeats || suspect ? choose(lookup, connection, lossNanos) : Remedy.NONE;
+        Remedy remedy = repeats || suspect ? choose(lookup, repeats, connection, lossNanos, nowNanos) : Remedy.NONE;
         lastAnswers.put(
                 lookup.asker(),
                 new LastAnswer(
@@ -116,16 +116,21 @@ final class StuckClients {
     }
 
     /**
-     * A tool that polls looks stuck too, so a connection gets one remedy per loss. The exception is librdkafka's producer, which is lost if its
-     * one Metadata request fails. An old admin tool may not survive an alias for a group.
+     * A tool that polls looks stuck too, so a connection gets one remedy per loss. The exception is librdkafka: its next answer may come from a
+     * gateway that still names the lost one, and its producer's one Metadata request may fail. An old admin tool may not survive an alias for a group.
      */
-    private static Remedy choose(Lookup lookup, CachedCoordinators connection, long lossNanos) {
+    private static Remedy choose(
+            Lookup lookup, boolean repeats, CachedCoordinators connection, long lossNanos, long nowNanos) {
         if (lookup.isOld() && !lookup.ofGroup()) {
             return Remedy.ALIAS;
         }
-        if (!connection.markHandled(lossNanos)) {
+        boolean again = repeats
+                && lookup.software() == ClientSoftware.LIBRDKAFKA
+                && !connection.hasRemedySince(nowNanos - RECONNECT_NANOS);
+        if (connection.hasRemedySince(lossNanos) && !again) {
             return Remedy.NONE;
         }
+        connection.onRemedy(nowNanos);
         return lookup.isOld() || connection.hasMetadataSince(lossNanos) ? Remedy.REFUSAL : Remedy.ALIAS;
     }
 

@@ -66,6 +66,15 @@ class StuckClientsTest {
     }
 
     @Test
+    void librdkafkaMember_isRefusedAgain_onlyIfItStaysStuck() {
+        Lookup member =
+                new Lookup(MEMBER.client(), ClientSoftware.LIBRDKAFKA, OLD_MEMBER.version(), true, "key", ANSWER);
+
+        assertThat(ask(member, connection, 10, 1_000, 5_000, 6_000, 6_500, 600_000))
+                .containsExactly(REFUSAL, NONE, NONE, REFUSAL, NONE, NONE);
+    }
+
+    @Test
     void oldProducer_getsAnAliasAtOnce_andAgainIfItStaysStuck() {
         assertThat(ask(OLD_PRODUCER, connection, 500, 1_000, 1_500, 5_000, 11_000, 11_500))
                 .containsExactly(ALIAS, NONE, NONE, NONE, ALIAS, NONE);
