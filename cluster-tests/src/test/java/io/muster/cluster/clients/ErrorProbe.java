@@ -53,6 +53,14 @@ final class ErrorProbe implements AutoCloseable {
         await("a probe commits").atMost(Duration.ofSeconds(30)).until(() -> commits.get() > before);
     }
 
+    /** Closes it and leaves its group. A silent member would make {@code doctor} warn until its session ends. */
+    void leave() {
+        close();
+        connection = open(connection.group(), connection.topic());
+        call(connection.heartbeat(MEMBER, -1));
+        connection.close();
+    }
+
     private void probe() {
         try {
             call(connection.heartbeat(MEMBER, epoch));

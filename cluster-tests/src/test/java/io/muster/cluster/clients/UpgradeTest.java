@@ -145,7 +145,7 @@ class UpgradeTest {
         }
         LOG.warn("{}:\n{}", step, muster.nodes().get(0).run("doctor").output());
         probes.forEach(ErrorProbe::awaitCommit);
-        probes.forEach(ErrorProbe::close);
+        probes.forEach(ErrorProbe::leave);
         assertThat(probes).flatMap(ErrorProbe::errors).as(step).isEmpty();
         probes.clear();
         probes.add(new ErrorProbe(muster.nodes(), NAMES.input(), probesStarted++));
