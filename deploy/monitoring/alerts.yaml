@@ -92,6 +92,14 @@ groups:
           summary: "{{ $labels.instance }} does not reach every shard's leader."
           description: "Its clients cannot use Muster's groups. Check the quorum and the rpc ports."
 
+      - alert: MusterGatewaySteppedAside
+        expr: muster_gateway_stepped_aside == 1
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} steps aside, because it is cut off from {{ $labels.reason }}."
+          description: "Other gateways serve in its place. Check the network of its machine, and stop no other node until it is back."
+
       - alert: MusterGatewayAtLimit
         expr: rate(muster_gateway_client_disconnects_total{reason=~"max_connections.*|.*_memory_full"}[5m]) > 0
         for: 10m

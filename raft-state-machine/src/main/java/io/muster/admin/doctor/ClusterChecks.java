@@ -174,6 +174,10 @@ final class ClusterChecks {
         for (String warning : warnings) {
             if (warning.endsWith(ConnectedGateways.UPSTREAM_UNREACHABLE)) {
                 results.problem("gateway " + warning, "Run muster check-config on its machine, which says why.");
+            } else if (warning.contains(ConnectedGateways.STEPS_ASIDE)) {
+                results.warning(
+                        "gateway " + warning,
+                        "Other gateways serve in its place. Check the network of its machine, and stop no other node until it is back.");
             } else {
                 results.warning("gateway " + warning, "See that gateway's log. It tries again every 10 seconds.");
             }
