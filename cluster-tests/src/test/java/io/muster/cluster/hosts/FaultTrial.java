@@ -1,0 +1,165 @@
+package io.muster.cluster.hosts;
+
+import io.muster.cluster.clients.Librdkafka;
+import io.muster.cluster.hosts.ClientPlan.Step;
+import io.muster.cluster.kafka.ChildProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import org.apache.kafka.common.utils.Utils;
+
+/** One fault, with clients of its own: those of an earlier fault would not have returned to the node that it struck. */
+final class FaultTrial {
+    private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(75);
+    private static final Duration DOCTOR_TIME = Duration.ofSeconds(15);
+
+    private final Lab lab;
+    private final FaultCase row;
+    private final Path directory;
+    private final ClientPlan plan;
+    private final OperatorView operator;
+    private final List<String> violations = new ArrayList<>();
+
+    FaultTrial(Lab lab, FaultCase row, Path directory) throws IOException {
+        this.lab = lab;
+        this.row = row;
+        this.directory = Files.createDirectories(directory);
+        this.plan = new ClientPlan(directory);
+        this.operator = new OperatorView(lab, directory);
+        Files.createFile(directory.resolve("events"));
+    }
+
+    FaultOutcome run(Duration length) throws Exception {
+        note("waiting for the nodes");
+        lab.serve(row.route());
+        note("starting the clients");
+        try (ChildProcess java = startJava();
+                ChildProcess librdkafka = startLibrdkafka(java)) {
+            FaultOutcome outcome = measure(length);
+            plan.announce(Step.CLOSE);
+            Waits.holdsWithin(Duration.ofSeconds(5), () -> !java.isAlive() && !librdkafka.isAlive());
+            return outcome;
+        } finally {
+            Utils.delete(directory.resolve("state").toFile());
+            note("done");
+        }
+    }
+
+    private ChildProcess startJava() {
+        return lab.network.startJava(
+                Lab.CLIENTS,
+                directory.resolve("java.log"),
+                System.getProperty("hosts.clientLog", "INFO"),
+                List.of(
+                        DefaultClients.class.getName(),
+                        directory.toString(),
+                        row.route().name(),
+                        lab.caFile()));
+    }
+
+    private ChildProcess startLibrdkafka(ChildProcess java) {
+        Waits.require("the clients start, see " + java.log(), Lab.START_LIMIT, () -> plan.reached(Step.TOPICS_CREATED));
+        List<String> command = new ArrayList<>(List.of(
+                Librdkafka.require(),
+                "src/test/resources/hosts/consumers.py",
+                directory.toString(),
+                plan.name("in"),
+                String.join(",", plan.groups("librdkafka")),
+                "bootstrap.servers=" + row.route().bootstrap,
+                "debug=cgrp,broker"));
+        if (row.route() != ClientRoute.KAFKA) {
+            command.addAll(List.of("security.protocol=SSL", "ssl.ca.location=" + lab.caFile()));
+        }
+        return ChildProcess.startScript(
+                "librdkafka", directory.resolve("librdkafka.log"), lab.network.on(Lab.CLIENTS, command));
+    }
+
+    private FaultOutcome measure(Duration length) throws Exception {
+        List<String> earlierFindings = operator.doctor("doctor-before.txt");
+        Waits.require(
+                "all clients work, see " + directory,
+                Lab.START_LIMIT,
+                () -> ledger().allFlowSince(Instant.now().minusSeconds(8)));
+        note("all clients work");
+        FaultTarget target = FaultTarget.choose(lab, row.fault());
+        operator.scrape();
+
+        note("the fault begins: " + target);
+        Instant begin = Instant.now();
+        row.fault().begin(lab, target, plan);
+        Optional<Duration> readyAfter = row.fault().movesNode() ? Optional.of(awaitReturn(begin)) : Optional.empty();
+        List<String> findings = new ArrayList<>(observeUntil(begin.plus(length)));
+        findings.removeAll(earlierFindings);
+        Instant end = recover();
+
+        plan.announce(Step.STOP_PRODUCING);
+        List<String> alerts = operator.alerts();
+        Waits.holdsWithin(RECOVERY_LIMIT, () -> ledger().outstanding().isEmpty());
+        ClientLedger ledger = ledger();
+        violations.addAll(ledger.outstanding());
+        violations.addAll(ledger.violations());
+        return new FaultOutcome(
+                row,
+                target,
+                ledger,
+                FaultOutcome.stallsOf(ledger, begin, end),
+                readyAfter,
+                findings,
+                alerts,
+                violations);
+    }
+
+    private Duration awaitReturn(Instant begin) {
+        Waits.holdsWithin(RECOVERY_LIMIT, lab::isReady);
+        return Duration.between(begin, Instant.now());
+    }
+
+    /** Scrapes the nodes, and returns what the doctor finds towards the end. */
+    private List<String> observeUntil(Instant end) throws Exception {
+        FutureTask<List<String>> doctor = new FutureTask<>(() -> {
+            Waits.until(end.minus(DOCTOR_TIME));
+            return operator.doctor("doctor.txt");
+        });
+        new Thread(doctor, "doctor").start();
+        Instant next = Instant.now();
+        while (next.isBefore(end) || !doctor.isDone()) {
+            next = next.plus(OperatorView.SCRAPE_INTERVAL);
+            Waits.until(next);
+            operator.scrape();
+        }
+        return doctor.get();
+    }
+
+    /** Ends the fault, and returns the time at which all was well again. */
+    private Instant recover() throws IOException {
+        lab.repair(row.fault().movesNode());
+        note("the fault has ended");
+        Instant repaired = Instant.now();
+        if (!Waits.holdsWithin(RECOVERY_LIMIT, () -> ledger().allFlowSince(repaired) && lab.isReady())) {
+            violations.add(lab.isReady() ? "the clients did not recover" : "a node did not become ready again");
+        }
+        note("stopping the producers");
+        return Instant.now();
+    }
+
+    private ClientLedger ledger() throws IOException {
+        return new ClientLedger(ClientEvent.readAll(directory));
+    }
+
+    private void note(String text) throws IOException {
+        Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+        Files.writeString(
+                directory.resolve("timeline.txt"),
+                now + " " + now.toEpochMilli() + " " + text + "\n",
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
+    }
+}
