@@ -73,8 +73,12 @@ public final class RaftPeers implements AutoCloseable {
     /** @throws IOException if the directory has no such member */
     public JoinClient peer(String memberId) throws IOException {
         Node node = nodes.current().member(memberId).orElseThrow(() -> new IOException("no member " + memberId));
-        return byMemberId.computeIfAbsent(
+        JoinClient client = byMemberId.computeIfAbsent(
                 memberId, id -> new JoinClient(config.self().id(), node.raftAddress(), transport));
+        if (threads.isShutdown()) {
+            client.close(); // close() may have missed it
+        }
+        return client;
     }
 
     /** The member ids of a directory's nodes, except those with this node's id. */
