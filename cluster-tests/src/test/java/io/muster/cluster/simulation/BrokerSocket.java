@@ -30,11 +30,11 @@ final class BrokerSocket {
     private final Deque<Written> atBroker = new ArrayDeque<>();
     private boolean open = true;
 
-    BrokerSocket(SimulatedCluster cluster, Executor gateway) {
+    BrokerSocket(SimulatedCluster cluster, String gatewayHost, String brokerHost, Executor gateway) {
         this.time = cluster.time();
         this.broker = cluster.broker();
-        this.toBroker = new Pipe(time, Runnable::run);
-        this.toGateway = new Pipe(time, gateway);
+        this.toBroker = new Pipe(cluster, gatewayHost, brokerHost, Runnable::run);
+        this.toGateway = new Pipe(cluster, brokerHost, gatewayHost, gateway);
     }
 
     boolean isOpen() {
@@ -79,6 +79,11 @@ final class BrokerSocket {
                         }
                     });
                 });
+    }
+
+    void reset() {
+        toBroker.dropHeld();
+        close();
     }
 
     void close() {

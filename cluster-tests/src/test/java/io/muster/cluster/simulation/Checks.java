@@ -1,6 +1,7 @@
 package io.muster.cluster.simulation;
 
 import io.muster.cluster.simulation.RaftDisk.Entry;
+import io.muster.gateway.serving.Shortfall;
 import io.muster.runtime.log.LogEntry;
 import io.muster.runtime.log.ProposalOutcome;
 import io.muster.runtime.log.ProposalOutcome.Applied;
@@ -37,6 +38,7 @@ final class Checks {
     private final MigrationChecks migrations;
     private int installs;
     private int joins;
+    private int stepsAside;
 
     Checks(VirtualTime time, SimulatedTopics topics, long sessionTimeoutMillis) {
         this.elections = new ElectionChecks(time);
@@ -151,6 +153,14 @@ final class Checks {
         } else {
             sessions.mayReloadAll();
         }
+    }
+
+    void onShortfall(Shortfall next) {
+        stepsAside += next.equals(Shortfall.NONE) ? 0 : 1;
+    }
+
+    int stepsAside() {
+        return stepsAside;
     }
 
     void installing() {

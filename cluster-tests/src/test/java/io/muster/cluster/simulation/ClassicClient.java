@@ -61,7 +61,7 @@ final class ClassicClient {
         this.cluster = cluster;
         this.time = cluster.time();
         this.cooperative = time.pick(3) > 0;
-        this.channel = new ClientChannel(cluster, ClientChannel.BEYOND_FRESHNESS_MILLIS);
+        this.channel = new ClientChannel(cluster, groupId, ClientChannel.BEYOND_FRESHNESS_MILLIS);
         this.offsets = new OffsetPositions(groupId, name, time.chance(20), channel, cluster);
         time.after(time.pick(500), this::live);
         cluster.prompts().add(groupId, this::commitIfStable);

@@ -48,7 +48,7 @@ final class ConsumerClient {
         this.instanceId = instanceId;
         this.time = cluster.time();
         this.cluster = cluster;
-        this.channel = new ClientChannel(cluster, 0);
+        this.channel = new ClientChannel(cluster, groupId, 0);
         this.topics = topics;
         this.memberId = name;
         this.transactional = time.chance(30);
@@ -156,7 +156,9 @@ final class ConsumerClient {
                 .setInstanceId(instanceId)
                 .setRackId(time.chance(2) ? LargeRequests.tooLargeText() : null);
         if (full) {
-            request.setRebalanceTimeoutMs(8_000).setSubscribedTopicNames(topics).setTopicPartitions(new ArrayList<>());
+            request.setRebalanceTimeoutMs(cluster.deployment().rebalanceTimeoutMillis())
+                    .setSubscribedTopicNames(topics)
+                    .setTopicPartitions(new ArrayList<>());
             owned.byKey()
                     .forEach((id, numbers) -> request.topicPartitions()
                             .add(new ConsumerGroupHeartbeatRequestData.TopicPartitions()

@@ -45,7 +45,7 @@ import org.apache.kafka.common.protocol.MessageUtil;
  * request order and API, and returns the responses in order.
  */
 final class GatewayConnection implements ClientSession, ClientUpstream {
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration STUCK_AFTER = Duration.ofMillis(200);
     private static final Duration HEARTBEAT_MAX_WAIT = Duration.ofMillis(1_600);
     private static final Duration RECHECK = Duration.ofMillis(100);
     private static final RequestOrder.Begun NOTHING =
@@ -53,6 +53,8 @@ final class GatewayConnection implements ClientSession, ClientUpstream {
 
     private final ConnectedMember connectedMember = new ConnectedMember();
     private final SimulatedCluster cluster;
+    private final String host;
+    private final int brokerId;
     private final ApiDispatcher dispatcher;
     private final Coordinator coordinator;
     private final SimulatedLoop loop;
@@ -66,13 +68,21 @@ final class GatewayConnection implements ClientSession, ClientUpstream {
     private final Deque<CompletableFuture<ApiMessage>> responses = new ArrayDeque<>();
     private BrokerSocket upstream;
     private boolean reset;
+    private boolean draining;
+    private boolean closed;
     private boolean routing;
     private boolean clientHungUp;
 
     /** Must be made on the gateway's loop. */
     GatewayConnection(
-            SimulatedCluster cluster, SimulatedGateway gateway, Consumer<ApiMessage> toClient, Runnable closeClient) {
+            SimulatedCluster cluster,
+            SimulatedGateway gateway,
+            int brokerId,
+            Consumer<ApiMessage> toClient,
+            Runnable closeClient) {
         this.cluster = cluster;
+        this.host = gateway.host();
+        this.brokerId = brokerId;
         this.dispatcher = gateway.dispatcher();
         this.coordinator = gateway.coordinator();
         this.loop = gateway.loop();
@@ -84,18 +94,43 @@ final class GatewayConnection implements ClientSession, ClientUpstream {
                 this, new PermissionRefresh(Duration.ofMinutes(1), loop::nanoTime, () -> 0), PermissionMemory.ofHeap());
         this.order = new RequestOrder(loop, HEARTBEAT_MAX_WAIT, this::reportHangUpIfDone);
         this.cachedCoordinators = new CachedCoordinators(loop.nanoTime());
-        this.upstream = new BrokerSocket(cluster, loop::onReadable);
+        this.upstream = connectToBroker();
         MemberRequest any = offsets.onThisConnection(new GroupCommand.ShortenSession("", ""));
         cluster.checks().connections().onOpened(any.connection().id());
     }
 
+    private BrokerSocket connectToBroker() {
+        return new BrokerSocket(cluster, host, Links.broker(brokerId), loop::onReadable);
+    }
+
+    /** Drains the connection after the delay, and resets it if a request is stuck. */
+    void sendAwayAfter(Duration delay) {
+        var unusedDrain = loop.schedule(delay, () -> {
+            draining = true;
+            sendResponses();
+        });
+        var unusedReset = loop.schedule(delay.plus(STUCK_AFTER), () -> {
+            if (!isFinished()) {
+                freshness.reset();
+            }
+        });
+    }
+
+    boolean isFinished() {
+        return closed && responses.isEmpty();
+    }
+
     void onRequest(ApiMessage body) {
+        if (draining) {
+            return;
+        }
         ApiKeys api = ApiKeys.forId(body.apiKey());
         freshness.read(api).ifPresent(tracked -> {
             ByteBuffer frame = KafkaFrames.request(api, BrokerModel.maxVersion(api), "sim", 0, body);
             try {
                 KafkaRequest request = KafkaRequest.parse(
-                        frame.position(KafkaFrames.LENGTH_BYTES), loop.nanoTime() + REQUEST_TIMEOUT.toNanos());
+                        frame.position(KafkaFrames.LENGTH_BYTES),
+                        loop.nanoTime() + cluster.deployment().retryTimeout().toNanos());
                 OrderingKey key = dispatcher.apiOf(request).orderingKey(request);
                 order.enter(key, request.deadlineNanos(), new Exchange(body, request, key, tracked));
             } catch (MalformedRequestException e) {
@@ -121,6 +156,7 @@ final class GatewayConnection implements ClientSession, ClientUpstream {
     }
 
     private void onClosed() {
+        closed = true;
         closeClient.run();
         offsets.endAdmissions();
         var unused = loop.schedule(RECHECK, this::checkUntilAnswered);
@@ -136,12 +172,15 @@ final class GatewayConnection implements ClientSession, ClientUpstream {
     private void onReset() {
         cluster.checks().count(Checks.Reached.CONNECTIONS_RESET_AS_STALE);
         reset = true;
-        upstream.close();
+        upstream.reset();
     }
 
     private void sendResponses() {
         while (!responses.isEmpty() && responses.element().isDone()) {
             var unused = responses.remove().thenAccept(toClient);
+        }
+        if (draining && responses.isEmpty()) {
+            freshness.close();
         }
         reportHangUpIfDone();
     }
@@ -249,7 +288,7 @@ final class GatewayConnection implements ClientSession, ClientUpstream {
         CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
         loop.execute(() -> {
             if (freshness.check() && !reset && !upstream.isOpen()) {
-                upstream = new BrokerSocket(cluster, loop::onReadable);
+                upstream = connectToBroker();
             }
             upstream.send(request, version, answer);
         });
@@ -263,7 +302,7 @@ final class GatewayConnection implements ClientSession, ClientUpstream {
 
     @Override
     public int brokerId() {
-        return 0;
+        return brokerId;
     }
 
     @Override
@@ -273,7 +312,7 @@ final class GatewayConnection implements ClientSession, ClientUpstream {
 
     @Override
     public ClientSoftware software() {
-        return ClientSoftware.OTHER;
+        return cluster.deployment().advertises() ? ClientSoftware.JAVA : ClientSoftware.OTHER;
     }
 
     @Override

@@ -6,10 +6,12 @@ import java.util.Map;
 /** Carries messages between the nodes: late, in no order, or not at all while a link is cut. */
 final class Network {
     private final VirtualTime time;
+    private final Links links;
     private final Map<Integer, Long> cutUntil = new HashMap<>();
     private final Map<Integer, Long> refusedUntil = new HashMap<>();
 
-    Network(VirtualTime time) {
+    Network(VirtualTime time, Links links) {
+        this.links = links;
         this.time = time;
     }
 
@@ -41,7 +43,8 @@ final class Network {
     }
 
     boolean isCut(int from, int to) {
-        return !time.isCalm() && cutUntil.getOrDefault(link(from, to), 0L) > time.now();
+        return links.isCut(Links.node(from), Links.node(to))
+                || (!time.isCalm() && cutUntil.getOrDefault(link(from, to), 0L) > time.now());
     }
 
     private static int link(int from, int to) {

@@ -44,6 +44,7 @@ final class OffsetChecks implements OffsetsModel.Listener {
     /** The labels of offsets that were held up between a gateway and the broker. */
     private final Set<String> delayed = new HashSet<>();
 
+    private final Map<String, Integer> storedByWriter = new HashMap<>();
     private final Set<String> committingProducers = new HashSet<>();
     private BiConsumer<Committed, OptionalLong> seeks = (offset, replaced) -> {
         throw new AssertionError("nobody has asked for " + offset);
@@ -82,6 +83,11 @@ final class OffsetChecks implements OffsetsModel.Listener {
     /** Sets who checks each offset of a seek. It also gets the offset that is replaced, if that is a member's. */
     void observeSeeks(BiConsumer<Committed, OptionalLong> observer) {
         seeks = observer;
+    }
+
+    /** How many offsets of this writer the broker has stored. */
+    int storedBy(String writer) {
+        return storedByWriter.getOrDefault(writer, 0);
     }
 
     void othersCame() {
@@ -147,6 +153,7 @@ final class OffsetChecks implements OffsetsModel.Listener {
         commitsStored++;
         Committed before = stored.put(List.of(offset.groupId(), offset.partition()), offset);
         Origin origin = originOf(offset);
+        storedByWriter.merge(origin.writer(), 1, Integer::sum);
         if (origin.writer().equals(SEEK)) {
             boolean isOfMember = before != null
                     && !Set.of(OTHERS, SEEK).contains(originOf(before).writer());

@@ -61,7 +61,7 @@ final class OffsetPositions {
         this.checks = cluster.checks().offsets();
         this.channel = channel;
         this.producer = transactional
-                ? Optional.of(new TransactionalProducer(groupId + "/" + writer, cluster, this::rewind))
+                ? Optional.of(new TransactionalProducer(groupId, groupId + "/" + writer, cluster, this::rewind))
                 : Optional.empty();
     }
 

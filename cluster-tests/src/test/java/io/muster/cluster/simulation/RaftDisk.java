@@ -30,6 +30,7 @@ final class RaftDisk {
      */
     record Proposal(int node, LogEntry entry, Bytes bytes, List<String> baseStates) {}
 
+    private boolean hung;
     private long term;
     private int votedFor = NOBODY;
     /** Whether there is a log, be it empty; one that was lost is not. */
@@ -44,6 +45,15 @@ final class RaftDisk {
     /** @param holdsShard false if the disk was lost */
     RaftDisk(boolean holdsShard) {
         this.holdsShard = holdsShard;
+    }
+
+    /** Whether no write completes. */
+    boolean isHung() {
+        return hung;
+    }
+
+    void setHung(boolean value) {
+        hung = value;
     }
 
     long term() {

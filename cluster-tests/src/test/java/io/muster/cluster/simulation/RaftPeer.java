@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Raft as one node of three runs it, between a crash and the next: elections (without pre-vote, so leaders fall more often than in
- * Ratis), replication, commit, and a lease of 0.9 minimum timeouts that a vote does not wait for.
+ * Raft as one node of three runs it, between a crash and the next: elections, replication, commit, and a lease of 0.9 minimum timeouts
+ * that a vote does not wait for. While its disk hangs, a follower answers nothing, and a leader sends heartbeats but commits nothing.
  */
 final class RaftPeer {
     static final long LEASE_MILLIS = 270;
@@ -56,12 +56,14 @@ final class RaftPeer {
     private final RaftDisk disk;
     private final VirtualTime time;
     private final Host host;
+    private final boolean preVotes;
     private Role role = Role.FOLLOWER;
     private int leaderId = RaftDisk.NOBODY;
     private long commitIndex = -1;
     private boolean ready;
     private long droppedTerm = -1;
     private long electionDue;
+    private long leaderHeardAt;
     private int votes;
     private long firstIndexOfTerm;
     private final Map<Integer, Long> nextIndex = new HashMap<>();
@@ -71,7 +73,9 @@ final class RaftPeer {
 
     private final TreeMap<Long, CompletableFuture<ProposalOutcome>> pending = new TreeMap<>();
 
-    RaftPeer(int id, RaftDisk disk, VirtualTime time, Host host) {
+    /** @param preVotes without pre-vote, leaders fall more often than in Ratis, and none lasts while a link is cut */
+    RaftPeer(int id, RaftDisk disk, VirtualTime time, Host host, boolean preVotes) {
+        this.preVotes = preVotes;
         this.id = id;
         this.disk = disk;
         this.time = time;
@@ -136,12 +140,47 @@ final class RaftPeer {
         long wait = electionDue - host.nowMillis();
         host.after(Math.max(1, wait), () -> {
             if (role != Role.LEADER && host.nowMillis() >= electionDue) {
-                stand();
+                onElectionTimeout();
             } else if (role == Role.LEADER) {
                 electionDue = host.nowMillis() + HEARTBEAT_MILLIS;
             }
             watchElection();
         });
+    }
+
+    private void onElectionTimeout() {
+        if (!preVotes) {
+            stand();
+            return;
+        }
+        resetElectionTimer();
+        long round = electionDue;
+        long lastIndex = disk.lastIndex();
+        long lastTerm = disk.lastTerm();
+        others(to -> host.send(to, peer -> peer.preVoteAsked(id, round, lastIndex, lastTerm)));
+    }
+
+    private void preVoteAsked(int candidate, long round, long lastIndex, long lastTerm) {
+        boolean hasLeader = isLeader() || host.nowMillis() - leaderHeardAt < MINIMUM_TIMEOUT_MILLIS;
+        if (!hasLeader && !disk.isHung() && isUpToDate(lastIndex, lastTerm)) {
+            host.send(candidate, peer -> peer.preVoteGiven(round));
+        }
+    }
+
+    private void preVoteGiven(long round) {
+        if (round == electionDue && !isLeader() && !disk.isHung()) {
+            stand();
+        }
+    }
+
+    private boolean isUpToDate(long lastIndex, long lastTerm) {
+        return lastTerm > disk.lastTerm() || (lastTerm == disk.lastTerm() && lastIndex >= disk.lastIndex());
+    }
+
+    /** Gives up leading, which needs no write. */
+    void resign() {
+        follow(disk.term());
+        resetElectionTimer();
     }
 
     void stand() {
@@ -156,12 +195,14 @@ final class RaftPeer {
     }
 
     private void voteAsked(int candidate, long term, long lastIndex, long lastTerm) {
+        if (disk.isHung()) {
+            return;
+        }
         if (term > disk.term()) {
             follow(term);
         }
-        boolean upToDate = lastTerm > disk.lastTerm() || (lastTerm == disk.lastTerm() && lastIndex >= disk.lastIndex());
         boolean free = disk.votedFor() == RaftDisk.NOBODY || disk.votedFor() == candidate;
-        if (term == disk.term() && upToDate && free) {
+        if (term == disk.term() && isUpToDate(lastIndex, lastTerm) && free) {
             disk.vote(term, candidate);
             resetElectionTimer();
             host.send(candidate, peer -> peer.voteGiven(term));
@@ -216,8 +257,7 @@ final class RaftPeer {
         long quorumSeen =
                 acknowledged.values().stream().mapToLong(at -> at).max().orElseThrow();
         if (host.nowMillis() - quorumSeen > STEP_DOWN_MILLIS) {
-            follow(ofTerm);
-            resetElectionTimer();
+            resign();
             return;
         }
         others(this::replicate);
@@ -258,6 +298,7 @@ final class RaftPeer {
         long quorum =
                 matchIndex.values().stream().mapToLong(index -> index).max().orElseThrow();
         if (quorum > commitIndex
+                && !disk.isHung()
                 && disk.termOf(quorum).filter(t -> t == disk.term()).isPresent()) {
             commitIndex = quorum;
             host.after(time.pick(3), host::applyCommitted);
@@ -329,6 +370,9 @@ final class RaftPeer {
 
     private void appendAsked(
             int from, long term, long previous, long previousTerm, List<Entry> entries, long commit, long sentAt) {
+        if (disk.isHung()) {
+            return;
+        }
         if (term < disk.term()) {
             long newer = disk.term();
             host.send(from, peer -> peer.appended(id, newer, -1, false, 0));
@@ -356,6 +400,7 @@ final class RaftPeer {
             follow(term);
         }
         resetElectionTimer();
+        leaderHeardAt = host.nowMillis();
         droppedTerm = -1;
         if (leaderId != from) {
             leaderId = from;
@@ -381,7 +426,7 @@ final class RaftPeer {
 
     /** Whether a snapshot that this leader offers is of use. */
     boolean accepts(int from, long term, long snapshotIndex) {
-        if (term < disk.term()) {
+        if (term < disk.term() || disk.isHung()) {
             return false;
         }
         recognize(from, term);

@@ -15,7 +15,16 @@ enum Safeguard {
     CONNECTION_ORDER,
 
     /** Without it, the broker takes the commits of a member that was replaced (ADR 3). */
-    FENCE;
+    FENCE,
+
+    /** Without it, a gateway keeps its clients whatever it misses (ADR 27). */
+    STEPPING_ASIDE,
+
+    /** Without it, no leader learns that a gateway was lost (ADR 27). */
+    SESSION_EXTENSION,
+
+    /** Without it, a leader whose disk hangs keeps leading. */
+    HUNG_DISK_HAND_OVER;
 
     static Set<Safeguard> all() {
         return EnumSet.allOf(Safeguard.class);

@@ -5,6 +5,8 @@ import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The simulation is worth something only if it fails without the rules that it is meant to check. */
 @Tag("full")
@@ -35,6 +37,27 @@ final class SafeguardSimulationTest {
     @Test
     void withoutTheFence_aLateCommitTakesAnOffsetBack() {
         assertFinds("a late commit", seed -> ShardLife.live(seed, directory, Safeguard.allBut(Safeguard.FENCE)));
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "(GATEWAY|MACHINE)_FROM_.*")
+    void withoutSteppingAside_aCutStopsAMember(LastingFault fault) {
+        assertFinds("no progress", lifeWithout(Safeguard.STEPPING_ASIDE, fault));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"VANISHED_MACHINE", "GATEWAY_FROM_CLIENTS"})
+    void withoutSessionExtension_aSilentGatewayCostsASession(LastingFault fault) {
+        assertFinds("loses its session", lifeWithout(Safeguard.SESSION_EXTENSION, fault));
+    }
+
+    @Test
+    void withoutHandOver_aHungDiskStopsAMember() {
+        assertFinds("no progress", lifeWithout(Safeguard.HUNG_DISK_HAND_OVER, LastingFault.HUNG_DISK));
+    }
+
+    private LongConsumer lifeWithout(Safeguard missing, LastingFault fault) {
+        return seed -> ProgressLife.live(fault, seed, directory, Safeguard.allBut(missing));
     }
 
     /** A life ends with its first violation, which may be another consequence of the same missing rule. */

@@ -5,14 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * A member that gives no sign of life is removed in time: one session timeout, plus slack, after the last moment that may count as
  * a reason to wait longer. These are its own last sign of life, the beginning of the leadership, a node that stood still, and a
  * reason to reload the group (a proposal whose end is unknown, a leadership that could not be confirmed), after which it is loaded
- * again. Overload is no reason.
+ * again. Overload is no reason. A session may also last until three timeouts after the loss of a gateway (ADR 27).
  */
 final class SessionChecks {
     /** A round of decisions on the four groups under overload takes up to 0.9 s for each of them. */
@@ -39,6 +41,8 @@ final class SessionChecks {
     private final Map<String, NavigableMap<Long, Integer>> changes = new HashMap<>();
     /** By group: when one was too large last. */
     private final Map<String, Long> refusals = new HashMap<>();
+
+    private final NavigableSet<Long> gatewayLosses = new TreeSet<>();
 
     private long allReloadedAt;
 
@@ -75,6 +79,10 @@ final class SessionChecks {
         reloads.put(groupId, time.now());
     }
 
+    void onGatewayLost() {
+        gatewayLosses.add(time.now());
+    }
+
     void mayReloadAll() {
         allReloadedAt = time.now();
     }
@@ -89,13 +97,15 @@ final class SessionChecks {
         long since = Math.max(undisturbedSince, reloadedAt(groupId));
         for (String memberId : memberIds) {
             long silentSince = Math.max(since, signs.getOrDefault(groupId + "/" + memberId, 0L));
-            long sessionEnd = silentSince + sessionTimeoutMillis;
+            long usualEnd = silentSince + sessionTimeoutMillis;
+            Long loss = gatewayLosses.floor(usualEnd + slackMillis(groupId, usualEnd));
+            long sessionEnd = loss == null ? usualEnd : Math.max(usualEnd, loss + 3 * sessionTimeoutMillis);
             assertThat(time.now() - silentSince)
                     .as(
                             "milliseconds since which member %s of group %s gave no sign of life (or the leader had a"
                                     + " reason to wait)",
                             memberId, groupId)
-                    .isLessThanOrEqualTo(sessionTimeoutMillis + slackMillis(groupId, sessionEnd));
+                    .isLessThanOrEqualTo(sessionEnd - silentSince + slackMillis(groupId, sessionEnd));
         }
     }
 }

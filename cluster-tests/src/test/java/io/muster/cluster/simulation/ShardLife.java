@@ -22,17 +22,21 @@ final class ShardLife {
     private final VirtualTime time;
     private final SimulatedCluster cluster;
 
-    private ShardLife(long seed, Path directory, Set<Safeguard> safeguards) {
+    private ShardLife(long seed, Path directory, Set<Safeguard> safeguards, Deployment deployment) {
         this.time = new VirtualTime(seed);
-        this.cluster = new SimulatedCluster(time, directory, GROUPS, safeguards);
+        this.cluster = new SimulatedCluster(time, directory, GROUPS, safeguards, deployment);
     }
 
     /** Lives one life; returns what was seen. */
     static Checks live(long seed, Path root, Set<Safeguard> safeguards) {
+        return live(seed, root, safeguards, Deployment.RANDOM_GATEWAY);
+    }
+
+    static Checks live(long seed, Path root, Set<Safeguard> safeguards, Deployment deployment) {
         Path directory = root.resolve("seed-" + seed);
         try {
             Files.createDirectories(directory);
-            ShardLife life = new ShardLife(seed, directory, safeguards);
+            ShardLife life = new ShardLife(seed, directory, safeguards, deployment);
             QuietThreads.run(life::run);
             return life.cluster.checks();
         } catch (IOException e) {

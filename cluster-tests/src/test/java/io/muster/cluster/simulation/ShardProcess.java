@@ -62,7 +62,7 @@ final class ShardProcess implements ReplicatedLog, TimerService, RaftPeer.Host {
         this.cluster = cluster;
         this.time = time;
         this.engine = cluster.engine(node);
-        this.raft = new RaftPeer(node.id(), node.disk(), time, this);
+        this.raft = new RaftPeer(node.id(), node.disk(), time, this, cluster.deployment() == Deployment.DEFAULTS);
         this.failover = new SimulatedFailover(this, cluster);
         this.machine = new DrivenStateMachine(
                 node.directory(),
@@ -80,7 +80,7 @@ final class ShardProcess implements ReplicatedLog, TimerService, RaftPeer.Host {
                     }
                 },
                 (reason, cause) -> cluster.fatal(node, reason, cause));
-        this.sessions = new ShardSessions(this, time);
+        this.sessions = new ShardSessions(this, cluster);
         long incarnation = time.now();
         ShardPorts ports = new ShardPorts(
                 this,

@@ -23,13 +23,16 @@ import java.util.concurrent.Executor;
 /** A node's side of its sessions with the gateways: the product's, over the process's one shard. */
 final class ShardSessions implements LocalShards, Executor {
     private final ShardProcess process;
+    private final SimulatedCluster cluster;
     private final PausableProcess threads;
     private final ConnectedGateways gateways;
     private final CoordinatorService service;
     private final List<Runnable> streamResets = new ArrayList<>();
     private ShardLeadership led = new ShardLeadership(0, 0, "", false);
 
-    ShardSessions(ShardProcess process, VirtualTime time) {
+    ShardSessions(ShardProcess process, SimulatedCluster cluster) {
+        VirtualTime time = cluster.time();
+        this.cluster = cluster;
         this.process = process;
         this.threads = new PausableProcess(time);
         Timers timers = new VirtualTimers(time, threads);
@@ -126,7 +129,12 @@ final class ShardSessions implements LocalShards, Executor {
     }
 
     @Override
-    public void gatewayLost(Duration ago) {}
+    public void gatewayLost(Duration ago) {
+        if (cluster.has(Safeguard.SESSION_EXTENSION)) {
+            cluster.checks().sessions().onGatewayLost();
+            process.shard().gatewayLost(ago);
+        }
+    }
 
     @Override
     public void topicsCreated() {

@@ -3,6 +3,7 @@ package io.muster.cluster.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Many seeds, each one a life of a shard; see docs/testing.md. */
 final class ShardSimulationTest {
     private static final int SEEDS = 13;
+    private static final int ADVERTISED_SEEDS = 2;
 
     @TempDir
     private Path directory;
@@ -20,6 +22,17 @@ final class ShardSimulationTest {
                 "simulation",
                 SEEDS,
                 seed -> ShardLife.live(seed, directory, Safeguard.all()).seen());
+    }
+
+    @Test
+    void steppingAside_losesNothing_whateverHappens() {
+        Seeds.forEachCounted(
+                "stepping aside",
+                ADVERTISED_SEEDS,
+                seed -> Map.of(
+                        "times a gateway stepped aside",
+                        ShardLife.live(seed, directory, Safeguard.all(), Deployment.ADVERTISED)
+                                .stepsAside()));
     }
 
     @Test

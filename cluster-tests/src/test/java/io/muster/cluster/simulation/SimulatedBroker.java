@@ -9,10 +9,14 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import org.apache.kafka.common.message.EndTxnRequestData;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
@@ -22,6 +26,7 @@ import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FindCoordinatorResponse;
 import org.apache.kafka.common.requests.OffsetCommitResponse;
 import org.apache.kafka.common.requests.TxnOffsetCommitResponse;
 
@@ -30,16 +35,24 @@ final class SimulatedBroker {
     /** A request that takes longer from the gateway into the broker is late by no fault of the gateway. */
     private static final long ON_TIME_MILLIS = 100;
 
-    private static final Node ADDRESS = new Node(0, "broker", 9092);
+    private static final Node ADDRESS = address(0);
 
     private final VirtualTime time;
     private final Checks checks;
     private final CommitPrompts prompts;
     private final BrokerModel model;
     private final List<String> groupIds;
+    private final int brokers;
     private long awayUntil;
 
-    SimulatedBroker(VirtualTime time, Checks checks, CommitPrompts prompts, List<String> groupIds, boolean fences) {
+    SimulatedBroker(
+            VirtualTime time,
+            Checks checks,
+            CommitPrompts prompts,
+            List<String> groupIds,
+            int brokers,
+            boolean fences) {
+        this.brokers = brokers;
         this.time = time;
         this.checks = checks;
         this.prompts = prompts;
@@ -50,6 +63,11 @@ final class SimulatedBroker {
                 new BrokerModel.Settings(ADDRESS, initialDelayMillis, fences),
                 checks.offsets());
         time.after(3_000 + time.pick(10_000), this::disturb);
+    }
+
+    /** All brokers share the one model. */
+    static Node address(int id) {
+        return new Node(id, Links.broker(id), 9092);
     }
 
     BrokerModel model() {
@@ -67,6 +85,7 @@ final class SimulatedBroker {
                 respond.accept(response);
             };
             PartitionLogs.answer(request, ADDRESS)
+                    .or(() -> answerAboutBrokers(request))
                     .ifPresentOrElse(observed, () -> model.handle(request, version, observed));
         } else if (time.chance(33)) {
             drop.run();
@@ -77,6 +96,20 @@ final class SimulatedBroker {
                     awayUntil - time.now() + time.pick(2_000),
                     () -> handle(request, version, writtenAtMillis, drop, respond));
         }
+    }
+
+    private Optional<ApiMessage> answerAboutBrokers(ApiMessage request) {
+        if (request instanceof FindCoordinatorRequestData find
+                && !find.coordinatorKeys().isEmpty()) {
+            return Optional.of(new FindCoordinatorResponseData()
+                    .setCoordinators(find.coordinatorKeys().stream()
+                            .map(key -> FindCoordinatorResponse.prepareCoordinatorResponse(
+                                    Errors.NONE, key, address(Math.floorMod(key.hashCode(), brokers))))
+                            .toList()));
+        }
+        return request instanceof ApiVersionsRequestData
+                ? Optional.of(new ApiVersionsResponseData())
+                : Optional.empty();
     }
 
     /** Nothing protects the transactions of Kafka 3 from a delay of these inside the broker. */

@@ -22,11 +22,13 @@ final class SimulatedBrokerNetwork implements BrokerNetwork {
 
     private final SimulatedCluster cluster;
     private final VirtualTime time;
+    private final String host;
     private final Executor process;
     private final Timers timers;
     private long stalledUntil;
 
-    SimulatedBrokerNetwork(SimulatedCluster cluster, Executor process, Timers timers) {
+    SimulatedBrokerNetwork(SimulatedCluster cluster, String host, Executor process, Timers timers) {
+        this.host = host;
         this.cluster = cluster;
         this.time = cluster.time();
         this.process = process;
@@ -56,11 +58,12 @@ final class SimulatedBrokerNetwork implements BrokerNetwork {
     @Override
     public CompletableFuture<BrokerConnection> connect(Node broker, int timeoutMillis) {
         CompletableFuture<BrokerConnection> connected = new CompletableFuture<>();
-        timers.after(1 + time.pick(10), () -> {
-            if (time.chance(4)) {
+        boolean cut = !cluster.links().worksBothWays(host, broker.host());
+        timers.after(cut ? timeoutMillis : 1 + time.pick(10), () -> {
+            if (cut || time.chance(4)) {
                 connected.completeExceptionally(new UpstreamException("the broker cannot be reached"));
             } else {
-                connected.complete(new OwnConnection());
+                connected.complete(new OwnConnection(broker));
             }
         });
         return connected;
@@ -78,7 +81,11 @@ final class SimulatedBrokerNetwork implements BrokerNetwork {
     }
 
     private final class OwnConnection implements BrokerConnection {
-        private final BrokerSocket socket = new BrokerSocket(cluster, process);
+        private final BrokerSocket socket;
+
+        OwnConnection(Node broker) {
+            this.socket = new BrokerSocket(cluster, host, broker.host(), process);
+        }
 
         @Override
         public CompletableFuture<AbstractResponse> call(AbstractRequest.Builder<?> builder, int timeoutMillis) {

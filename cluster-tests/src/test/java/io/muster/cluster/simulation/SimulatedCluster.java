@@ -21,10 +21,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Three nodes, two gateways, a network, a broker, and what must hold of them. */
+/** Three nodes, the gateways, a network, the brokers, and what must hold of them. */
 final class SimulatedCluster {
     static final int NODES = 3;
-    private static final int GATEWAYS = 2;
     private static final long CHECK_MILLIS = 500;
     private static final Comparator<ShardProcess> BY_TERM =
             Comparator.comparingLong(process -> process.raft().term());
@@ -34,6 +33,8 @@ final class SimulatedCluster {
     private final CoordinatorConfig config;
     private final SimulatedTopics topics;
     private final Checks checks;
+    private final Deployment deployment;
+    private final Links links = new Links();
     private final Network network;
     private final CommitPrompts prompts = new CommitPrompts();
     private final SimulatedBroker broker;
@@ -47,20 +48,28 @@ final class SimulatedCluster {
     private int gatewayStarts;
 
     SimulatedCluster(VirtualTime time, Path directory, List<String> groupIds, Set<Safeguard> safeguards) {
+        this(time, directory, groupIds, safeguards, Deployment.RANDOM_GATEWAY);
+    }
+
+    SimulatedCluster(
+            VirtualTime time, Path directory, List<String> groupIds, Set<Safeguard> safeguards, Deployment deployment) {
+        this.deployment = deployment;
         this.time = time;
         this.safeguards = safeguards;
         this.groupIds = groupIds;
-        this.config = SimulatedConfig.pick(time);
+        this.config = deployment == Deployment.DEFAULTS
+                ? CoordinatorConfig.defaults(SimulatedConfig.CLUSTER_NAME)
+                : SimulatedConfig.pick(time);
         this.topics = new SimulatedTopics(time);
         this.checks = new Checks(time, topics, config.consumer().sessionTimeoutMillis());
-        this.network = new Network(time);
-        this.broker = new SimulatedBroker(time, checks, prompts, groupIds, has(Safeguard.FENCE));
+        this.network = new Network(time, links);
+        this.broker = new SimulatedBroker(time, checks, prompts, groupIds, deployment.brokers(), has(Safeguard.FENCE));
         this.commandChecks = new CommandChecks(this);
         for (int id = 0; id < NODES; id++) {
             nodes.add(new SimulatedNode(id, this, time, directory.resolve("node-" + id)));
         }
-        for (int id = 0; id < GATEWAYS; id++) {
-            gateways.add(newGateway());
+        for (int id = 0; id < deployment.gateways(); id++) {
+            gateways.add(newGateway(id));
         }
         nodes.forEach(SimulatedNode::start);
         time.after(CHECK_MILLIS, this::checkNowAndThen);
@@ -90,6 +99,14 @@ final class SimulatedCluster {
         return prompts;
     }
 
+    Deployment deployment() {
+        return deployment;
+    }
+
+    Links links() {
+        return links;
+    }
+
     Network network() {
         return network;
     }
@@ -111,16 +128,28 @@ final class SimulatedCluster {
     }
 
     SimulatedGateway gateway() {
-        return gateways.get(time.pick(GATEWAYS));
+        return gateways.get(time.pick(gateways.size()));
     }
 
-    private SimulatedGateway newGateway() {
-        return new SimulatedGateway("gateway-" + ++gatewayStarts, this);
+    List<SimulatedGateway> gateways() {
+        return gateways;
+    }
+
+    SimulatedGateway gatewayAt(String host) {
+        return gateways.stream()
+                .filter(gateway -> gateway.host().equals(host))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private SimulatedGateway newGateway(int id) {
+        return new SimulatedGateway("gateway-" + ++gatewayStarts, Links.gateway(id), this);
     }
 
     /** A gateway's process dies, and another takes its place. */
     void restartGateway() {
-        gateways.set(time.pick(GATEWAYS), newGateway()).kill();
+        int id = time.pick(gateways.size());
+        gateways.set(id, newGateway(id)).kill();
     }
 
     /** The product's engine, whose decisions take as long as the node is slow. */

@@ -3,6 +3,8 @@ package io.muster.cluster.simulation;
 import io.grpc.stub.ClientResponseObserver;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
+import io.muster.gateway.DrivenAdvertisement;
+import io.muster.gateway.broker.ClusterView;
 import io.muster.gateway.broker.KnownBrokers;
 import io.muster.gateway.broker.claim.BrokerClaimExecutor;
 import io.muster.gateway.config.UpstreamConfig;
@@ -28,6 +30,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
 
 /**
  * A gateway's process from its start to its end: the product's APIs, routing and claim operations on a simulated event loop and
@@ -43,6 +47,7 @@ final class SimulatedGateway {
     private static final int JOIN_CONNECTIONS = 2;
 
     private final String name;
+    private final String host;
     private final SimulatedCluster cluster;
     private final VirtualTime time;
     private final PausableProcess process;
@@ -51,12 +56,15 @@ final class SimulatedGateway {
     private final ClaimExecutor claims;
     private final Coordinator coordinator;
     private final ApiDispatcher dispatcher;
+    private final VirtualBrokers brokers;
+    private final SimulatedServing serving;
     private final Map<Integer, SimulatedStream> streams = new TreeMap<>();
     private final Map<Integer, Long> cutOffUntil = new HashMap<>();
     private final List<Runnable> socketResets = new ArrayList<>();
 
     /** @param name unique to this process */
-    SimulatedGateway(String name, SimulatedCluster cluster) {
+    SimulatedGateway(String name, String host, SimulatedCluster cluster) {
+        this.host = host;
         this.name = name;
         this.cluster = cluster;
         this.time = cluster.time();
@@ -64,10 +72,11 @@ final class SimulatedGateway {
         Timers timers = new VirtualTimers(time, process);
         this.loop = new SimulatedLoop(
                 process, timers, name, cluster.has(Safeguard.FRESHNESS) ? STALE_AFTER : Duration.ofDays(1));
-        this.network = new SimulatedBrokerNetwork(cluster, process, timers);
-        UpstreamConfig upstream = new UpstreamConfig(List.of("broker:9092"), SimulatedConfig.CLUSTER_NAME, Map.of());
-        this.claims =
-                new BrokerClaimExecutor(network, new KnownBrokers(upstream), upstream.claimName(), JOIN_CONNECTIONS);
+        this.network = new SimulatedBrokerNetwork(cluster, host, process, timers);
+        UpstreamConfig upstream =
+                new UpstreamConfig(List.of(Links.broker(0) + ":9092"), SimulatedConfig.CLUSTER_NAME, Map.of());
+        KnownBrokers known = new KnownBrokers(upstream);
+        this.claims = new BrokerClaimExecutor(network, known, upstream.claimName(), JOIN_CONNECTIONS);
         List<CoordinatorClientConfig.NodeAddress> nodes = cluster.nodes().stream()
                 .map(node -> new CoordinatorClientConfig.NodeAddress(String.valueOf(node.id()), "node", 0))
                 .toList();
@@ -77,11 +86,11 @@ final class SimulatedGateway {
                 timers,
                 this::dial,
                 this::startClaim);
+        this.brokers = new VirtualBrokers(
+                host, DrivenAdvertisement.BASE_PORT, id -> CompletableFuture.completedFuture(null), warnings -> {});
         this.dispatcher = ApiRegistry.all(
                 coordinator,
-                new LiveBrokers(
-                        new VirtualBrokers(name, 9000, id -> CompletableFuture.completedFuture(null), warnings -> {}),
-                        brokerId -> false),
+                new LiveBrokers(brokers, brokerId -> false),
                 new UpstreamVersions(),
                 CompletableFuture::new,
                 partitions -> CompletableFuture.completedFuture(List.of()),
@@ -89,6 +98,31 @@ final class SimulatedGateway {
                 topics -> CompletableFuture.failedFuture(new UnsupportedOperationException("no topic is created")),
                 (groupIds, brokerId) -> CompletableFuture.completedFuture(Set.of()),
                 cluster.config());
+        this.serving = new SimulatedServing(cluster, host, brokers, coordinator);
+        if (cluster.deployment().advertises()) {
+            learnBrokers(known);
+            serving.start(network, known);
+        }
+    }
+
+    private void learnBrokers(KnownBrokers known) {
+        IntStream.range(0, cluster.deployment().brokers())
+                .mapToObj(SimulatedBroker::address)
+                .forEach(broker -> brokers.learn(broker.id(), broker.host(), broker.port()));
+        known.update(new ClusterView(null, brokers.known(), new ApiVersionsResponseData()), brokers.known());
+    }
+
+    String host() {
+        return host;
+    }
+
+    /** The gateway that this one names for a broker. */
+    String advertisedHost(int brokerId) {
+        return brokers.advertised(brokerId).orElseThrow().host();
+    }
+
+    SimulatedServing serving() {
+        return serving;
     }
 
     SimulatedLoop loop() {
@@ -119,7 +153,7 @@ final class SimulatedGateway {
 
     private void dial(String nodeId, ClientResponseObserver<Wire.GatewayFrame, Wire.NodeFrame> observer) {
         int id = Integer.parseInt(nodeId);
-        SimulatedStream stream = new SimulatedStream(time, process, observer, cluster.node(id));
+        SimulatedStream stream = new SimulatedStream(cluster, host, process, observer, cluster.node(id));
         stream.stall(cutOffUntil.getOrDefault(id, 0L) - time.now());
         streams.put(id, stream);
     }

@@ -20,15 +20,19 @@ final class SimulatedStream {
     private boolean closedByNode;
 
     SimulatedStream(
-            VirtualTime time,
+            SimulatedCluster cluster,
+            String gatewayHost,
             Executor gateway,
             ClientResponseObserver<Wire.GatewayFrame, Wire.NodeFrame> gatewayEnd,
             SimulatedNode node) {
         Optional<ShardProcess> process = node.process();
         this.gatewayEnd = gatewayEnd;
-        this.toGateway = new Pipe(time, gateway);
+        this.toGateway = new Pipe(cluster, Links.node(node.id()), gatewayHost, gateway);
         this.toNode = new Pipe(
-                time, task -> process.ifPresent(running -> running.sessions().execute(task)));
+                cluster,
+                gatewayHost,
+                Links.node(node.id()),
+                task -> process.ifPresent(running -> running.sessions().execute(task)));
         this.nodeEnd = process.map(running -> running.sessions().connect(new NodeSide(), this::reset));
         gatewayEnd.beforeStart(new GatewaySide());
         if (process.isEmpty()) {

@@ -26,6 +26,7 @@ final class StreamsClient {
     private final VirtualTime time;
     private final ClientChannel channel;
     private final OffsetPositions offsets;
+    private final int rebalanceTimeoutMillis;
     private int epoch;
 
     /** The epoch at which it last got a task. */
@@ -47,7 +48,8 @@ final class StreamsClient {
         this.identity = identity;
         this.topics = cluster.topics();
         this.time = cluster.time();
-        this.channel = new ClientChannel(cluster, 0);
+        this.rebalanceTimeoutMillis = cluster.deployment().rebalanceTimeoutMillis();
+        this.channel = new ClientChannel(cluster, groupId, 0);
         this.offsets = new OffsetPositions(groupId, id, exactlyOnce, channel, cluster);
         time.after(time.pick(2_000), this::live);
         cluster.prompts().add(groupId, this::commitIfMember);
@@ -135,7 +137,7 @@ final class StreamsClient {
                 .setInstanceId(identity.instanceId())
                 .setMemberEpoch(memberEpoch);
         if (memberEpoch == 0) {
-            request.setRebalanceTimeoutMs(8_000)
+            request.setRebalanceTimeoutMs(rebalanceTimeoutMillis)
                     .setProcessId(identity.processId())
                     .setClientTags(List.of())
                     .setTopology(new StreamsGroupHeartbeatRequestData.Topology()

@@ -27,11 +27,11 @@ final class TransactionalProducer {
     private boolean busy;
     private short epoch = -1;
 
-    TransactionalProducer(String id, SimulatedCluster cluster, Runnable onAborted) {
+    TransactionalProducer(String groupId, String id, SimulatedCluster cluster, Runnable onAborted) {
         this.id = id;
         this.time = cluster.time();
         this.checks = cluster.checks().offsets();
-        this.channel = new ClientChannel(cluster, ClientChannel.BEYOND_FRESHNESS_MILLIS);
+        this.channel = new ClientChannel(cluster, groupId, ClientChannel.BEYOND_FRESHNESS_MILLIS);
         this.onAborted = onAborted;
     }
 

@@ -71,6 +71,10 @@ public final class DrivenFreshness {
         return channel.isOpen() && freshness.hasKeptUp();
     }
 
+    public void reset() {
+        freshness.reset();
+    }
+
     public void close() {
         var unused = channel.close();
     }
