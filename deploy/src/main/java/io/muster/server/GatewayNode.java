@@ -149,10 +149,10 @@ final class GatewayNode implements AutoCloseable {
         readiness.require("listening", gateway::isListening);
         readiness.require("upstream", gateway::isUpstreamReachable);
         readiness.require("quorum", coordinator::hasAllLeaders);
-        // Missing clients do not count: behind a load balancer, they could not come back to an unready gateway.
+
         readiness.require(
                 "serving",
-                () -> !gateway.shortfall().leaders() && !gateway.shortfall().missesBrokers(),
+                () -> !gateway.isReplaced(),
                 () -> "another gateway reaches a leader or a broker that this one misses");
     }
 

@@ -26,6 +26,9 @@ public final class ReachCodec {
                 .addAllBrokerIds(new TreeSet<>(reach.brokerIds()))
                 .addAllSilentClients(new TreeSet<>(reach.silentClients()))
                 .addAllConnectedClients(new TreeSet<>(reach.connectedClients()))
+                .addAllSoughtBrokerIds(new TreeSet<>(reach.soughtBrokerIds()))
+                .addAllUsedBrokerIds(new TreeSet<>(reach.usedBrokerIds()))
+                .setComplete(reach.complete())
                 .build();
     }
 
@@ -40,6 +43,9 @@ public final class ReachCodec {
                 message.getLeaders(),
                 SafeCopies.setOf(message.getBrokerIdsList()),
                 SafeCopies.setOf(message.getSilentClientsList()),
-                SafeCopies.setOf(message.getConnectedClientsList()));
+                SafeCopies.setOf(message.getConnectedClientsList()),
+                SafeCopies.setOf(message.getSoughtBrokerIdsList()),
+                SafeCopies.setOf(message.getUsedBrokerIdsList()),
+                message.getComplete());
     }
 }

@@ -42,10 +42,31 @@ final class ClientHosts implements ServingCheck.Clients {
     /** The silent hosts, each with the last tick at which it had a connection here or elsewhere. */
     private final Map<String, Long> silent = new ConcurrentHashMap<>();
 
+    private final Map<Integer, Set<Channel>> byPort = new ConcurrentHashMap<>();
+
     private long tick;
 
-    /** Watches a client's connection until it closes. */
-    void watch(Channel client) {
+    /** Watches a client's connection to this broker's port until it closes. */
+    void watch(Channel client, int brokerId) {
+        Set<Channel> ofPort = byPort.computeIfAbsent(brokerId, id -> ConcurrentHashMap.newKeySet());
+        ofPort.add(client);
+        var unused = client.closeFuture().addListener(closed -> ofPort.remove(client));
+        watchHost(client);
+    }
+
+    /** The brokers whose ports have a connection that is not known to be silent. */
+    Set<Integer> connectedBrokerIds() {
+        return byPort.entrySet().stream()
+                .filter(port -> port.getValue().stream().anyMatch(ClientHosts::mayBeAlive))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean mayBeAlive(Channel client) {
+        return !(client instanceof EpollSocketChannel socket) || !isSilent(Set.of(socket));
+    }
+
+    private void watchHost(Channel client) {
         if (!(client instanceof EpollSocketChannel socket)
                 || socket.remoteAddress() == null
                 || socket.remoteAddress().getAddress().isLoopbackAddress()) {

@@ -36,7 +36,6 @@ import io.muster.gateway.kafka.permissions.PermissionMemory;
 import io.muster.gateway.kafka.permissions.PermissionRefresh;
 import io.muster.gateway.metrics.Meters;
 import io.muster.gateway.proxy.BrokerHealthProbe;
-import io.muster.gateway.serving.Shortfall;
 import io.muster.gateway.tls.ClientTls;
 import io.muster.gateway.tls.ScramLogin;
 import io.muster.gateway.tls.UpstreamTls;
@@ -47,6 +46,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -135,7 +135,7 @@ public final class Gateway implements AutoCloseable {
         this.sharedPort = new SharedPort(config.location().addresses(), brokers, bootstrap);
         this.quota = new ConnectionQuota(config.limits().connections());
         this.advertisement = new Advertisement(config, ports, brokers, coordinator);
-        this.serving = new Serving(config, client, advertisement, warnings, unfinished);
+        this.serving = new Serving(config, client, brokers, advertisement, warnings, unfinished);
         this.services = new GatewayServices(
                 ApiRegistry.all(
                         coordinator,
@@ -143,7 +143,7 @@ public final class Gateway implements AutoCloseable {
                         new LiveBrokers(
                                 brokers,
                                 id -> health.isSilent(id)
-                                        && !shortfall().brokerIds().contains(id)),
+                                        && !serving.shortfall().brokerIds().contains(id)),
                         versions,
                         topics,
                         new EndOffsetReader(client),
@@ -212,9 +212,9 @@ public final class Gateway implements AutoCloseable {
         return warnings.isUpstreamReachable();
     }
 
-    /** What this gateway leaves to the others now. */
-    public Shortfall shortfall() {
-        return serving.shortfall();
+    /** Whether another gateway reaches a leader or a broker that this one misses, and can take all of its clients. */
+    public boolean isReplaced() {
+        return serving.isReplaced();
     }
 
     /** The open ports, by broker id. */
@@ -344,7 +344,10 @@ public final class Gateway implements AutoCloseable {
         ClientConnection connection = ClientConnection.serve(channel, brokerId, login, services, freshness);
         unfinished.add(connection);
         var unused = connection.finished().thenRun(() -> unfinished.remove(connection));
-        serving.onConnection(channel, connection);
+        serving.onConnection(
+                channel,
+                connection,
+                channel.localAddress() instanceof InetSocketAddress local && local.getPort() == ports.bootstrapPort());
     }
 
     private final class BrokerListeners implements VirtualBrokers.Listeners {

@@ -1,20 +1,26 @@
 package io.muster.gateway;
 
 import io.muster.gateway.broker.BrokerClient;
+import io.muster.gateway.broker.KnownBrokers;
 import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.config.GatewayLocation;
 import io.muster.gateway.connection.ClientConnection;
 import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.metrics.Meters;
 import io.muster.gateway.serving.BrokerProbes;
 import io.muster.gateway.serving.ServingCheck;
 import io.muster.gateway.serving.Shortfall;
+import io.muster.gateway.serving.UnreachedPorts;
 import io.muster.gateway.serving.WitnessGroup;
 import io.netty.channel.Channel;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.apache.kafka.common.Node;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +42,7 @@ final class Serving {
     private final GatewayWarnings warnings;
     private final Set<ClientConnection> connections;
     private final ClientHosts hosts = new ClientHosts();
+    private final UnreachedPorts unreached;
     private final ServingCheck check;
     private volatile Shortfall shortfall = Shortfall.NONE;
 
@@ -43,6 +50,7 @@ final class Serving {
     Serving(
             GatewayConfig config,
             BrokerClient client,
+            VirtualBrokers brokers,
             Advertisement advertisement,
             GatewayWarnings warnings,
             Set<ClientConnection> connections) {
@@ -53,12 +61,36 @@ final class Serving {
         String pool = advertisesItself()
                 ? config.location().host() + ":" + config.location().basePort()
                 : "";
+        this.unreached = new UnreachedPorts(
+                hosts::connectedBrokerIds,
+                id -> !advertisesItself()
+                        && brokers.advertisedHere(id).isPresent()
+                        && brokers.advertisedHere(id).equals(brokers.advertised(id)));
+        // After the loss of a gateway, clients also keep asking because they hold on to its address.
+        brokers.watchLookups((host, id) -> {
+            if (!GatewayLocation.isLoopback(host)
+                    && brokers.lostGateways().latestLoss(System.nanoTime()).isEmpty()) {
+                unreached.onLookup(id);
+            }
+        });
         this.check = new ServingCheck(
                 pool,
-                new BrokerProbes(client, client.brokers()),
+                new BrokerProbes(client, () -> withPorts(brokers)),
                 new WitnessGroup(client, client.brokers(), client.config().claimName(), pool),
                 hosts,
+                unreached,
                 this::onChange);
+    }
+
+    private static List<Node> withPorts(VirtualBrokers brokers) {
+        Map<Integer, BrokerAddress> known = brokers.known();
+        known.keySet().retainAll(brokers.ids());
+        return KnownBrokers.nodes(known);
+    }
+
+    /** See {@link ServingCheck#isReplaced}. */
+    boolean isReplaced() {
+        return check.isReplaced();
     }
 
     /** Does nothing for a sidecar, whose clients have no other gateway and die with it. */
@@ -77,8 +109,10 @@ final class Serving {
     }
 
     /** Must be called for each new connection, after it was added to the others. */
-    void onConnection(Channel channel, ClientConnection connection) {
-        hosts.watch(channel);
+    void onConnection(Channel channel, ClientConnection connection, boolean bootstraps) {
+        int port = bootstraps ? UnreachedPorts.BOOTSTRAP : connection.brokerId();
+        hosts.watch(channel, port);
+        unreached.onConnection(port);
         Shortfall now = shortfall;
         if (now.sendsAway(connection.brokerId())) {
             connection.sendAwayAfter(lifetime(now, connection.brokerId()));

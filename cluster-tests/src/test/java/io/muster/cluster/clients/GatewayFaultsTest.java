@@ -36,7 +36,9 @@ class GatewayFaultsTest {
     private static final int PARTITIONS = 6;
     private static final int RECORDS = 100;
     private static final Duration LIMIT = Duration.ofSeconds(90);
-    private static final Duration SPREAD_LIMIT = Duration.ofSeconds(20);
+    /** Includes the 20 s for which a gateway stays aside if it was slow to reconnect. */
+    private static final Duration SPREAD_LIMIT = Duration.ofSeconds(40);
+
     private static final Duration LONGER_THAN_A_SESSION = Duration.ofSeconds(55);
 
     @RegisterExtension

@@ -45,6 +45,9 @@ record KeptGroups(Map<String, Kept> groups) {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
             for (GroupListing group : admin.listGroups().all().get()) {
                 String id = group.groupId();
+                if (id.endsWith("-witness")) {
+                    continue; // the brokers' group, which a gateway joins while it reaches no majority
+                }
                 JsonNode history = JSON.readTree(muster.run("groups history " + id + " -o json"));
                 groups.put(
                         id,

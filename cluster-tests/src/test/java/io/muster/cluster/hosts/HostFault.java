@@ -27,6 +27,8 @@ enum HostFault {
     LEADER_CUT_FROM_CLIENTS(Promise.LIKE_KAFKA),
     ONE_WAY_TO_CLIENTS(Promise.LIKE_KAFKA),
     ONE_WAY_FROM_CLIENTS(Promise.LIKE_KAFKA),
+    /** A firewall answers the clients with resets. */
+    CLIENTS_REJECTED(Promise.LIKE_KAFKA),
     VANISH(Promise.LIKE_KAFKA),
     LEADER_VANISH(Promise.LIKE_KAFKA),
     NEW_ADDRESS(Promise.LIKE_KAFKA),
@@ -81,6 +83,7 @@ enum HostFault {
             case CUT_FROM_CLIENTS, LEADER_CUT_FROM_CLIENTS -> network.cut(node, List.of(front));
             case ONE_WAY_TO_CLIENTS -> network.drop(node, front);
             case ONE_WAY_FROM_CLIENTS -> network.drop(front, node);
+            case CLIENTS_REJECTED -> network.reject(front, node);
             case VANISH, LEADER_VANISH -> network.disconnect(node);
             case NEW_ADDRESS, LEADER_NEW_ADDRESS -> lab.move(node);
             case NO_QUORUM -> {

@@ -90,11 +90,19 @@ final class HostNetwork implements AutoCloseable {
 
     /** Drops the packets of one direction. */
     void drop(String from, String to) throws IOException {
+        filter(from, to, "drop");
+    }
+
+    void reject(String from, String to) throws IOException {
+        filter(from, to, "meta l4proto tcp reject with tcp reset");
+    }
+
+    private void filter(String from, String to, String action) throws IOException {
         run(
                         to,
                         "nft",
                         "add table ip cuts; add chain ip cuts input { type filter hook input priority 0; };"
-                                + " add rule ip cuts input ip saddr " + address(from) + " drop")
+                                + " add rule ip cuts input ip saddr " + address(from) + " " + action)
                 .orThrow();
     }
 

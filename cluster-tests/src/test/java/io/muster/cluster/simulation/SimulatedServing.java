@@ -8,6 +8,7 @@ import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.serving.BrokerProbes;
 import io.muster.gateway.serving.ServingCheck;
 import io.muster.gateway.serving.Shortfall;
+import io.muster.gateway.serving.UnreachedPorts;
 import io.muster.gateway.serving.WitnessGroup;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -41,9 +42,10 @@ final class SimulatedServing implements ServingCheck.Clients {
         advertisement.announce();
         coordinator.compare(new ServingCheck(
                 "",
-                new BrokerProbes(network, known),
+                new BrokerProbes(network, known::brokers),
                 new WitnessGroup(network, known, SimulatedConfig.CLAIM_NAME, ""),
                 this,
+                new UnreachedPorts(Set::of, brokerId -> false),
                 this::onChange));
     }
 

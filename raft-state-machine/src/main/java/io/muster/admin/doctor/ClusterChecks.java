@@ -177,7 +177,8 @@ final class ClusterChecks {
             } else if (warning.contains(ConnectedGateways.STEPS_ASIDE)) {
                 results.warning(
                         "gateway " + warning,
-                        "Other gateways serve in its place. Check the network of its machine, and stop no other node until it is back.");
+                        "Other gateways serve in its place. Check the network of its machine, and stop no other node until it is back."
+                                + " A gateway that its clients missed is back once one of them connects to it, or after a restart.");
             } else {
                 results.warning("gateway " + warning, "See that gateway's log. It tries again every 10 seconds.");
             }

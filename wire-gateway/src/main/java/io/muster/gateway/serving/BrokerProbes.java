@@ -1,16 +1,17 @@
 package io.muster.gateway.serving;
 
-import io.muster.core.collection.SafeCopies;
 import io.muster.gateway.broker.BrokerConnection;
 import io.muster.gateway.broker.BrokerNetwork;
-import io.muster.gateway.broker.KnownBrokers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.jspecify.annotations.Nullable;
@@ -27,26 +28,27 @@ public final class BrokerProbes implements ServingCheck.Brokers {
     private static final int TIMEOUT_MILLIS = 4_000;
 
     private final BrokerNetwork network;
-    private final KnownBrokers known;
+    private final Supplier<List<Node>> known;
     private final Map<Integer, Long> answeredNanos = new ConcurrentHashMap<>();
 
     /** Confined to the network's thread. */
     private final Map<Node, Probe> probes = new HashMap<>();
 
-    public BrokerProbes(BrokerNetwork network, KnownBrokers known) {
+    public BrokerProbes(BrokerNetwork network, Supplier<List<Node>> known) {
         this.network = network;
         this.known = known;
     }
 
     @Override
-    public Set<Integer> probe() {
+    public Map<Integer, Boolean> probe() {
         network.execute(this::sendAll);
         answeredNanos.values().removeIf(atNanos -> network.nanoTime() - atNanos > VALID_NANOS);
-        return SafeCopies.setOf(answeredNanos.keySet());
+        return known.get().stream()
+                .collect(Collectors.toMap(Node::id, broker -> answeredNanos.containsKey(broker.id())));
     }
 
     private void sendAll() {
-        Set<Node> brokers = new LinkedHashSet<>(known.brokers());
+        Set<Node> brokers = new LinkedHashSet<>(known.get());
         probes.values().removeIf(probe -> !brokers.contains(probe.broker) && probe.tryEnd());
         brokers.forEach(broker -> probes.computeIfAbsent(broker, Probe::new).sendIfDue());
     }

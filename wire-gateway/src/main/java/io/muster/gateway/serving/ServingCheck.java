@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The one judgement of what a gateway can serve. It steps aside only for a gateway that is known to do better, so an outage of the
@@ -22,10 +23,14 @@ public final class ServingCheck implements ComparedGateway {
     /** The nodes of a cluster do not start together, so one that has yet to see a leader waits 30 s before it asks the witness. */
     static final int STARTING_TICKS = 60;
 
+    /** A gateway that resumes from a pause has its streams back by then, and need not ask the witness. */
+    private static final int WITNESS_TICKS = 3;
+
     private final String pool;
     private final Brokers brokers;
     private final Witness witness;
     private final Clients clients;
+    private final UnreachedPorts ports;
     private final Consumer<Shortfall> onChange;
     private final StepAside forLeaders = new StepAside(StepAside.LEAVE_TICKS);
     private final StepAside forClients = new StepAside(CLIENTS_LEAVE_TICKS);
@@ -33,12 +38,14 @@ public final class ServingCheck implements ComparedGateway {
     private Shortfall shortfall = Shortfall.NONE;
     private int mostOthers;
     private int startingTicks = STARTING_TICKS;
+    private int leaderlessTicks;
     private volatile boolean stopping;
+    private volatile boolean replaced;
 
     /** Finds out which brokers answer. */
     public interface Brokers {
-        /** Probes them in the background, and returns those that have answered lately. */
-        Set<Integer> probe();
+        /** Probes them in the background, and returns for each known broker whether it has answered lately. */
+        Map<Integer, Boolean> probe();
     }
 
     /** Carries one question between gateways that do not reach each other: does another gateway have the leaders? */
@@ -66,11 +73,18 @@ public final class ServingCheck implements ComparedGateway {
      * @param pool the same for all gateways that can take each other's clients
      * @param onChange must not block
      */
-    public ServingCheck(String pool, Brokers brokers, Witness witness, Clients clients, Consumer<Shortfall> onChange) {
+    public ServingCheck(
+            String pool,
+            Brokers brokers,
+            Witness witness,
+            Clients clients,
+            UnreachedPorts ports,
+            Consumer<Shortfall> onChange) {
         this.pool = pool;
         this.brokers = brokers;
         this.witness = witness;
         this.clients = clients;
+        this.ports = ports;
         this.onChange = onChange;
     }
 
@@ -84,28 +98,52 @@ public final class ServingCheck implements ComparedGateway {
         Reach others = answers.others();
         mostOthers = Math.max(mostOthers, others.gateways());
         startingTicks = answers.leaders() ? 0 : Math.max(0, startingTicks - 1);
-        Set<Integer> reached = mostOthers > 0 ? brokers.probe() : Set.of();
+        leaderlessTicks = answers.leaders() ? 0 : Math.min(StepAside.LEAVE_TICKS, leaderlessTicks + 1);
+        Map<Integer, Boolean> probed = mostOthers > 0 ? brokers.probe() : Map.of();
+        Set<Integer> reached = probed.entrySet().stream()
+                .filter(Map.Entry::getValue)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
         Set<String> silent = mostOthers > 0 ? clients.silent(others.connectedClients()) : Set.of();
         Shortfall next = new Shortfall(
-                missesLeaders(answers, reached), missedBrokers(reached, others), missedClients(silent, answers));
+                missesLeaders(answers, reached), missedBrokers(probed, others), missedClients(silent, answers));
         if (!next.equals(shortfall)) {
             shortfall = next;
             onChange.accept(next);
         }
-        Reach own = stopping || next.isCutOff()
-                ? new Reach(1, false, Set.of(), silent, Set.of())
-                : new Reach(
-                        1,
-                        answers.leaders(),
-                        next.keptOf(reached),
-                        silent,
-                        others.silentClients().stream()
-                                .filter(clients::isConnected)
-                                .collect(Collectors.toSet()));
+        replaced = next.leaders() || (next.missesBrokers() && others.complete());
+        Reach own = offer(answers, reached, silent);
         if (own.leaders() && (answers.answering() < answers.nodes() || others.gateways() < mostOthers)) {
             witness.answer();
         }
         return new ReachReport(pool, own, next.missesBrokers(), next.missesClients());
+    }
+
+    /**
+     * Whether a load balancer should avoid this gateway. That never holds for all gateways, even if each misses another broker. Missing
+     * clients do not count, because they could not come back then. Any thread.
+     */
+    public boolean isReplaced() {
+        return replaced;
+    }
+
+    /** A gateway that has withdrawn offers nothing, so that no other steps aside for it. */
+    private Reach offer(NodeAnswers answers, Set<Integer> reached, Set<String> silent) {
+        if (stopping || shortfall.isCutOff()) {
+            return new Reach(1, false, Set.of(), silent, Set.of(), Set.of(), ports.used(), false);
+        }
+        Set<String> connected = answers.others().silentClients().stream()
+                .filter(clients::isConnected)
+                .collect(Collectors.toSet());
+        return new Reach(
+                1,
+                answers.leaders(),
+                shortfall.keptOf(reached),
+                silent,
+                connected,
+                ports.sought(),
+                ports.used(),
+                !shortfall.missesBrokers());
     }
 
     private boolean missesLeaders(NodeAnswers answers, Set<Integer> reached) {
@@ -117,30 +155,36 @@ public final class ServingCheck implements ComparedGateway {
                     others.leaders()
                             && (reached.isEmpty() || !others.brokerIds().isEmpty()));
         }
-        boolean confirmed = !stopping && witness.ask(answers.gatewayId());
-        if (confirmed) {
+        boolean confirmed = !stopping && leaderlessTicks >= WITNESS_TICKS && witness.ask(answers.gatewayId());
+        if (confirmed && leaderlessTicks == StepAside.LEAVE_TICKS) {
             forLeaders.leaveNow();
         }
         boolean reachesNothing = mostOthers > 0 && others.gateways() == 0 && reached.isEmpty();
         return forLeaders.tick(false, confirmed || reachesNothing);
     }
 
-    private List<Integer> missedBrokers(Set<Integer> reached, Reach others) {
-        others.brokerIds().forEach(id -> forBrokers.computeIfAbsent(id, added -> new StepAside(StepAside.LEAVE_TICKS)));
+    /** Gateways learn of a new broker at different times, so one that is not known here yet is not missed. */
+    private List<Integer> missedBrokers(Map<Integer, Boolean> probed, Reach others) {
+        forBrokers.keySet().retainAll(probed.keySet());
         List<Integer> missed = new ArrayList<>();
-        forBrokers.forEach((id, duty) -> {
-            if (duty.tick(reached.contains(id), others.brokerIds().contains(id))) {
+        probed.forEach((id, answers) -> {
+            StepAside duty = forBrokers.computeIfAbsent(id, added -> new StepAside(StepAside.LEAVE_TICKS));
+            if (duty.tick(answers, others.brokerIds().contains(id))) {
                 missed.add(id);
             }
         });
         return missed;
     }
 
-    /** The hosts that made it step aside stay the reason until it returns. */
+    /** The clients that made it step aside stay the reason until it returns. */
     private List<String> missedClients(Set<String> silent, NodeAnswers answers) {
         Reach others = answers.others();
-        List<String> cutOff =
-                silent.stream().filter(others.connectedClients()::contains).toList();
+        List<String> cutOff = Stream.concat(
+                        silent.stream()
+                                .filter(others.connectedClients()::contains)
+                                .map(host -> "at " + host),
+                        ports.tick(others, shortfall.missesClients()).stream().map(id -> "of broker " + id))
+                .toList();
         boolean anotherServes = !others.brokerIds().isEmpty() && (others.leaders() || !answers.leaders());
         if (!forClients.tick(cutOff.isEmpty(), anotherServes)) {
             return List.of();

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  *
  * @param leaders whether it misses the leader of some shard; it then takes no client at all
  * @param brokerIds the brokers that it misses
- * @param clients the addresses of client hosts that miss it; it is then not advertised, but keeps the clients that it has
+ * @param clients which clients miss it, such as "at 192.0.2.7"; it is then not advertised, but keeps the clients that it has
  */
 public record Shortfall(boolean leaders, List<Integer> brokerIds, List<String> clients) {
     public static final Shortfall NONE = new Shortfall(false, List.of(), List.of());
@@ -54,7 +54,7 @@ public record Shortfall(boolean leaders, List<Integer> brokerIds, List<String> c
                     + brokerIds.stream().map(String::valueOf).collect(Collectors.joining(", ")));
         }
         if (missesClients()) {
-            reasons.add("the clients at " + String.join(", ", clients) + " do not reach it");
+            reasons.add("the clients " + String.join(", ", clients) + " do not reach it");
         }
         return reasons;
     }

@@ -14,7 +14,7 @@ final class StepAside {
     private final int leaveTicks;
     private boolean aside;
 
-    /** A gateway that is only starting need not show that it is stable. */
+    /** A gateway that is only starting, or the last to see an outage end, need not show that it is stable. */
     private boolean hasServed;
 
     private int ticks;
@@ -31,7 +31,7 @@ final class StepAside {
             ticks = able ? ticks + 1 : 0;
             set(ticks < (hasServed ? RETURN_TICKS : 1) && aloneTicks < ALONE_TICKS);
         } else {
-            hasServed |= able;
+            hasServed = able || (hasServed && aloneTicks < ALONE_TICKS);
             if (able || aloneTicks > 1) {
                 ticks = 0;
             } else if (anotherIsAble) {

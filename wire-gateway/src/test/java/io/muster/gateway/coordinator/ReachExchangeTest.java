@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ReachExchangeTest {
-    private static final Reach OTHERS = new Reach(2, true, Set.of(1), Set.of(), Set.of());
+    private static final Reach OTHERS = new Reach(2, true, Set.of(1), Set.of(), Set.of(), Set.of(), Set.of(), true);
 
     private final ListeningNode node = new ListeningNode();
     private final ReachExchange.NodeAnswer answer = new ReachExchange.NodeAnswer(node);

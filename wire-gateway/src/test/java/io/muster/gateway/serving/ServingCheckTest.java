@@ -7,6 +7,7 @@ import io.muster.session.Reach;
 import io.muster.session.ReachReport;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,8 @@ class ServingCheckTest {
 
     private final List<Shortfall> changes = new ArrayList<>();
     private final Surroundings around = new Surroundings();
-    private final ServingCheck check = new ServingCheck("", around, around, around, changes::add);
+    private final UnreachedPorts ports = new UnreachedPorts(Set::of, id -> id == 1);
+    private final ServingCheck check = new ServingCheck("", around, around, around, ports, changes::add);
     private boolean leaders = true;
     private int answering = 3;
     private Reach others = others(true, BOTH);
@@ -123,9 +125,67 @@ class ServingCheckTest {
         pass(LONG);
         assertThat(changes).isEmpty();
 
-        others = new Reach(2, true, BOTH, Set.of(), Set.of("cut"));
+        others = new Reach(2, true, BOTH, Set.of(), Set.of("cut"), Set.of(), Set.of(), true);
         assertThat(pass(ServingCheck.CLIENTS_LEAVE_TICKS).missesClients()).isTrue();
-        assertThat(changes).containsExactly(new Shortfall(false, List.of(), List.of("cut")));
+        assertThat(changes).containsExactly(new Shortfall(false, List.of(), List.of("at cut")));
+    }
+
+    @Test
+    void newBroker_thatOnlyOthersKnowYet_isNotMissed() {
+        others = others(true, Set.of(1, 2, 3));
+        pass(LONG);
+
+        assertThat(changes).isEmpty();
+    }
+
+    @Test
+    void gateway_thatMissesABroker_staysReadyIfEveryOtherMissesOneToo() {
+        around.reached = Set.of(1);
+        pass(LONG);
+        assertThat(check.isReplaced()).isTrue();
+
+        others = new Reach(2, true, BOTH, Set.of(), Set.of(), Set.of(), Set.of(), false);
+        pass(1);
+        assertThat(check.isReplaced()).isFalse();
+    }
+
+    @Test
+    void briefIsolation_movesNobody_whateverTheWitnessSays() {
+        isolate();
+        around.confirms = true;
+        pass(StepAside.LEAVE_TICKS - 1);
+
+        assertThat(changes).isEmpty();
+    }
+
+    @Test
+    void port_thatClientsSeekInVain_withdrawsTheGateway_untilAClientConnects() {
+        lookUp(1);
+        pass(LONG);
+        assertThat(changes).containsExactly(new Shortfall(false, List.of(), List.of("of broker 1")));
+
+        ports.onConnection(UnreachedPorts.BOOTSTRAP);
+        pass(StepAside.RETURN_TICKS);
+        assertThat(changes).endsWith(Shortfall.NONE);
+    }
+
+    @Test
+    void lookups_ofABrokerThatIsUsedOrAdvertisedElsewhere_moveNobody() {
+        others = new Reach(2, true, BOTH, Set.of(), Set.of(), Set.of(), Set.of(1), true);
+        lookUp(1);
+        lookUp(2);
+
+        assertThat(pass(1).reach().soughtBrokerIds()).containsExactly(2);
+        assertThat(pass(UnreachedPorts.REMEMBERED_TICKS).reach().soughtBrokerIds())
+                .isEmpty();
+        assertThat(changes).isEmpty();
+    }
+
+    private void lookUp(int brokerId) {
+        for (int i = 0; i < UnreachedPorts.MIN_LOOKUPS; i++) {
+            ports.onLookup(brokerId);
+            pass(1);
+        }
     }
 
     private void isolate() {
@@ -142,7 +202,7 @@ class ServingCheckTest {
     }
 
     private static Reach others(boolean leaders, Set<Integer> brokerIds) {
-        return new Reach(2, leaders, brokerIds, Set.of(), Set.of());
+        return new Reach(2, leaders, brokerIds, Set.of(), Set.of(), Set.of(), Set.of(), true);
     }
 
     private static final class Surroundings
@@ -154,8 +214,8 @@ class ServingCheckTest {
         boolean answered;
 
         @Override
-        public Set<Integer> probe() {
-            return reached;
+        public Map<Integer, Boolean> probe() {
+            return Map.of(1, reached.contains(1), 2, reached.contains(2));
         }
 
         @Override

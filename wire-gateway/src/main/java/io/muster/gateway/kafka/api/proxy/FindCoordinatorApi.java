@@ -44,6 +44,9 @@ final class FindCoordinatorApi implements Api {
         boolean group = asked.keyType() == GROUP;
         Consumer<Coordinator> change = one -> {
             rewrite(one, group, session);
+            if (one.errorCode() == Errors.NONE.code()) {
+                brokers.onLookup(session.client(request).clientHost().replace("/", ""), one.nodeId());
+            }
             freeIfStuck(one, request, asked, session);
         };
         Route.Forward pass = Route.Forward.rewritten(AddressRewrites.rewrite(
