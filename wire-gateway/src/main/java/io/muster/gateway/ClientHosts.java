@@ -26,7 +26,11 @@ final class ClientHosts implements ServingCheck.Clients {
     private static final int KEEP_ALIVE_PROBES = 127;
 
     private static final long CONNECTED_MILLIS = 7_000;
-    private static final long SILENT_MILLIS = 10_000;
+
+    /** Either of these takes at least 6 s. By then a dead host no longer counts as connected at any gateway. */
+    private static final int SILENT_RETRANSMITS = 5;
+
+    private static final int SILENT_PROBES = 3;
 
     /** Bounds a report. One live host among the silent ones is proof enough. */
     private static final int MAX_SILENT = 64;
@@ -106,7 +110,7 @@ final class ClientHosts implements ServingCheck.Clients {
     public Set<String> silent(Set<String> connectedElsewhere) {
         long now = ++tick;
         if (now % TICKS_PER_SEARCH == 0) {
-            silent.keySet().stream().filter(this::isConnected).forEach(this::onPacket);
+            silent.keySet().stream().filter(this::isWhollyConnected).forEach(this::onPacket);
             byHost.forEach((host, sockets) -> {
                 if (isSilent(sockets)) {
                     silent.put(host, now);
@@ -124,17 +128,26 @@ final class ClientHosts implements ServingCheck.Clients {
 
     @Override
     public boolean isConnected(String host) {
-        return states(byHost.getOrDefault(host, Set.of())).anyMatch(state -> quietMillis(state) < CONNECTED_MILLIS);
+        return states(byHost.getOrDefault(host, Set.of())).anyMatch(ClientHosts::isAnswered);
     }
 
-    /** The kernel asks a client that does not read ever more rarely, so a long quiet counts only with packets that went unanswered. */
+    /** Behind a one-way cut, a connection looks sound between a request's arrival and its response. */
+    private boolean isWhollyConnected(String host) {
+        return isConnected(host) && states(byHost.getOrDefault(host, Set.of())).allMatch(ClientHosts::isAnswered);
+    }
+
     private static boolean isSilent(Set<EpollSocketChannel> sockets) {
-        return states(sockets).allMatch(state -> quietMillis(state) >= SILENT_MILLIS)
-                && states(sockets).anyMatch(state -> state.retransmits() > 1 || state.probes() > 1);
+        return states(sockets).noneMatch(ClientHosts::isAnswered)
+                && states(sockets)
+                        .anyMatch(
+                                state -> state.retransmits() >= SILENT_RETRANSMITS || state.probes() >= SILENT_PROBES);
     }
 
-    private static long quietMillis(EpollTcpInfo state) {
-        return Math.min(state.lastAckRecv(), state.lastDataRecv());
+    /** Packets that arrive are not enough, because the link may be cut in the other direction. */
+    private static boolean isAnswered(EpollTcpInfo state) {
+        return state.retransmits() == 0
+                && state.probes() == 0
+                && Math.min(state.lastAckRecv(), state.lastDataRecv()) < CONNECTED_MILLIS;
     }
 
     private static Stream<EpollTcpInfo> states(Set<EpollSocketChannel> sockets) {

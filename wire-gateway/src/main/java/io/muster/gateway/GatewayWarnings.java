@@ -8,6 +8,7 @@ import io.muster.session.ConnectedGateways;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Collects a gateway's problems and reports all of them whenever one changes. Thread-safe. */
@@ -18,7 +19,7 @@ final class GatewayWarnings implements BrokerWatch.Listener {
     private List<String> leftOut = List.of();
 
     @GuardedBy("this")
-    private List<String> unreachable = List.of();
+    private Map<Integer, BrokerAddress> unreachable = Map.of();
 
     @GuardedBy("this")
     private Shortfall shortfall = Shortfall.NONE;
@@ -41,15 +42,8 @@ final class GatewayWarnings implements BrokerWatch.Listener {
 
     @Override
     public synchronized void onBrokersUnreachable(Map<Integer, BrokerAddress> addresses) {
-        List<String> lines = addresses.entrySet().stream()
-                .map(broker -> "broker %s does not answer at %s:%s, so the groups that it coordinates cannot start"
-                        .formatted(
-                                broker.getKey(),
-                                broker.getValue().host(),
-                                broker.getValue().port()))
-                .toList();
-        if (!lines.equals(unreachable)) {
-            unreachable = lines;
+        if (!addresses.equals(unreachable)) {
+            unreachable = new TreeMap<>(addresses);
             reportAll();
         }
     }
@@ -74,7 +68,12 @@ final class GatewayWarnings implements BrokerWatch.Listener {
     @GuardedBy("this")
     private void reportAll() {
         List<String> lines = new ArrayList<>(leftOut);
-        lines.addAll(unreachable);
+        unreachable.forEach((id, address) -> {
+            if (!shortfall.brokerIds().contains(id)) {
+                lines.add("broker %s does not answer at %s:%s, so the groups that it coordinates cannot start"
+                        .formatted(id, address.host(), address.port()));
+            }
+        });
         shortfall.reasons().forEach(reason -> lines.add(ConnectedGateways.STEPS_ASIDE + ": " + reason));
         if (!upstreamReachable) {
             lines.add(ConnectedGateways.UPSTREAM_UNREACHABLE);

@@ -54,7 +54,7 @@ public record Shortfall(boolean leaders, List<Integer> brokerIds, List<String> c
                     + brokerIds.stream().map(String::valueOf).collect(Collectors.joining(", ")));
         }
         if (missesClients()) {
-            reasons.add("the clients " + String.join(", ", clients) + " do not reach it");
+            reasons.add("the clients " + String.join(" and ", clients) + " do not reach it");
         }
         return reasons;
     }
