@@ -17,6 +17,7 @@ import io.muster.wire.DiskCodec;
 import io.muster.wire.ListenersCodec;
 import io.muster.wire.ShardHealthCodec;
 import java.io.IOException;
+import java.net.NoRouteToHostException;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -166,6 +167,9 @@ final class NodeStatusCalls {
     static String failureReason(Status status) {
         if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
             return "no answer in time";
+        }
+        if (status.getCause() instanceof NoRouteToHostException) {
+            return "no route to host"; // the native transport gives it the message "null"
         }
         if (status.getCause() instanceof IOException cause && cause.getMessage() != null) {
             return NATIVE_CALL.matcher(cause.getMessage()).replaceFirst("");

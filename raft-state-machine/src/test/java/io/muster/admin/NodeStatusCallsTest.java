@@ -20,6 +20,7 @@ import io.muster.support.Scheduler;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -59,6 +60,9 @@ class NodeStatusCallsTest {
                 .withCause(new ConnectException("finishConnect(..) failed with error(-111): Connection refused"));
 
         assertThat(NodeStatusCalls.failureReason(refused)).isEqualTo("Connection refused");
+        assertThat(NodeStatusCalls.failureReason(
+                        Status.UNAVAILABLE.withCause(new NoRouteToHostException("null: muster2/192.0.2.2:7070"))))
+                .isEqualTo("no route to host");
         assertThat(NodeStatusCalls.failureReason(Status.UNAVAILABLE.withDescription("starting")))
                 .isEqualTo("UNAVAILABLE: starting");
         assertThat(NodeStatusCalls.failureReason(Status.UNAVAILABLE)).isEqualTo("the call ended with UNAVAILABLE");
