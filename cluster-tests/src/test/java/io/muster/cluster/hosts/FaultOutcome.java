@@ -48,6 +48,12 @@ record FaultOutcome(
     private static final Duration BALANCER_STALL = Duration.ofSeconds(10);
     private static final Duration RETURN_LIMIT = Duration.ofSeconds(30);
 
+    /** librdkafka's request timeout or two of Java's, and an attempt to connect. */
+    private static final Duration ONE_CLIENT_STALL = Duration.ofSeconds(75);
+
+    /** The timeouts of Streams' four clients. An old address never answers again, whereas the broker's return cuts Kafka's stall short. */
+    private static final Duration ALL_CLIENTS_STALL = Duration.ofMinutes(3);
+
     /** A new member may wait that long for its assignment, also without a fault. */
     private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(5);
 
@@ -77,7 +83,7 @@ record FaultOutcome(
             failures.add("records were read twice");
         }
         stalls.forEach((kind, stall) -> {
-            Duration limit = stallLimit(kafkaStall)
+            Duration limit = stallLimit(kind, kafkaStall)
                     .plus(slack)
                     .plus(kind == Kind.GROUP_COMMITTED ? HEARTBEAT_INTERVAL : Duration.ZERO);
             if (promised.contains(kind) && stall.compareTo(limit) > 0) {
@@ -91,11 +97,18 @@ record FaultOutcome(
         return failures;
     }
 
-    private Duration stallLimit(Duration kafkaStall) {
+    private Duration stallLimit(Kind kind, Duration kafkaStall) {
         if (row.fault().promise != HostFault.Promise.LIKE_KAFKA && row.fault() != HostFault.TWO_VANISH) {
             return BRIEF_STALL;
         }
-        return row.route() == ClientRoute.BALANCER ? BALANCER_STALL : kafkaStall;
+        if (row.route() == ClientRoute.BALANCER) {
+            return BALANCER_STALL;
+        }
+        // The clients of a Streams application wait one after the other, and its commits are among those measured.
+        if (kind != Kind.COUNTED && kind != Kind.COMMITTED) {
+            return ONE_CLIENT_STALL;
+        }
+        return row.fault().movesNode() ? ALL_CLIENTS_STALL : kafkaStall;
     }
 
     private List<String> diagnosisFailures() {

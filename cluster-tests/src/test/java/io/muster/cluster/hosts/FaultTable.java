@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /** Prints each outcome as soon as it is known, also to a file, and all of them at the end. Thread-safe. */
 final class FaultTable {
-    /** For a run that does not measure it: two of the clients' request timeouts. */
-    private static final Duration ASSUMED_KAFKA_STALL = Duration.ofSeconds(60);
+    /** For a run that does not measure it: a Streams application on plain Kafka stalls until just after a fault of 90 s. */
+    private static final Duration ASSUMED_KAFKA_STALL = Duration.ofSeconds(105);
 
     private final Path file;
     private final Duration slack;

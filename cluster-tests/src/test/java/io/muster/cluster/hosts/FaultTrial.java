@@ -18,7 +18,7 @@ import org.apache.kafka.common.utils.Utils;
 
 /** One fault, with clients of its own: those of an earlier fault would not have returned to the node that it struck. */
 final class FaultTrial {
-    private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(75);
+    private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(90);
     private static final Duration DOCTOR_TIME = Duration.ofSeconds(15);
 
     private final Lab lab;

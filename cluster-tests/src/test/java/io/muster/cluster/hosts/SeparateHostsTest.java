@@ -39,10 +39,10 @@ class SeparateHostsTest {
 
     /** The slack is for slow machines. A trapped client still fails, because it stalls for the whole fault. */
     @Test
-    @Tag("soak")
+    @Tag("full")
     void worstFaults_outlastingASession_takeNoGroupDown() throws Exception {
         run(
-                parse("one_link,leader_cut_from_brokers,leader_vanish@balancer"),
+                parse("cut_from_peers,leader_cut_from_brokers,leader_hung_disk,new_address@balancer"),
                 Duration.ofSeconds(50),
                 Duration.ofSeconds(12));
     }
