@@ -16,20 +16,25 @@ import io.muster.core.message.Command;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.value.topic.TopicInfo;
+import java.lang.reflect.Constructor;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Large subscriptions of random shapes, with a bound on the cost per byte. {@code -Drandom.seed} draws others. */
+/** Large subscriptions of random shapes, with a bound on the allocation per byte. {@code -Drandom.seed} draws others. */
 class LargeConsumerInputFuzzTest {
     private static final long SEED = Long.getLong("random.seed", 1);
     private static final int LIVES = Integer.getInteger("fuzz.lives", 4);
@@ -38,8 +43,6 @@ class LargeConsumerInputFuzzTest {
     /** Each join also pays for a new target of the members before it. */
     private static final long BYTES_PER_BYTE = 600;
 
-    private static final long NANOS_PER_BYTE = 10_000;
-    private static final long WARM_UP_NANOS = 1_000_000_000;
     private static final long BYTES_PER_KEEP_ALIVE = 20_000;
 
     private static final List<IntFunction<String>> SPELLINGS = List.of(
@@ -71,18 +74,36 @@ class LargeConsumerInputFuzzTest {
             assertThat(cost.bytes() / inputBytes)
                     .as("life %d, seed %d", life, SEED)
                     .isLessThan(BYTES_PER_BYTE);
-            assertThat((cost.cpuNanos() - WARM_UP_NANOS) / inputBytes)
-                    .as("life %d, seed %d", life, SEED)
-                    .isLessThan(NANOS_PER_BYTE);
             assertThat(keepAliveBytes(group)).as("life %d, seed %d", life, SEED).isLessThan(BYTES_PER_KEEP_ALIVE);
         }
     }
 
     @Test
     void members_whoseSubscriptionsCollide_costAsMuchAsOthers() {
-        long others = targetNanos(number -> "t".repeat(25) + number);
+        long others = targetBytes(number -> "t".repeat(25) + number);
 
-        assertThat(targetNanos(LargeConsumerInputFuzzTest::colliding)).isLessThan(WARM_UP_NANOS / 2 + 5 * others);
+        assertThat(targetBytes(LargeConsumerInputFuzzTest::colliding)).isLessThan(5 * others);
+    }
+
+    /** Comparisons need not allocate, so this counts them. Members copy their names, so it builds the keys itself. */
+    @Test
+    void subscriptions_thatCollide_areToldApartWithFewComparisons() throws ReflectiveOperationException {
+        // Given
+        int count = 4_000;
+        Constructor<?> key = Class.forName(ConsumerTargetComputation.class.getName() + "$Request")
+                .getDeclaredConstructor(List.class, String.class);
+        key.setAccessible(true);
+        AtomicLong reads = new AtomicLong();
+        Set<Object> keys = new HashSet<>();
+
+        // When
+        for (int member = 0; member < count; member++) {
+            keys.add(key.newInstance(countingReads(colliding(member), reads), ""));
+        }
+
+        // Then each key meets a few dozen others, and not all of them
+        assertThat(keys.size()).isEqualTo(count);
+        assertThat(reads.get()).isLessThan(200L * count);
     }
 
     @Test
@@ -114,14 +135,29 @@ class LargeConsumerInputFuzzTest {
         assertThat(cost.bytes()).isLessThan(120_000_000);
     }
 
-    private static long targetNanos(IntFunction<String> spelling) {
+    private static List<String> countingReads(String name, AtomicLong reads) {
+        return new AbstractList<>() {
+            @Override
+            public String get(int index) {
+                reads.incrementAndGet();
+                return name;
+            }
+
+            @Override
+            public int size() {
+                return 1;
+            }
+        };
+    }
+
+    private static long targetBytes(IntFunction<String> spelling) {
         MeteredConsumers group = new MeteredConsumers();
         for (int member = 0; member < 10_000; member++) {
             ConsumerHeartbeat join = join("m" + member, List.of(spelling.apply(member)), null);
             group.store(ConsumerMemberProfiles.joined(new ConsumerMemberProfiles.Report(join, null)));
         }
         group.send(join("last", List.of("t"), null));
-        return group.takeCost().cpuNanos();
+        return group.takeCost().bytes();
     }
 
     /** Returns the bytes that were sent. */

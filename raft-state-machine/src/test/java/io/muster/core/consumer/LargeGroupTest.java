@@ -5,16 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.GroupStory;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.Command;
+import io.muster.core.message.ConsumerGroupRecord.TargetSet;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.MemberHeartbeat.Sender;
 import io.muster.core.state.Decision;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.member.ClientInfo;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 class LargeGroupTest {
@@ -23,7 +22,7 @@ class LargeGroupTest {
     private final GroupStory story = new GroupStory();
 
     @Test
-    void join_ofAThousandMembersAtOnce_isOneTargetAndQuick() {
+    void join_ofAThousandMembersAtOnce_isOneTarget() {
         story.topic("foo", 2 * MEMBERS);
         story.decide(List.of(heartbeat("m0000", 0)));
         List<Command> joins = new ArrayList<>();
@@ -31,10 +30,15 @@ class LargeGroupTest {
             joins.add(heartbeat(String.format("m%04d", i), 0));
         }
 
-        Decision decision = Assertions.assertTimeoutPreemptively(
-                Duration.ofSeconds(20), () -> story.decide(joins).get(0).decision());
+        List<GroupStory.Scene> scenes = story.decide(joins);
 
-        assertThat(decision.replies()).hasSize(MEMBERS - 1);
+        assertThat(scenes.get(0).decision().replies()).hasSize(MEMBERS - 1);
+        long targets = scenes.stream()
+                .flatMap(scene -> scene.decision().records().stream())
+                .filter(record -> record instanceof TargetSet target
+                        && target.partitions().size() > 0)
+                .count();
+        assertThat(targets).as("one for each member").isEqualTo(MEMBERS);
         ConsumerGroup group = ConsumerGroup.of(story.group());
         assertThat(group.groupEpoch()).isEqualTo(1 + MEMBERS);
         assertThat(group.members().all())

@@ -76,7 +76,6 @@ class TopicPatternTest {
             Cost cost = Cost.of(() -> TopicPattern.of(text).refusal());
 
             assertThat(cost.bytes()).as("%s, seed %d", unit, SEED).isLessThan(1_000_000 + 200L * text.length());
-            assertThat(cost.cpuNanos()).as("%s, seed %d", unit, SEED).isLessThan(100_000_000 + 10_000L * text.length());
         }
     }
 

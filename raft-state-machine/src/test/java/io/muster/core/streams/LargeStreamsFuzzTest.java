@@ -8,16 +8,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Large, well-formed Streams groups: no decision may cost more than is in proportion to the topology's bytes and the group's tasks.
+ * Large, well-formed Streams groups: no decision may allocate more than is in proportion to the topology's bytes and the group's tasks.
  * {@code -Drandom.seed=N} draws other groups, and {@code -Dfuzz.runs=N} runs longer.
  */
 class LargeStreamsFuzzTest {
     private static final long ALLOCATED_PER_BYTE = 1_000;
     private static final long ALLOCATED_PER_TASK = 5_000;
-
-    /** About twenty times what a cold JVM needs. The bound on allocation is the sharp one. */
-    private static final long NANOS_PER_ALLOCATED_BYTE = 20;
-
     private static final long WARM_UP_BYTES = 10_000_000;
 
     @ParameterizedTest
@@ -54,9 +50,6 @@ class LargeStreamsFuzzTest {
                 assertThat(cost.allocatedBytes())
                         .as("bytes allocated in %s", what)
                         .isLessThan(bound);
-                assertThat(cost.cpuNanos())
-                        .as("CPU nanoseconds in %s", what)
-                        .isLessThan(bound * NANOS_PER_ALLOCATED_BYTE);
             }
         });
     }

@@ -18,6 +18,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
@@ -74,7 +75,9 @@ class SeveralAddressesTest {
 
         // Then
         assertThat(new BrokerCalls(client, 1_000).metadata(node, List.of())).succeedsWithin(LIMIT);
-        assertThat(new BrokerCalls(client, 60_000).metadata(node, List.of())).succeedsWithin(Duration.ofSeconds(9));
+        assertThat(takeSilentConnections()).isPositive();
+        assertThat(new BrokerCalls(client, 60_000).metadata(node, List.of())).succeedsWithin(LIMIT);
+        assertThat(takeSilentConnections()).isZero();
     }
 
     @Test
@@ -117,6 +120,20 @@ class SeveralAddressesTest {
                         socket -> new ChannelInboundHandlerAdapter())
                 .connect(new BrokerAddress(host, broker.port()), ChannelInboundHandlerAdapter::new, attempt::complete);
         return attempt.get(30, TimeUnit.SECONDS);
+    }
+
+    /** Counts the connections to the silent address since the last call. They wait in its backlog. */
+    private int takeSilentConnections() throws IOException {
+        silent.setSoTimeout(1);
+        int count = 0;
+        while (true) {
+            try {
+                silent.accept().close();
+                count++;
+            } catch (SocketTimeoutException e) {
+                return count;
+            }
+        }
     }
 
     /** Holds the first address without listening there. */

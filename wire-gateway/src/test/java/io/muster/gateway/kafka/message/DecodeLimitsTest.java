@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.muster.core.limit.ClientLimit;
 import io.muster.gateway.kafka.Route;
-import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -27,6 +25,7 @@ import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.assertj.core.util.introspection.FieldSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -296,9 +295,9 @@ class DecodeLimitsTest {
         }
     }
 
-    /** Kafka's reader needs billions of steps. */
+    /** Kafka's reader lets a list's hash table grow, which takes billions of steps for these names. */
     @Test
-    void responses_whoseNamesCollide_areReadQuickly() {
+    void responses_whoseNamesCollide_areReadIntoTablesThatNeverGrow() {
         // Given
         int count = 5_000;
         MetadataResponseData metadata = new MetadataResponseData()
@@ -309,13 +308,17 @@ class DecodeLimitsTest {
             metadata.topics().add(new MetadataResponseData.MetadataResponseTopic().setName(name));
             deletion.results().add(new DeleteGroupsResponseData.DeletableGroupResult().setGroupId(name));
         });
-        long startNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+
+        // When
+        var readMetadata = (MetadataResponseData) writtenAndRead(ApiKeys.METADATA, (short) 12, metadata);
+        var readDeletion = (DeleteGroupsResponseData) writtenAndRead(ApiKeys.DELETE_GROUPS, (short) 1, deletion);
 
         // Then
-        assertThat(writtenAndRead(ApiKeys.METADATA, (short) 12, metadata)).isEqualTo(metadata);
-        assertThat(writtenAndRead(ApiKeys.DELETE_GROUPS, (short) 1, deletion)).isEqualTo(deletion);
-        assertThat(Duration.ofNanos(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - startNanos))
-                .isLessThan(Duration.ofSeconds(10));
+        assertThat(readMetadata).isEqualTo(metadata);
+        assertThat(readDeletion).isEqualTo(deletion);
+        int slots = 2 * HashCollisions.roomFor(count) + 1;
+        assertThat(slotsOf(readMetadata.topics())).isEqualTo(slots);
+        assertThat(slotsOf(readDeletion.results())).isEqualTo(slots);
     }
 
     @Test
@@ -326,6 +329,11 @@ class DecodeLimitsTest {
         // Then
         assertThat(session.outcomeOf(frame(ApiKeys.CONSUMER_GROUP_DESCRIBE, "/group_ids", count)))
                 .isEqualTo("malformed");
+    }
+
+    /** The size of the hash table behind one of Kafka's keyed lists. */
+    private static int slotsOf(Object list) {
+        return FieldSupport.extraction().fieldValue("elements", Object[].class, list).length;
     }
 
     private static ApiMessage writtenAndRead(ApiKeys api, short version, ApiMessage response) {

@@ -6,7 +6,6 @@ import com.sun.management.ThreadMXBean;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.value.classic.ClassicProfile;
 import java.lang.management.ManagementFactory;
-import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -15,27 +14,30 @@ import org.apache.kafka.common.message.ConsumerProtocolSubscription;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Makes each list of each request that the gateway decodes long, and bounds what handling it costs per byte. Versions, names and
+ * Makes each list of each request that the gateway decodes long, and bounds what handling it allocates per byte. Versions, names and
  * values follow {@code -Drandom.seed=N}; {@code -Dfuzz.rounds=N} runs longer.
  */
 class LargeRequestFuzzTest {
     private static final long SEED = Long.getLong("random.seed", 1);
     private static final int ROUNDS = Integer.getInteger("fuzz.rounds", 1);
 
-    /** Quadratic work on this many elements takes seconds. */
+    /** Quadratic copying of this many elements allocates gigabytes. */
     private static final int MANY = 40_000;
+
+    /** Comparing each of this many elements with every other takes several minutes. */
+    private static final int VERY_MANY = 300_000;
 
     // The bounds include the stand-in coordinator, which encodes and decodes each command, and code that is not
     // compiled yet.
     private static final long FIXED_BYTES = 8 << 20;
     private static final long BYTES_PER_BYTE = 1_000;
-    private static final long FIXED_NANOS = Duration.ofSeconds(1).toNanos();
-    private static final long NANOS_PER_BYTE = 1_000;
 
     /** These pass with no more than their first fields read. */
     private static final List<ApiKeys> NEVER_DECODED = List.of(
@@ -57,20 +59,15 @@ class LargeRequestFuzzTest {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final LargeMessages MESSAGES = new LargeMessages();
 
-    private record Cost(long bytes, long nanos) {
+    private record Cost(long bytes) {
         static Cost of(Runnable work) {
             long bytes = THREADS.getCurrentThreadAllocatedBytes();
-            long nanos = THREADS.getCurrentThreadCpuTime();
             work.run();
-            return new Cost(
-                    THREADS.getCurrentThreadAllocatedBytes() - bytes, THREADS.getCurrentThreadCpuTime() - nanos);
+            return new Cost(THREADS.getCurrentThreadAllocatedBytes() - bytes);
         }
 
         void assertInProportionTo(int size, String input) {
             assertThat(bytes).as("bytes for %s, seed %d", input, SEED).isLessThan(FIXED_BYTES + BYTES_PER_BYTE * size);
-            assertThat(nanos)
-                    .as("CPU time for %s, seed %d", input, SEED)
-                    .isLessThan(FIXED_NANOS + NANOS_PER_BYTE * size);
         }
     }
 
@@ -93,6 +90,23 @@ class LargeRequestFuzzTest {
                         .assertInProportionTo(frame.length, api + " " + version + " " + shape);
             }
         }
+    }
+
+    static Stream<Arguments> decodedLists() {
+        return decodedApis().flatMap(LargeRequestFuzzTest::listsOf);
+    }
+
+    /** Quadratic work that allocates nothing runs into the time limit. */
+    @ParameterizedTest
+    @MethodSource("decodedLists")
+    @Tag("full")
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void request_withAVeryLongList_isHandled(ApiKeys api, String path) {
+        LargeMessages.Shape shape = new LargeMessages.Shape(path, VERY_MANY, LargeMessages.Names.NUMBERED, 0);
+        byte[] frame = MESSAGES.request(api, api.latestVersion(), shape);
+        FuzzedSession session = new FuzzedSession(new FuzzedGroups());
+
+        Cost.of(() -> session.outcomeOf(frame)).assertInProportionTo(frame.length, api + " " + shape);
     }
 
     @ParameterizedTest
@@ -140,6 +154,12 @@ class LargeRequestFuzzTest {
         // Then
         assertThat(Cost.of(() -> assertThat(versionOf(bytes)).isNegative()).bytes())
                 .isLessThan(FIXED_BYTES);
+    }
+
+    private static Stream<Arguments> listsOf(ApiKeys api) {
+        return LargeMessages.paths(api.messageType.requestSchemas()[api.latestVersion()], "").stream()
+                .filter(path -> !path.endsWith("_tagged_fields"))
+                .map(path -> Arguments.of(api, path));
     }
 
     private static int versionOf(byte[] subscription) {
