@@ -13,9 +13,11 @@ import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -38,6 +40,7 @@ public final class StandInBroker implements AutoCloseable {
     /** The size of the largest request whose first bytes have arrived. */
     public final AtomicInteger largestBegun = new AtomicInteger();
 
+    private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
     private final AtomicInteger pulses = new AtomicInteger();
     private volatile int mostAnswerBytes = Integer.MAX_VALUE;
     private volatile CountDownLatch speech = new CountDownLatch(0);
@@ -107,11 +110,16 @@ public final class StandInBroker implements AutoCloseable {
         return clientIds.values().stream().filter(clientId::equals).count();
     }
 
+    /** Fails if one of its threads has failed, for example in an {@link Answerer}. */
     @Override
     public void close() throws IOException {
         server.close();
         stoppedAccepting.join();
         dropAllConnections();
+        Throwable failure = failures.poll();
+        if (failure != null) {
+            throw new AssertionError("a thread of the stand-in broker failed", failure);
+        }
     }
 
     public void dropAllConnections() throws IOException {
@@ -166,7 +174,7 @@ public final class StandInBroker implements AutoCloseable {
                 clientIds.put(client, String.valueOf(parsed.clientId()));
                 answer(client, parsed);
             }
-        } catch (IOException | MalformedRequestException e) {
+        } catch (IOException | UncheckedIOException | MalformedRequestException e) {
             clientIds.remove(client);
             clients.remove(client);
         }
@@ -201,14 +209,10 @@ public final class StandInBroker implements AutoCloseable {
         }
     }
 
-    private static void start(Runnable task) {
+    private void start(Runnable task) {
         Thread thread = new Thread(task, "stand-in-broker");
         thread.setDaemon(true);
-        thread.setUncaughtExceptionHandler((dead, failure) -> {
-            if (!(failure instanceof UncheckedIOException)) {
-                failure.printStackTrace();
-            }
-        });
+        thread.setUncaughtExceptionHandler((dead, failure) -> failures.add(failure));
         thread.start();
     }
 }

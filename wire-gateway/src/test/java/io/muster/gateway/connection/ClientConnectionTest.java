@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -293,11 +294,11 @@ class ClientConnectionTest {
             groups.await(CommitCommand.Admit.class);
 
             // When
-            Thread closing = new Thread(gateway::close);
-            closing.start();
+            FutureTask<Boolean> closing = new FutureTask<>(gateway::close, true);
+            new Thread(closing).start();
             assertThat(client.isClosed()).isTrue();
             groups.answer(CommitCommand.Admit.class, admitted());
-            closing.join(LIMIT.toMillis());
+            closing.get(1, TimeUnit.MINUTES);
 
             // Then
             assertThat(commits).hasSize(1);

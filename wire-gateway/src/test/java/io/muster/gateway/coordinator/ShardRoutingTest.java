@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
@@ -282,7 +283,7 @@ class ShardRoutingTest {
     }
 
     @Test
-    void requests_ofManyThreads_areAllAnswered_whileLeadersChange() throws InterruptedException {
+    void requests_ofManyThreads_areAllAnswered_whileLeadersChange() throws Exception {
         // Given
         int threads = 4;
         int each = 2_000;
@@ -290,25 +291,29 @@ class ShardRoutingTest {
         two.answersAtOnce = true;
         ExecutorService clients = Executors.newFixedThreadPool(threads);
         CountDownLatch done = new CountDownLatch(threads * each);
+        List<Future<?>> submitting = new ArrayList<>();
 
         // When
         for (int thread = 0; thread < threads; thread++) {
             long first = 1L + (long) thread * each;
-            clients.execute(() -> LongStream.range(first, first + each)
+            submitting.add(clients.submit(() -> LongStream.range(first, first + each)
                     .forEach(number -> routing.submit(new PendingRequest(
                             number,
                             new Question.Decide(new GroupCommand.Delete("g"), () -> true, System::nanoTime),
                             Long.MAX_VALUE / 2,
                             Long.MAX_VALUE / 2,
-                            answer -> done.countDown()))));
+                            answer -> done.countDown())))));
         }
         for (int term = 1; term < 200; term++) {
             routing.onLeadership(term % 2 == 0 ? one : two, leads(term));
         }
 
         // Then
-        assertThat(done.await(20, TimeUnit.SECONDS)).isTrue();
         clients.shutdown();
+        for (Future<?> client : submitting) {
+            client.get(30, TimeUnit.SECONDS);
+        }
+        assertThat(done.await(30, TimeUnit.SECONDS)).isTrue();
     }
 
     private void submit(long... numbers) {

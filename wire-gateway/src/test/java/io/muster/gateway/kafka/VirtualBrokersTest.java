@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
@@ -127,7 +129,7 @@ class VirtualBrokersTest {
 
     /** Ports are opened on several threads. */
     @Test
-    void failures_thatEndWhileOthersAreReported_areReportedInOrder() throws InterruptedException {
+    void failures_thatEndWhileOthersAreReported_areReportedInOrder() throws Exception {
         // Given
         brokers.learn(1, "kafka1", 9092);
         brokers.learn(2, "kafka2", 9092);
@@ -136,13 +138,14 @@ class VirtualBrokersTest {
         brokers.retry();
 
         // When
-        Thread second = new Thread(() -> opened.get(2).complete(null));
+        FutureTask<Boolean> opening = new FutureTask<>(() -> opened.get(2).complete(null));
+        Thread second = new Thread(opening);
         onReport = () -> {
             second.start();
             Awaitility.await().until(() -> second.getState() == Thread.State.BLOCKED || !second.isAlive());
         };
         opened.get(1).complete(null);
-        second.join();
+        opening.get(30, TimeUnit.SECONDS);
 
         // Then
         assertThat(reports.get(reports.size() - 1)).isEmpty();
