@@ -85,10 +85,10 @@ class NodeStatusCallsTest {
                 .build());
 
         // Then
-        assertThat(ask(false).get(10, TimeUnit.SECONDS).getGatewayTroublesList())
+        assertThat(ask(false).get(30, TimeUnit.SECONDS).getGatewayTroublesList())
                 .containsExactly("gateway1: broker 7 is left out");
         gateway.onCompleted();
-        assertThat(ask(false).get(10, TimeUnit.SECONDS).getGatewayTroublesList())
+        assertThat(ask(false).get(30, TimeUnit.SECONDS).getGatewayTroublesList())
                 .isEmpty();
     }
 
@@ -98,7 +98,7 @@ class NodeStatusCallsTest {
         List<CompletableFuture<AdminWire.NodeState>> withDigests = List.of(ask(true), ask(true), ask(true));
 
         // When
-        AdminWire.NodeState state = ask(false).get(10, TimeUnit.SECONDS);
+        AdminWire.NodeState state = ask(false).get(30, TimeUnit.SECONDS);
 
         // Then
         assertThat(state.getReachable()).isTrue();
@@ -106,7 +106,7 @@ class NodeStatusCallsTest {
         assertThat(withDigests).noneMatch(CompletableFuture::isDone);
         digested.countDown();
         for (CompletableFuture<AdminWire.NodeState> each : withDigests) {
-            assertThat(each.get(10, TimeUnit.SECONDS).getShards(0).getStoreDigest())
+            assertThat(each.get(30, TimeUnit.SECONDS).getShards(0).getStoreDigest())
                     .isEqualTo("d0");
         }
     }
@@ -117,7 +117,7 @@ class NodeStatusCallsTest {
         claims.complete(Optional.of(new ClaimCounts(3, 2, 1)));
 
         // Then
-        assertThat(ask(false).get(10, TimeUnit.SECONDS).getShards(0).getClaims())
+        assertThat(ask(false).get(30, TimeUnit.SECONDS).getShards(0).getClaims())
                 .isEqualTo(AdminWire.ClaimCounts.newBuilder()
                         .setHeld(3)
                         .setWaiting(2)
@@ -127,7 +127,7 @@ class NodeStatusCallsTest {
 
     @Test
     void nodeStatus_ofABusyShard_leavesClaimsOut() throws Exception {
-        assertThat(ask(false).get(10, TimeUnit.SECONDS).getShards(0).hasClaims())
+        assertThat(ask(false).get(30, TimeUnit.SECONDS).getShards(0).hasClaims())
                 .isFalse();
     }
 

@@ -203,7 +203,7 @@ final class LeaderSpreadTest {
         // Then
         await().atMost(TIMEOUT)
                 .during(Duration.ofSeconds(2))
-                .until(() -> led("n3").size() == 3);
+                .untilAsserted(() -> assertThat(led("n3")).hasSize(3));
         await().atMost(TIMEOUT)
                 .until(() -> nodes.get("n1").shards().raftLinks().equals(Map.of("n2", false, "n3", true)));
         assertThat(fatal).isEmpty();

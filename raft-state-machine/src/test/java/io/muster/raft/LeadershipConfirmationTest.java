@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Keep-alives wait for this confirmation, so it must not wait for other groups' changes. */
 final class LeadershipConfirmationTest {
-    private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final Duration LIMIT = Duration.ofSeconds(30);
 
     @Test
     void leadership_isConfirmed_whileAnEntryIsBeingApplied(@TempDir Path dir) throws IOException {

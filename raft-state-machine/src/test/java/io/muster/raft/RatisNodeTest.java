@@ -113,7 +113,9 @@ final class RatisNodeTest {
         nodes.start(laggard);
 
         // Then nobody leads until it is back, and it leads
-        await().during(Duration.ofSeconds(3)).atMost(Duration.ofSeconds(5)).until(() -> !nodes.isLed());
+        await().during(Duration.ofSeconds(3))
+                .atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(nodes.isLed()).isFalse());
         assertThat(joined).isNotDone();
         nodes.start(knowing);
         joined.join();

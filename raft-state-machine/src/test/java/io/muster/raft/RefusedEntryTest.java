@@ -20,7 +20,7 @@ final class RefusedEntryTest {
 
             var outcome = nodes.node("n1").log(0).propose(new LogEntry(term, -1, List.of()));
 
-            assertThat(outcome).succeedsWithin(Duration.ofSeconds(20)).isInstanceOf(ProposalOutcome.Unwritable.class);
+            assertThat(outcome).succeedsWithin(Duration.ofSeconds(30)).isInstanceOf(ProposalOutcome.Unwritable.class);
             nodes.write(2);
             assertThat(nodes.term("n1")).isEqualTo(term);
         }

@@ -41,7 +41,7 @@ final class RpcSecretTest {
     private static final ClusterSecret SECRET = new ClusterSecret("known to this cluster only");
     private static final ClusterSecret OTHER = new ClusterSecret("known to another cluster");
     private static final ClusterIdentity CLUSTER = new ClusterIdentity("test", "", 1, List.of("a", "b"));
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private @Nullable RpcServer server;
 

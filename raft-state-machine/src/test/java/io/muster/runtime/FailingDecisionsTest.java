@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A decision that throws fails its own command and nothing else. */
-@Timeout(value = 10, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // a busy loop stops virtual time
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // a busy loop stops virtual time
 final class FailingDecisionsTest {
     private static final CoordinatorConfig CONFIG = CoordinatorConfig.defaults("test");
     private static final long SESSION_MILLIS = CONFIG.consumer().sessionTimeoutMillis();

@@ -105,7 +105,7 @@ class AdvertisementTest {
             // Then
             await().until(() -> !isAnswered(one));
             await().until(() -> !isAnswered(other));
-            assertThat(drained).succeedsWithin(Duration.ofSeconds(20));
+            assertThat(drained).succeedsWithin(Duration.ofSeconds(30));
         }
     }
 

@@ -78,7 +78,7 @@ class ChangingBrokersTest {
             listed.put(1, servers.get(2));
 
             // Then
-            await().until(() -> serverBehind(1) == 2);
+            await().untilAsserted(() -> assertThat(serverBehind(1)).isEqualTo(2));
         }
     }
 
@@ -94,7 +94,7 @@ class ChangingBrokersTest {
             listed.put(0, servers.get(2));
 
             // Then
-            await().until(() -> serverBehind(0) == 2);
+            await().untilAsserted(() -> assertThat(serverBehind(0)).isEqualTo(2));
             assertThat(metadata(client).throttleTimeMs()).isEqualTo(2);
         }
     }
@@ -128,7 +128,7 @@ class ChangingBrokersTest {
             belongs(0, "blue");
 
             // Then
-            await().until(() -> serverBehind(0) == 0);
+            await().untilAsserted(() -> assertThat(serverBehind(0)).isEqualTo(0));
         }
     }
 

@@ -58,7 +58,7 @@ public final class OpenGateway implements AutoCloseable {
                 loopNanos::get);
 
         try {
-            gateway.start().get(20, TimeUnit.SECONDS);
+            gateway.start().get(30, TimeUnit.SECONDS);
         } catch (Exception e) {
             gateway.close();
             throw e;

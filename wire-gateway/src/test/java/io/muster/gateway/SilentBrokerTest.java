@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CountDownLatch;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -141,7 +140,8 @@ class SilentBrokerTest {
             try (RawClient client = new RawClient(gateway.port(0))) {
                 client.send(ApiKeys.METADATA, 12, 1, new MetadataRequestData().setTopics(List.of()));
                 client.receive(ApiKeys.METADATA, 12);
-                Awaitility.await().until(() -> coordinatorPort(client) == gateway.port(1));
+                Awaitility.await()
+                        .untilAsserted(() -> assertThat(coordinatorPort(client)).isEqualTo(gateway.port(1)));
 
                 // When
                 second.silence();
@@ -149,7 +149,8 @@ class SilentBrokerTest {
                     waiting.send(ApiKeys.LIST_TRANSACTIONS, 0, 1, new ListTransactionsRequestData());
 
                     // Then
-                    Awaitility.await().until(() -> coordinatorPort(client) == gateway.port(0));
+                    Awaitility.await()
+                            .untilAsserted(() -> assertThat(coordinatorPort(client)).isEqualTo(gateway.port(0)));
                 }
                 try (RawClient there = new RawClient(gateway.port(1))) {
                     assertThat(coordinatorPort(there)).isEqualTo(gateway.port(0));
@@ -231,9 +232,9 @@ class SilentBrokerTest {
     @Test
     void requestThatTheBrokerLetsWait_waits_whileTheBrokerAnswersOthers() throws Exception {
         // Given
-        CountDownLatch longPoll = new CountDownLatch(1);
+        CompletableFuture<Void> longPoll = new CompletableFuture<>();
         broker.answers(ApiKeys.LIST_TRANSACTIONS, request -> {
-            Awaitility.await().until(() -> longPoll.getCount() == 0);
+            longPoll.join();
             return Optional.of(new ListTransactionsResponseData());
         });
         try (RawClient client = new RawClient(gateway.port(0));
@@ -241,7 +242,7 @@ class SilentBrokerTest {
             // When
             client.send(ApiKeys.LIST_TRANSACTIONS, 0, 1, new ListTransactionsRequestData());
             broker.awaitPulses(4);
-            longPoll.countDown();
+            longPoll.complete(null);
 
             // Then
             assertThat(client.receive(ApiKeys.LIST_TRANSACTIONS, 0)).isEqualTo(new ListTransactionsResponseData());

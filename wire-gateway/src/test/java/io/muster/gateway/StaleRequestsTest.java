@@ -259,7 +259,7 @@ class StaleRequestsTest {
         brokerFree.complete(null);
 
         // Then
-        await().atMost(LIMIT).until(() -> delivered.size() == 10);
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(delivered).hasSize(10));
     }
 
     @Test
@@ -373,7 +373,7 @@ class StaleRequestsTest {
         brokerFree.complete(null);
 
         // Then
-        await().atMost(LIMIT).until(() -> delivered.contains(ApiKeys.END_TXN));
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(delivered).contains(ApiKeys.END_TXN));
     }
 
     /** The gateway stops reading in the middle of so many requests, to give other clients a turn. */
@@ -396,7 +396,7 @@ class StaleRequestsTest {
         }
 
         // Then
-        await().atMost(LIMIT).until(() -> delivered.contains(ApiKeys.END_TXN));
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(delivered).contains(ApiKeys.END_TXN));
     }
 
     private void start() throws Exception {

@@ -164,7 +164,7 @@ final class FastFailoverTest {
     private void assertNoElection() {
         await().during(Duration.ofMillis(500))
                 .atMost(TIMEOUT)
-                .until(() -> nodes.ids().stream()
+                .untilAsserted(() -> assertThat(nodes.ids())
                         .allMatch(id -> nodes.node(id).status(0).term() == term));
     }
 }

@@ -84,7 +84,7 @@ final class NodeChangesTest {
             await("n1 waits for n5, which its file does not name")
                     .during(Duration.ofSeconds(4))
                     .atMost(ChangingNodes.TIMEOUT)
-                    .until(() -> !wiped.isDone());
+                    .untilAsserted(() -> assertThat(wiped).isNotDone());
             nodes.start("n5");
             wiped.join();
             nodes.awaitVoters("n1", "n2", "n3", "n4~1", "n5~3");

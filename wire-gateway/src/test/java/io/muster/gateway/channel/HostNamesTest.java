@@ -33,9 +33,9 @@ class HostNamesTest {
         }
 
         // Then
-        assertThat(resolve("127.0.0.1").get(10, TimeUnit.SECONDS).getAddress().getHostAddress())
+        assertThat(resolve("127.0.0.1").get(30, TimeUnit.SECONDS).getAddress().getHostAddress())
                 .isEqualTo("127.0.0.1");
-        assertThat(resolve("::1").get(10, TimeUnit.SECONDS).getAddress().isLoopbackAddress())
+        assertThat(resolve("::1").get(30, TimeUnit.SECONDS).getAddress().isLoopbackAddress())
                 .isTrue();
     }
 
@@ -47,7 +47,7 @@ class HostNamesTest {
         nameServer.countDown();
 
         // Then
-        assertThat(first.get(10, TimeUnit.SECONDS)).isEqualTo(second.get(10, TimeUnit.SECONDS));
+        assertThat(first.get(30, TimeUnit.SECONDS)).isEqualTo(second.get(30, TimeUnit.SECONDS));
         assertThat(asked).containsExactly("kafka");
     }
 

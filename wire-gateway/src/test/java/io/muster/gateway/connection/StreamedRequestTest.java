@@ -73,7 +73,7 @@ class StreamedRequestTest {
         // Given
         start(config -> config);
         client.send(frame(0, 7, MB + 1));
-        await().until(() -> produced.size() == 1);
+        await().untilAsserted(() -> assertThat(produced).hasSize(1));
         sendHalf(frame(1, 8, 2 * MB));
 
         // When

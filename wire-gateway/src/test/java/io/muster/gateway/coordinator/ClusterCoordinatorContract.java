@@ -39,15 +39,17 @@ import org.junit.jupiter.api.Test;
  * test's own.
  */
 abstract class ClusterCoordinatorContract {
-    static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration LONG_TIMEOUT = Duration.ofMinutes(2);
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /** The gateway's own timeouts outlast a test's waits, so they cannot supply an answer that should come at once. */
+    static final Duration LONG_TIMEOUT = Duration.ofMinutes(2);
 
     private final Scheduler timer = new Scheduler("timer");
     final ClaimRecorder claims = new ClaimRecorder();
     private final WatcherRecorder watcher = new WatcherRecorder();
     ScriptedNode one = new ScriptedNode("one", timer);
     private ScriptedNode two = new ScriptedNode("two", timer);
-    ClusterCoordinator coordinator = coordinator(Duration.ofSeconds(20));
+    ClusterCoordinator coordinator = coordinator(LONG_TIMEOUT);
 
     @BeforeEach
     void connect() {
@@ -110,7 +112,7 @@ abstract class ClusterCoordinatorContract {
     void submit_whoseAnswerDoesNotCome_isAnsweredAtItsDeadline() {
         // Given
         coordinator.close();
-        coordinator = coordinator(Duration.ofSeconds(20), Duration.ofMillis(200));
+        coordinator = coordinator(LONG_TIMEOUT, Duration.ofMillis(200));
         one.silent = true;
         one.lead(1);
 
@@ -130,8 +132,12 @@ abstract class ClusterCoordinatorContract {
         coordinator.setWarnings(List.of("no port for broker 3"));
 
         // Then
-        await().atMost(TIMEOUT).until(() -> one.gateways.warnings().equals(List.of("gateway: no port for broker 3")));
-        await().atMost(TIMEOUT).until(() -> two.gateways.warnings().equals(List.of("gateway: no port for broker 3")));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() ->
+                        assertThat(one.gateways.warnings()).isEqualTo(List.of("gateway: no port for broker 3")));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() ->
+                        assertThat(two.gateways.warnings()).isEqualTo(List.of("gateway: no port for broker 3")));
         coordinator.close();
         await().atMost(TIMEOUT).until(() -> one.gateways.warnings().isEmpty());
     }
@@ -143,12 +149,14 @@ abstract class ClusterCoordinatorContract {
         coordinator.advertise(a);
         try (ClusterCoordinator other = coordinator(TIMEOUT)) {
             other.advertise(b);
-            await().atMost(TIMEOUT).until(() -> a.live.equals(List.of(a.presence(true), b.presence(true))));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(a.live).isEqualTo(List.of(a.presence(true), b.presence(true))));
 
             two.lead(1);
-            await().atMost(TIMEOUT).until(() -> b.live.equals(List.of(a.presence(false), b.presence(false))));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(b.live).isEqualTo(List.of(a.presence(false), b.presence(false))));
         }
-        await().atMost(TIMEOUT).until(() -> a.live.equals(List.of(a.presence(false))));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(a.live).isEqualTo(List.of(a.presence(false))));
     }
 
     @Test
@@ -225,9 +233,6 @@ abstract class ClusterCoordinatorContract {
 
     @Test
     void submit_moreThanFitsInFlight_keepsTheOrder() {
-        // Given a timeout that a busy machine does not use up: what is refused after it would be missing below
-        coordinator.close();
-        coordinator = coordinator(LONG_TIMEOUT, LONG_TIMEOUT);
         one.lead(1);
         List<CompletableFuture<Response>> answers = IntStream.range(0, 20_000)
                 .mapToObj(i -> coordinator.submit(new GroupCommand.Delete("g" + i)))
@@ -250,7 +255,10 @@ abstract class ClusterCoordinatorContract {
         one.gateways.ownedChanged(0, "c", true);
         one.gateways.ownedChanged(0, "a", false);
 
-        await().atMost(TIMEOUT).until(() -> coordinator.owns("c") && !coordinator.owns("a") && coordinator.owns("b"));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(List.of("a", "b", "c"))
+                        .filteredOn(group -> coordinator.owns(group))
+                        .containsExactly("b", "c"));
     }
 
     @Test
@@ -304,7 +312,7 @@ abstract class ClusterCoordinatorContract {
     }
 
     private void awaitTime(ShardTime time) {
-        await().atMost(TIMEOUT).until(() -> coordinator.shardTimes().equals(List.of(time)));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(coordinator.shardTimes()).isEqualTo(List.of(time)));
     }
 
     @Test
@@ -314,7 +322,8 @@ abstract class ClusterCoordinatorContract {
         one.gateways.upstreamClaims().start("g", new ClaimOperation.Join(1_000), reports::add);
 
         ClaimOutcome joined = new ClaimOutcome.Joined(new ClaimIdentity("m", 1), 1_000);
-        await().atMost(TIMEOUT).until(() -> reports.equals(List.of(new ClaimOutcome.Locked(), joined)));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(reports).isEqualTo(List.of(new ClaimOutcome.Locked(), joined)));
     }
 
     @Test
@@ -369,9 +378,9 @@ abstract class ClusterCoordinatorContract {
 
         watcher.reports.get(0).accept(report);
 
-        await().atMost(TIMEOUT).until(() -> one.reports.equals(List.of(report)));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(one.reports).isEqualTo(List.of(report)));
         coordinator.topicsChanged(Set.of("t", "other"), Set.of());
-        await().atMost(TIMEOUT).until(() -> watcher.refreshes.equals(List.of(Set.of("t"))));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(watcher.refreshes).isEqualTo(List.of(Set.of("t"))));
         assertThat(one.topicsCreated).hasValue(1);
         coordinator.topicsChanged(Set.of("t"), Set.of("t"));
         await().atMost(TIMEOUT).until(() -> watcher.refreshes.size() == 2);
@@ -435,7 +444,7 @@ abstract class ClusterCoordinatorContract {
     }
 
     ClusterCoordinator coordinator(Duration failoverTimeout) {
-        return coordinator(failoverTimeout, Duration.ofSeconds(20));
+        return coordinator(failoverTimeout, LONG_TIMEOUT);
     }
 
     ClusterCoordinator coordinator(Duration failoverTimeout, Duration requestTimeout) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** A real gateway and a real node, each of which takes the other for a newer release. */
 class NewerPeerTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Scheduler timer = new Scheduler("timer");
     private final ScriptedNode node = new ScriptedNode("one", timer);

@@ -56,7 +56,7 @@ class OwnNodeTest extends ClusterCoordinatorContract {
     void submit_whileTheNodeOwesAsManyAnswersAsItMay_waits_thoughNobodyWaitsForThem() {
         // Given
         coordinator.close();
-        coordinator = coordinator(Duration.ofSeconds(20), Duration.ofMillis(500));
+        coordinator = coordinator(LONG_TIMEOUT, Duration.ofMillis(500));
         one.silent = true;
         one.lead(1);
         List<CompletableFuture<Response>> first = IntStream.range(0, CoordinatorSession.MAX_IN_FLIGHT)

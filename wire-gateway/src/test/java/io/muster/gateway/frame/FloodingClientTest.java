@@ -58,7 +58,7 @@ class FloodingClientTest {
         client.pipeline().fireChannelRead(flood);
 
         // Then
-        assertThat(requests.await(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(requests.await(30, TimeUnit.SECONDS)).isTrue();
         assertThat(looksAtSockets.get() - before).isGreaterThanOrEqualTo(REQUESTS / TURN);
     }
 

@@ -260,11 +260,11 @@ class BrokerClaimExecutorTest {
     }
 
     private void awaitJoins(int count) {
-        Awaitility.await().until(() -> joined.size() == count);
+        Awaitility.await().untilAsserted(() -> assertThat(joined).hasSize(count));
     }
 
     private void awaitOutcomes(int count) {
-        Awaitility.await().until(() -> outcomes.size() == count);
+        Awaitility.await().untilAsserted(() -> assertThat(outcomes).hasSize(count));
     }
 
     private void coordinatorIs(int brokerId, int port) {
