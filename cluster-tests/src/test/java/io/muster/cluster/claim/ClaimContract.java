@@ -308,11 +308,9 @@ abstract class ClaimContract
             assertThat(ClassicMember.askForId(broker, "pending", "muster-blue")).isEqualTo(Errors.MEMBER_ID_REQUIRED);
 
             // When
-            long startedNanos = System.nanoTime();
             ClaimIdentity next = blue.fence("pending", old);
 
-            // Then
-            assertThat(Duration.ofNanos(System.nanoTime() - startedNanos)).isLessThan(Duration.ofSeconds(3));
+            // Then it has not waited: the member is pending for five minutes, and a fence fails after one
             Offsets offsets = new Offsets(broker);
             assertThat(offsets.commit("pending", old, 1)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
             assertThat(offsets.commit("pending", next, 2)).isEqualTo(Errors.NONE);

@@ -89,7 +89,9 @@ interface EarlyCommitContract {
                         ClaimIdentity before = blue().take(groupId);
                         assertThat(offsets.commit(groupId, before, 5)).isEqualTo(Errors.NONE);
                         blue().start(groupId, new ClaimOperation.Leave(before), () -> false, left -> {});
-                        Awaitility.await().until(() -> offsets.commitWithoutMember(groupId, 6) == Errors.NONE);
+                        Awaitility.await()
+                                .atMost(Duration.ofMinutes(1))
+                                .until(() -> offsets.commitWithoutMember(groupId, 6) == Errors.NONE);
                     },
                     (groupId, identity) -> offsets.commit(groupId, identity, 7));
 

@@ -44,9 +44,6 @@ class CrashedMembersTest {
     private static final Duration GRACE = Duration.ofSeconds(3);
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    /** A session would last at least 40 s more. */
-    private static final Duration TAKE_OVER_LIMIT = Duration.ofSeconds(20);
-
     @RegisterExtension
     static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
 
@@ -63,22 +60,22 @@ class CrashedMembersTest {
                     Librdkafka librdkafka = Librdkafka.consumer(
                             muster.bootstrap(), GROUP, "consumer", GROUP, "reconnect.backoff.max.ms=1000")) {
                 // Given
-                GroupView before = awaitStable(muster, 3, LIMIT);
+                GroupView before = awaitStable(muster, 3);
 
                 // When
                 killGateways(muster);
 
                 // Then
-                assertThat(awaitStable(muster, 3, LIMIT)).isEqualTo(before);
+                assertThat(awaitStable(muster, 3)).isEqualTo(before);
                 assertThatHangingUpRemovesNobody(muster);
-                assertThat(awaitStable(muster, 3, LIMIT).memberIds()).isEqualTo(before.memberIds());
+                assertThat(awaitStable(muster, 3).memberIds()).isEqualTo(before.memberIds());
                 assertThat(muster.follower().run("groups history " + GROUP).output())
                         .doesNotContain("grace");
 
                 // When
                 long killedNanos = System.nanoTime();
                 librdkafka.close();
-                awaitStable(muster, 2, TAKE_OVER_LIMIT);
+                awaitStable(muster, 2);
                 LOG.warn("the group was stable {} ms after the kill of librdkafka", millisSince(killedNanos));
                 killedNanos = System.nanoTime();
                 java.kill();
@@ -88,10 +85,14 @@ class CrashedMembersTest {
                 // Then
                 assertThat(survivor.timesLost()).isZero();
                 assertThat(survivor.failure()).isNull();
-                for (String command : List.of("groups history ", "groups explain ")) {
-                    assertThat(muster.follower().run(command + GROUP).output())
-                            .containsIgnoringWhitespaces("within the grace time");
-                }
+                assertThat(muster.follower()
+                                .run("groups history " + GROUP)
+                                .output()
+                                .replaceAll("\\s", ""))
+                        .as("the table shows that the grace time removed both, not the session timeout")
+                        .containsPattern("DETAIL.*withinthegracetime.*withinthegracetime");
+                assertThat(muster.follower().run("groups explain " + GROUP).output())
+                        .containsIgnoringWhitespaces("within the grace time");
             }
         }
     }
@@ -127,10 +128,10 @@ class CrashedMembersTest {
     /** Writes to every partition, and waits until the only member has read that. */
     private void awaitAllRead(NumberedTopic topic, ConsumingMember survivor) {
         topic.write(100);
-        await("the survivor reads all partitions")
-                .atMost(TAKE_OVER_LIMIT)
-                .until(() -> survivor.partitions() == PARTITIONS
-                        && seen.keySet().containsAll(topic.eachOnce().keySet()));
+        await("the survivor reads all partitions").atMost(LIMIT).untilAsserted(() -> {
+            assertThat(survivor.partitions()).isEqualTo(PARTITIONS);
+            assertThat(seen.keySet()).containsAll(topic.eachOnce().keySet());
+        });
     }
 
     /** A consumer joins that closes its idle connection between any two heartbeats. */
@@ -158,7 +159,8 @@ class CrashedMembersTest {
                     .run("groups explain " + GROUP + " -o json")
                     .output()
                     .contains("DISCONNECTED"));
-            polling.during(GRACE.plusSeconds(1)).until(() -> view(muster).epoch() == joined.epoch());
+            polling.during(GRACE.plusSeconds(1))
+                    .untilAsserted(() -> assertThat(view(muster).epoch()).isEqualTo(joined.epoch()));
             assertThat(view(muster).memberIds()).isEqualTo(joined.memberIds());
         }
     }
@@ -186,9 +188,9 @@ class CrashedMembersTest {
         }
     }
 
-    private static GroupView awaitStable(MusterCluster muster, int members, Duration limit) {
+    private static GroupView awaitStable(MusterCluster muster, int members) {
         return await(members + " members")
-                .atMost(limit)
+                .atMost(LIMIT)
                 .ignoreException(StatusRuntimeException.class)
                 .until(
                         () -> view(muster),

@@ -45,8 +45,12 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Tag("full")
 @ResourceLock(SharedKafka.THREE_BROKERS)
 class LibrdkafkaThroughBrokerFaultsTest {
-    /** Less than a permission's refresh and librdkafka's own timeouts, which would cure these faults in the end. */
-    private static final Duration LIMIT = Duration.ofSeconds(40);
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+
+    // A permission's refresh and librdkafka's own timeouts would cure these faults, so they outlast every wait.
+    private static final String NO_REFRESH = "gateway:\n  permissionRefresh: 1h\n";
+    private static final String LONG_REQUESTS = "socket.timeout.ms=300000";
+    private static final String LONG_TRANSACTIONS = "transaction.timeout.ms=300000";
 
     private static final String OFFSETS = "__consumer_offsets";
     private static final String NO_COMMITS = "enable.auto.commit=false";
@@ -64,7 +68,7 @@ class LibrdkafkaThroughBrokerFaultsTest {
         Librdkafka.require();
         admin = Admin.create(Map.of("bootstrap.servers", KAFKA.brokers().bootstrap()));
         coordinators = new GroupsOfBrokers(KAFKA.brokers());
-        muster = MusterCluster.startOne(KAFKA.brokers(), StoppedBroker.SHORT_SESSIONS);
+        muster = MusterCluster.startOne(KAFKA.brokers(), StoppedBroker.SHORT_SESSIONS + NO_REFRESH);
     }
 
     @AfterAll
@@ -86,10 +90,16 @@ class LibrdkafkaThroughBrokerFaultsTest {
                 .all()
                 .get();
         long start = System.nanoTime();
-        try (Librdkafka member =
-                        Librdkafka.consumer(muster.bootstrap(), group, "consumer", topic, NO_COMMITS, FRESH_METADATA);
-                Librdkafka copier =
-                        Librdkafka.copier(muster.bootstrap(), copiers, topic, topic + "-copy", FRESH_METADATA)) {
+        try (Librdkafka member = Librdkafka.consumer(
+                        muster.bootstrap(), group, "consumer", topic, NO_COMMITS, FRESH_METADATA, LONG_REQUESTS);
+                Librdkafka copier = Librdkafka.copier(
+                        muster.bootstrap(),
+                        copiers,
+                        topic,
+                        topic + "-copy",
+                        FRESH_METADATA,
+                        LONG_REQUESTS,
+                        LONG_TRANSACTIONS)) {
             member.await(Kind.ASSIGNED, start, LIMIT);
             try (Librdkafka classic = Librdkafka.consumer(
                     muster.bootstrap(),
@@ -98,6 +108,7 @@ class LibrdkafkaThroughBrokerFaultsTest {
                     topic,
                     NO_COMMITS,
                     FRESH_METADATA,
+                    LONG_REQUESTS,
                     "heartbeat.interval.ms=500",
                     "partition.assignment.strategy=cooperative-sticky")) {
                 write(topic, 2);
@@ -159,9 +170,15 @@ class LibrdkafkaThroughBrokerFaultsTest {
                         coordinators.groupOfOthers(hung, "rd-hung-copiers"),
                         source,
                         copy,
-                        "transactional.id=" + transactionalId);
+                        "transactional.id=" + transactionalId,
+                        LONG_REQUESTS,
+                        LONG_TRANSACTIONS);
                 Librdkafka reader = Librdkafka.consumer(
-                        muster.bootstrap(), coordinators.groupOf(hung, "rd-hung-readers"), "consumer", copy)) {
+                        muster.bootstrap(),
+                        coordinators.groupOf(hung, "rd-hung-readers"),
+                        "consumer",
+                        copy,
+                        LONG_REQUESTS)) {
             write(source, 1);
             reader.await(Kind.COMMITTED, reader.awaitRead(0, start, LIMIT).nanoTime(), LIMIT);
 

@@ -73,25 +73,29 @@ final class SteadyReaders implements AutoCloseable {
     /** Waits until every partition is read again. Returns each group's longest gap since the last call; fails if a consumer saw an error. */
     Map<String, Duration> awaitReading() {
         long since = System.nanoTime() + Duration.ofSeconds(1).toNanos(); // Earlier records may have been buffered.
-        await("every partition is read").atMost(LIMIT).until(() -> {
-            assertThat(processes).allMatch(Process::isAlive);
-            readers.stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);
-            return groups.values().stream().allMatch(gaps -> gaps.partitionsReadSince(since) == PARTITIONS);
-        });
+        await("every partition is read")
+                .atMost(LIMIT)
+                .failFast(() -> {
+                    assertThat(processes).allMatch(Process::isAlive);
+                    readers.stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);
+                })
+                .untilAsserted(() -> groups.forEach((group, gaps) ->
+                        assertThat(gaps.partitionsReadSince(since)).as(group).isEqualTo(PARTITIONS)));
         Map<String, Duration> longest = new TreeMap<>();
         groups.forEach((group, gaps) -> longest.put(group, gaps.takeLongest()));
         return longest;
     }
 
     /** Waits until each group has committed further. A consumer without a coordinator reads on, but cannot do that. */
-    void awaitCommits(Duration limit) throws ExecutionException, InterruptedException {
+    void awaitCommits() throws ExecutionException, InterruptedException {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", brokers))) {
             Map<String, Long> before = new TreeMap<>();
             for (String group : groups.keySet()) {
                 before.put(group, committed(admin, group));
             }
-            before.forEach((group, offsets) ->
-                    await(group + " commits").atMost(limit).until(() -> committed(admin, group) > offsets));
+            before.forEach((group, offsets) -> await(group + " commits")
+                    .atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(committed(admin, group)).isGreaterThan(offsets)));
         }
     }
 

@@ -23,7 +23,10 @@ final class OtherClientGroup implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OtherClientGroup.class);
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
-    /** Shorter than the sessions of librdkafka, Java and platformatic, so a group that waits for one to end is noticed. */
+    /**
+     * Shorter than the classic sessions of librdkafka and platformatic, so a group that waits for one to end is noticed. Nothing else shows
+     * that: the clients choose these timeouts, and the brokers keep no history of a group.
+     */
     private static final Duration MAX_PAUSE = Duration.ofSeconds(40);
 
     /** kafka-python waits only 2 s for its first answer, and its admin client passes on what a broker says while it takes over a group. */
@@ -106,11 +109,13 @@ final class OtherClientGroup implements AutoCloseable {
         assertThat(errors).allMatch(error -> LATER_ERRORS.stream().anyMatch(error::matches), "a documented error");
     }
 
-    /** Logs and checks the longest pause of a partition since the last call. */
+    /** Logs the longest pause of a partition since the last call, and checks that of a classic group. */
     void assertShortPauses(String step) {
         Duration pause = read.takeLongestPause();
         LOG.warn("{}, {}: longest pause {} ms", id, step, pause.toMillis());
-        assertThat(pause).as("the longest pause").isLessThan(MAX_PAUSE);
+        if (!client.modern()) {
+            assertThat(pause).as("the longest pause").isLessThan(MAX_PAUSE);
+        }
     }
 
     private void startInstance() {

@@ -22,9 +22,13 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * OtherClientsOnKafkaTest} holds Kafka itself to the same checks.
  */
 @Tag("full")
-@Isolated("It starts some twenty processes, and asserts their pauses.")
+@Isolated("It starts some twenty processes, and asserts the pauses of the classic groups.")
 @ResourceLock(SharedKafka.THREE_BROKERS)
 class OtherClientsTest {
+    /** Sessions of the consumer protocol outlast the test, so a group that stalls until one ends fails a wait. */
+    private static final String LONG_SESSIONS =
+            "coordinator:\n  consumer: {sessionTimeout: 1h, maxSessionTimeout: 1h}\n";
+
     @RegisterExtension
     static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.threeWithoutModernGroups(KafkaVersion.V4_4));
 
@@ -32,7 +36,7 @@ class OtherClientsTest {
     @Test
     void clients_throughFreshGatewaysAStoppedNodeAndAMigration_loseNothing() throws Exception {
         OtherClient.requireAll();
-        try (MusterCluster muster = MusterCluster.start(KAFKA.brokers(), "")) {
+        try (MusterCluster muster = MusterCluster.start(KAFKA.brokers(), LONG_SESSIONS)) {
             MusterNode leader = leadAtCoordinatorsGateway(muster);
             try (OtherClientsRun run =
                     new OtherClientsRun(KAFKA.brokers(), muster.bootstrap(), muster.gatewayPorts(leader))) {

@@ -9,6 +9,7 @@ import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
+import io.muster.cluster.nodes.OneClusterAtATime;
 import io.muster.cluster.steering.Application.Processed;
 import io.muster.rpc.proto.AdminWire;
 import java.nio.file.Path;
@@ -32,22 +33,31 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** An operator steers Java consumers, a librdkafka consumer and a Streams application that work all the while. */
 @Tag("full")
-@Isolated
+@OneClusterAtATime
 @SuppressWarnings("NullAway.Init")
 class SteeringTest {
     private static final Logger LOG = LoggerFactory.getLogger(SteeringTest.class);
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Duration LONGEST_GAP = Duration.ofSeconds(20);
+
+    /** Sessions outlast the test, so a partition that stalls until one ends fails a wait. */
     private static final String CONFIG = """
             coordinator:
-              consumer: {heartbeatInterval: 500ms, minHeartbeatInterval: 500ms}
-              streams: {heartbeatInterval: 500ms, minHeartbeatInterval: 500ms, initialRebalanceDelay: 0ms}
+              consumer:
+                heartbeatInterval: 500ms
+                minHeartbeatInterval: 500ms
+                sessionTimeout: 1h
+                maxSessionTimeout: 1h
+              streams:
+                heartbeatInterval: 500ms
+                minHeartbeatInterval: 500ms
+                sessionTimeout: 1h
+                maxSessionTimeout: 1h
+                initialRebalanceDelay: 0ms
             """;
 
     private static final TopicPartition UNTOUCHED = Traffic.PARTITIONS.get(0);
@@ -107,7 +117,7 @@ class SteeringTest {
         Map<TopicPartition, Long> ends = awaitProgress(all, Traffic.PARTITIONS);
         for (Application application : all) {
             ends.forEach((partition, end) -> assertAllProcessed(application, partition, end, poison));
-            assertNoStall(application);
+            LOG.warn("the longest gap of {} in {}: {}", application.groupId(), UNTOUCHED, longestGap(application));
         }
         assertThat(stepsBack()).isEmpty();
 
@@ -273,7 +283,7 @@ class SteeringTest {
         Map<TopicPartition, Long> marks = traffic.mark(partitions);
         for (Application each : applications) {
             marks.forEach((partition, offset) -> await(each.groupId() + " reads " + partition)
-                    .until(() -> offsets(each, partition).contains(offset)));
+                    .untilAsserted(() -> assertThat(offsets(each, partition)).contains(offset)));
         }
         return marks;
     }
@@ -296,13 +306,6 @@ class SteeringTest {
                 .filter(each -> each.partition().equals(partition))
                 .map(Processed::offset)
                 .toList();
-    }
-
-    /** The bound is for a loaded machine. That nothing but the named partitions is revoked is the sharper check. */
-    private static void assertNoStall(Application application) {
-        Duration gap = longestGap(application);
-        LOG.warn("the longest gap of {} in {}: {}", application.groupId(), UNTOUCHED, gap);
-        assertThat(gap).as("the longest gap of %s", application.groupId()).isLessThan(LONGEST_GAP);
     }
 
     private static Duration longestGap(Application application) {
