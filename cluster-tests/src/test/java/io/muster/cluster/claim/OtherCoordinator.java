@@ -68,7 +68,9 @@ final class OtherCoordinator implements AutoCloseable {
     private static void copy(InputStream from, OutputStream to, UnaryOperator<ByteBuffer> change) throws IOException {
         DataInputStream in = new DataInputStream(from);
         while (true) {
-            ByteBuffer frame = change.apply(ByteBuffer.wrap(in.readNBytes(in.readInt())));
+            byte[] bytes = new byte[in.readInt()];
+            in.readFully(bytes);
+            ByteBuffer frame = change.apply(ByteBuffer.wrap(bytes));
             to.write(ByteBuffer.allocate(Integer.BYTES + frame.remaining())
                     .putInt(frame.remaining())
                     .put(frame)

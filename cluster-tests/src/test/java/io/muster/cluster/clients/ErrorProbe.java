@@ -70,6 +70,9 @@ final class ErrorProbe implements AutoCloseable {
             connection.close();
             gateway++;
             connection = open(connection.group(), connection.topic());
+        } catch (RuntimeException | AssertionError e) {
+            errors.add(connection.group() + " failed: " + e);
+            throw e;
         }
     }
 

@@ -273,7 +273,7 @@ class FailingInstancesTest {
         }
         KafkaStreams instance = new KafkaStreams(builder.build(), config);
         instances.add(instance);
-        instance.setUncaughtExceptionHandler(thrown -> StreamThreads.handled(onFailure));
+        instance.setUncaughtExceptionHandler(thrown -> onFailure);
         instance.start();
         return instance;
     }

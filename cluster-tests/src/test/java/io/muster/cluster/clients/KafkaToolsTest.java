@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -54,7 +55,7 @@ class KafkaToolsTest {
     private NumberedTopic topic;
     private Copier reader;
     private CopyApplication application;
-    private Thread sharer;
+    private CompletableFuture<Void> sharer;
 
     @BeforeAll
     void start() throws ExecutionException, InterruptedException {
@@ -63,8 +64,7 @@ class KafkaToolsTest {
         NumberedTopic.create(KAFKA.brokers().bootstrap(), "tools-copies", 1, 1);
         topic.write(RECORDS);
         application = new CopyApplication(muster.bootstrap(), COPIER, topic.name(), "tools-copies", 1, dir);
-        sharer = new Thread(this::share, SHARERS);
-        sharer.start();
+        sharer = CompletableFuture.runAsync(this::share, task -> new Thread(task, SHARERS).start());
         reader = new Copier(muster.bootstrap(), READERS, topic.name());
         reader.join();
         reader.read(RECORDS).get();
@@ -77,20 +77,23 @@ class KafkaToolsTest {
         Awaitility.await().atMost(LIMIT).until(application::isRunning);
         Awaitility.await()
                 .atMost(LIMIT)
-                .until(() -> CopyApplication.output(KAFKA.brokers().bootstrap(), "tools-copies")
-                                .size()
-                        == RECORDS);
+                .untilAsserted(
+                        () -> assertThat(CopyApplication.output(KAFKA.brokers().bootstrap(), "tools-copies"))
+                                .hasSize(RECORDS));
     }
 
     @AfterAll
-    void stop() throws InterruptedException {
+    void stop() {
         closing.set(true);
-        sharer.join();
-        reader.close();
-        application.close();
-        topic.close();
-        muster.close();
-        tools.shutdownNow();
+        try {
+            sharer.join();
+        } finally {
+            reader.close();
+            application.close();
+            topic.close();
+            muster.close();
+            tools.shutdownNow();
+        }
     }
 
     @Test

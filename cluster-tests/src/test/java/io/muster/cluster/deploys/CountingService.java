@@ -1,6 +1,5 @@
 package io.muster.cluster.deploys;
 
-import io.muster.cluster.clients.StreamThreads;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -28,8 +27,7 @@ public final class CountingService {
         streams.setStateListener((state, before) -> journal.write(Journal.Kind.STATE, state.name()));
         streams.setUncaughtExceptionHandler(failure -> {
             journal.write(Journal.Kind.FAILED, rootCause(failure).toString());
-            return StreamThreads.handled(
-                    StreamThreadExceptionResponse.valueOf(settings.getOrDefault(ON_FAILURE, "SHUTDOWN_CLIENT")));
+            return StreamThreadExceptionResponse.valueOf(settings.getOrDefault(ON_FAILURE, "SHUTDOWN_CLIENT"));
         });
         streams.start();
     }

@@ -434,7 +434,6 @@ final class Deployment implements AutoCloseable {
                 .atMost(LIMIT)
                 .pollInterval(Duration.ofMillis(200))
                 .pollInSameThread()
-                .dontCatchUncaughtExceptions()
                 .ignoreException(ExecutionException.class)
                 .failFast(() -> pods.values()
                         .forEach(pod -> assertThat(pod.failure())

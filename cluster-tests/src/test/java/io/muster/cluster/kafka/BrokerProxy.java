@@ -96,7 +96,8 @@ public final class BrokerProxy implements AutoCloseable {
         DataInputStream in = new DataInputStream(from);
         DataOutputStream out = new DataOutputStream(to);
         while (true) {
-            byte[] frame = in.readNBytes(in.readInt());
+            byte[] frame = new byte[in.readInt()];
+            in.readFully(frame);
             Optional<Barrier> barrier = takeBarrier(frame);
             if (barrier.isPresent()) {
                 barrier.get().hold();

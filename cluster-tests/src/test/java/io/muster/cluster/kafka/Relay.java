@@ -9,8 +9,10 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +24,7 @@ public final class Relay implements AutoCloseable {
     private final ServerSocket entrance;
     private volatile int destination;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+    private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
 
     /** Carries the bytes of one direction of one connection, until a side ends. */
     @FunctionalInterface
@@ -62,10 +65,14 @@ public final class Relay implements AutoCloseable {
         return entrance.getLocalPort();
     }
 
+    /** Fails the test if a driver has failed. */
     @Override
     public void close() {
         close(entrance);
         open.forEach(Relay::close);
+        if (!failures.isEmpty()) {
+            throw new AssertionError("a driver of the relay failed", failures.peek());
+        }
     }
 
     private void accept(Supplier<Drivers> drivers) throws IOException {
@@ -91,7 +98,7 @@ public final class Relay implements AutoCloseable {
     }
 
     /** Runs until a side ends, then ends the others. */
-    private static void start(Traffic traffic, Closeable... sides) {
+    private void start(Traffic traffic, Closeable... sides) {
         Thread thread = new Thread(
                 () -> {
                     try {
@@ -100,6 +107,8 @@ public final class Relay implements AutoCloseable {
                         LOG.debug("a side ended", sideEnded);
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
+                    } catch (RuntimeException | AssertionError e) {
+                        failures.add(e);
                     }
                     for (Closeable side : sides) {
                         close(side);

@@ -67,7 +67,7 @@ final class JavaReader implements GroupReader {
                 consumer.poll(POLL).forEach(record -> group.read().add(this, record.partition(), record.offset()));
                 committed = commit(group);
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | AssertionError e) {
             ended.completeExceptionally(e);
         }
         ended.complete(null);

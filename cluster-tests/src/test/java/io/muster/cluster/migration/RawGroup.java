@@ -199,7 +199,6 @@ final class RawGroup {
 
     private Errors settled(String what, Supplier<Errors> request) {
         return await(id + " " + what)
-                .dontCatchUncaughtExceptions()
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
                 .atMost(Duration.ofMinutes(2))

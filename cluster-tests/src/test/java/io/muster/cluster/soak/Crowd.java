@@ -25,7 +25,7 @@ final class Crowd implements AutoCloseable {
     private final List<CrowdMember> members = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final CountDownLatch over = new CountDownLatch(1);
-    private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
+    private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
     /** Begins to join. */
     Crowd(MusterCluster muster, String groupId, int size, String topic) {
@@ -64,9 +64,9 @@ final class Crowd implements AutoCloseable {
     }
 
     private void throwFailure() {
-        RuntimeException first = failure.get();
+        Throwable first = failure.get();
         if (first != null) {
-            throw first;
+            throw new AssertionError("a member of the crowd failed", first);
         }
     }
 
@@ -83,7 +83,7 @@ final class Crowd implements AutoCloseable {
                     rest();
                 }
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | AssertionError e) {
             failure.compareAndSet(null, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -114,5 +114,6 @@ final class Crowd implements AutoCloseable {
                 Thread.currentThread().interrupt();
             }
         }
+        throwFailure();
     }
 }

@@ -108,12 +108,10 @@ final class NewGroup {
         });
     }
 
-    /** Many groups wait at once, so none of them may replace the handler of uncaught exceptions. */
     static ConditionFactory polling(String what) {
         return await(what)
                 .atMost(LIMIT)
                 .pollInSameThread()
-                .dontCatchUncaughtExceptions()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(200));
     }

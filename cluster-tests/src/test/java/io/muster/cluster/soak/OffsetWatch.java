@@ -45,6 +45,9 @@ public final class OffsetWatch implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } catch (RuntimeException e) {
+            violations.add("the watch on offsets failed: " + e);
+            throw e;
         }
     }
 

@@ -66,7 +66,7 @@ final class RoamingGroup implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | AssertionError e) {
             violations.add("a roaming member failed: " + e);
             throw e;
         }

@@ -84,7 +84,7 @@ final class ShortTimeoutClient implements AutoCloseable {
             }
         } catch (InterruptedException | InterruptException closed) {
             LOG.debug("{} ends", thread.getName());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | AssertionError e) {
             violations.add(thread.getName() + " failed: " + e);
             throw e;
         }

@@ -126,7 +126,6 @@ final class AccountedGroup implements AutoCloseable {
 
     ConditionFactory await(String what) {
         return Awaitility.await(id + ": " + what)
-                .dontCatchUncaughtExceptions()
                 .atMost(Duration.ofSeconds(60))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(200));

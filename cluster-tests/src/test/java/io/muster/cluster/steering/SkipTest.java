@@ -3,7 +3,6 @@ package io.muster.cluster.steering;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cluster.clients.Librdkafka;
-import io.muster.cluster.clients.StreamThreads;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
@@ -185,8 +184,7 @@ class SkipTest {
             // When
             try (KafkaStreams careful =
                     counter(group, state, count, Map.of("commit.interval.ms", 0, "max.poll.records", 1))) {
-                careful.setUncaughtExceptionHandler(
-                        failure -> StreamThreads.handled(StreamThreadExceptionResponse.REPLACE_THREAD));
+                careful.setUncaughtExceptionHandler(failure -> StreamThreadExceptionResponse.REPLACE_THREAD);
                 careful.start();
                 group.await("only the poison is left").untilAsserted(() -> group.run(0, SKIP + 20));
 

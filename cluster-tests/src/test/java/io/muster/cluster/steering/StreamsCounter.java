@@ -1,6 +1,5 @@
 package io.muster.cluster.steering;
 
-import io.muster.cluster.clients.StreamThreads;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -56,8 +55,7 @@ final class StreamsCounter implements Application {
                         Serdes.StringSerde.class,
                         StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG,
                         Serdes.StringSerde.class)));
-        streams.setUncaughtExceptionHandler(
-                thrown -> StreamThreads.handled(StreamThreadExceptionResponse.REPLACE_THREAD));
+        streams.setUncaughtExceptionHandler(thrown -> StreamThreadExceptionResponse.REPLACE_THREAD);
         streams.start();
     }
 
