@@ -179,7 +179,8 @@ class ClientsThroughFaultsTest {
         try (ConsumingMember visitor = new ConsumingMember(muster.bootstrap(), group, numbers.name(), read)) {
             Awaitility.await(group + " has read everything")
                     .atMost(LIMIT)
-                    .until(() -> read.keySet().equals(numbers.eachOnce().keySet()));
+                    .untilAsserted(() -> assertThat(read.keySet())
+                            .isEqualTo(numbers.eachOnce().keySet()));
             assertThat(visitor.failure()).isNull();
         }
     }

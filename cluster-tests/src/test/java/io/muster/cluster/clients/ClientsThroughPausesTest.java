@@ -85,9 +85,9 @@ class ClientsThroughPausesTest {
             assertThat(librdkafka.log()).contains("reset by peer");
             copier.copyUpTo(input.eachOnce().size());
             await().atMost(LIMIT)
-                    .until(() -> librdkafka.events(Kind.COMMITTED).size()
-                                    >= input.eachOnce().size()
-                            || !librdkafka.events(Kind.FATAL).isEmpty());
+                    .failFast(() -> assertThat(librdkafka.events(Kind.FATAL)).isEmpty())
+                    .untilAsserted(() -> assertThat(librdkafka.events(Kind.COMMITTED))
+                            .hasSizeGreaterThanOrEqualTo(input.eachOnce().size()));
             assertThat(librdkafka.events(Kind.LOST, Kind.REVOKED, Kind.FATAL)).isEmpty();
             assertThat(copier.consumer.groupMetadata()).isEqualTo(member);
             assertThat(reader.committed().get()).isEqualTo(BATCH);
@@ -149,9 +149,9 @@ class ClientsThroughPausesTest {
         }
 
         void readUpTo(int count) {
-            await().atMost(LIMIT).pollInSameThread().until(() -> {
+            await().atMost(LIMIT).pollInSameThread().untilAsserted(() -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> read.add(record.value()));
-                return read.size() >= count;
+                assertThat(read).hasSizeGreaterThanOrEqualTo(count);
             });
         }
 

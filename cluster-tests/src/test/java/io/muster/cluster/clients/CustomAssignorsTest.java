@@ -78,7 +78,7 @@ class CustomAssignorsTest {
                 awaitOutput(
                         muster, "groups explain by-failover -o json", "ASSIGNOR", "raise coordinator.assignorTimeout");
                 topic.write(100);
-                await().until(() -> seen.equals(topic.eachOnce()));
+                await().untilAsserted(() -> assertThat(seen).isEqualTo(topic.eachOnce()));
                 assertThat(second.partitions()).isEqualTo(2);
                 try (ConsumingMember other = member(muster, "uniform", "east")) {
                     await().until(() -> other.partitions() == 2);

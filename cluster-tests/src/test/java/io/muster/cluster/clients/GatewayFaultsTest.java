@@ -58,7 +58,9 @@ class GatewayFaultsTest {
         consumeThrough(
                 "gateway-hung",
                 MusterNode::pause,
-                consumer -> await().during(LONGER_THAN_A_SESSION).atMost(LIMIT).until(() -> consumer.timesLost() == 0));
+                consumer -> await().during(LONGER_THAN_A_SESSION)
+                        .atMost(LIMIT)
+                        .untilAsserted(() -> assertThat(consumer.timesLost()).isZero()));
     }
 
     @Test
@@ -112,7 +114,9 @@ class GatewayFaultsTest {
 
     private void writeAndAwait(NumberedTopic numbers) {
         numbers.write(RECORDS);
-        await("every number consumed once").atMost(LIMIT).until(() -> consumed.equals(numbers.eachOnce()));
+        await("every number consumed once")
+                .atMost(LIMIT)
+                .untilAsserted(() -> assertThat(consumed).isEqualTo(numbers.eachOnce()));
     }
 
     /** Waits until the member has renewed its session. Until that session ends, it has its place even without heartbeats. */

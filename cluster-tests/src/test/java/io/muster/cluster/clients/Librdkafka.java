@@ -191,18 +191,15 @@ public final class Librdkafka implements AutoCloseable {
     }
 
     private Event await(String description, Predicate<Event> wanted, long sinceNanos, Duration limit) {
-        return Awaitility.await(name + " reports " + description)
+        Predicate<Event> awaited = wanted.and(event -> event.nanoTime() - sinceNanos > 0);
+        Awaitility.await(name + " reports " + description)
                 .atMost(limit)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(50))
                 .failFast(this::assertRunning)
-                .until(
-                        () -> events.stream()
-                                .filter(event -> event.nanoTime() - sinceNanos > 0)
-                                .filter(wanted)
-                                .findFirst(),
-                        found -> found.isPresent())
-                .orElseThrow();
+                .untilAsserted(
+                        () -> assertThat(events.stream().anyMatch(awaited)).isTrue());
+        return events.stream().filter(awaited).findFirst().orElseThrow();
     }
 
     private void assertRunning() {

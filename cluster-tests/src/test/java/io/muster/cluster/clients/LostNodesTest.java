@@ -145,8 +145,9 @@ class LostNodesTest {
             int epoch = connection.join("new");
             assertThat(epoch).isGreaterThan(staleEpoch + 2);
             await().atMost(LIMIT)
-                    .until(() -> errorOf(connection, connection.commitByName("stale", staleEpoch, 11))
-                            == Errors.UNKNOWN_MEMBER_ID);
+                    .untilAsserted(
+                            () -> assertThat(errorOf(connection, connection.commitByName("stale", staleEpoch, 11)))
+                                    .isEqualTo(Errors.UNKNOWN_MEMBER_ID));
             assertThat(connection.committed()).isEqualTo(20);
             awaitDone(connection, connection.commitByName("new", epoch, 30));
         }
@@ -169,6 +170,7 @@ class LostNodesTest {
         numbers.write(100);
         await("every number is read")
                 .atMost(LIMIT)
-                .until(() -> read.keySet().equals(numbers.eachOnce().keySet()));
+                .untilAsserted(() ->
+                        assertThat(read.keySet()).isEqualTo(numbers.eachOnce().keySet()));
     }
 }

@@ -257,14 +257,15 @@ abstract class NewProtocolsContract {
     }
 
     private void awaitCommitted(String groupId, long records) {
-        await().until(
-                        () -> admin.listConsumerGroupOffsets(groupId)
-                                .partitionsToOffsetAndMetadata()
-                                .get(),
-                        offsets -> offsets.values().stream()
-                                        .mapToLong(OffsetAndMetadata::offset)
-                                        .sum()
-                                == records);
+        await().untilAsserted(() -> {
+            var offsets = admin.listConsumerGroupOffsets(groupId)
+                    .partitionsToOffsetAndMetadata()
+                    .get();
+            long sum = offsets.values().stream()
+                    .mapToLong(OffsetAndMetadata::offset)
+                    .sum();
+            assertThat(sum).as("the sum of %s", offsets).isEqualTo(records);
+        });
     }
 
     private NumberedTopic topic(String name) throws Exception {

@@ -63,8 +63,8 @@ class PauseAndDrainTest {
                 CountingInstance b = new CountingInstance(application, "b", stateDir)) {
             await().until(() -> a.active().size() == 1 && b.active().size() == 1);
             words.write(20 * ACCEPTABLE_LAG);
-            await().until(() ->
-                    CopyApplication.output(brokers, application.to()).equals(words.eachOnce()));
+            await().untilAsserted(() -> assertThat(CopyApplication.output(brokers, application.to()))
+                    .isEqualTo(words.eachOnce()));
             long restoredBefore = b.mostRestored();
 
             assertThat(run(asked, 0, "members drain wordcount a --timeout 90")).contains("can be stopped");
@@ -79,8 +79,8 @@ class PauseAndDrainTest {
             run(asked, 0, "groups explain wordcount");
             run(asked, 0, "groups resume wordcount");
 
-            await().until(() ->
-                    CopyApplication.output(brokers, application.to()).equals(words.eachOnce()));
+            await().untilAsserted(() -> assertThat(CopyApplication.output(brokers, application.to()))
+                    .isEqualTo(words.eachOnce()));
             assertThat(b.mostRestored()).isLessThanOrEqualTo(restoredBefore + ACCEPTABLE_LAG);
             assertThat(a.failure()).isNull();
             assertThat(b.failure()).isNull();
@@ -112,7 +112,7 @@ class PauseAndDrainTest {
             assertThat(seen).hasSizeLessThan(200);
             run(asked, 0, "groups resume payouts");
 
-            await().until(() -> seen.equals(payments.eachOnce()));
+            await().untilAsserted(() -> assertThat(seen).isEqualTo(payments.eachOnce()));
             run(asked, 0, "groups history payouts");
             assertThat(stays.timesLost() + goes.timesLost()).isZero();
         }

@@ -74,7 +74,8 @@ class ProducerFenceTest {
 
             // Then
             for (Member member : List.of(dead, deadInMidCommit)) {
-                await().atMost(LIMIT).until(() -> member.state() == TransactionState.COMPLETE_ABORT);
+                await().atMost(LIMIT)
+                        .untilAsserted(() -> assertThat(member.state()).isEqualTo(TransactionState.COMPLETE_ABORT));
                 assertThatThrownBy(member.producer::commitTransaction).isInstanceOf(KafkaException.class);
             }
             for (Member member : List.of(notAsked, leaving, replaced, replacedInMidCommit)) {

@@ -75,7 +75,9 @@ class RemovedLibrdkafkaTest {
             topic.write(RECORDS);
 
             // Then
-            await().atMost(LIMIT).until(() -> removed.events(Kind.READ).size() + readByClassic.size() >= RECORDS);
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(removed.events(Kind.READ).size() + readByClassic.size())
+                            .isGreaterThanOrEqualTo(RECORDS));
             assertThat(removed.events(Kind.READ))
                     .hasSize(RECORDS - readByClassic.size())
                     .extracting(Event::detail)
@@ -102,7 +104,8 @@ class RemovedLibrdkafkaTest {
             topic.write(RECORDS);
 
             // Then
-            await().atMost(LIMIT).until(() -> removed.events(Kind.READ).size() == RECORDS);
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(removed.events(Kind.READ)).hasSize(RECORDS));
             removed.await(Kind.COMMITTED, rejoined, LIMIT);
         }
     }

@@ -240,7 +240,8 @@ class StatefulApplicationTest {
     private static void awaitCounted(CountingInstance.Application application, NumberedTopic numbers) {
         Awaitility.await("all numbers are counted")
                 .atMost(LIMIT)
-                .until(() -> CopyApplication.output(KAFKA.brokers().bootstrap(), application.to())
-                        .equals(numbers.eachOnce()));
+                .untilAsserted(
+                        () -> assertThat(CopyApplication.output(KAFKA.brokers().bootstrap(), application.to()))
+                                .isEqualTo(numbers.eachOnce()));
     }
 }

@@ -100,7 +100,10 @@ class TimedOutTransactionTest {
             for (ApiKeys late : steps) {
                 await().atMost(LIMIT)
                         .pollInterval(Duration.ofMillis(500))
-                        .until(() -> failures.containsKey(late) || counts(late).size() >= KEYS.size());
+                        .untilAsserted(() -> assertThat(failures.containsKey(late)
+                                        || counts(late).size() >= KEYS.size())
+                                .as("every key is counted, or the application has failed")
+                                .isTrue());
             }
         } finally {
             applications.forEach(KafkaStreams::close);

@@ -102,7 +102,7 @@ final class Workload implements AutoCloseable {
                 .atMost(LIMIT)
                 .pollInterval(Duration.ofMillis(200))
                 .failFast("a consumer ended", () -> consumers.stream().anyMatch(each -> each.failure() != null))
-                .until(() -> consumed.keySet().equals(expected.keySet()));
+                .untilAsserted(() -> assertThat(consumed.keySet()).isEqualTo(expected.keySet()));
         assertThat(consumed).isEqualTo(expected);
         Awaitility.await("every number copied")
                 .atMost(LIMIT)

@@ -194,9 +194,11 @@ class ClientCertificatesTest extends SecuredGatewayFixture {
         alice.putAll(Map.of("auto.offset.reset", "earliest", "max.partition.fetch.bytes", 10_000_000));
         try (var consumer = new KafkaConsumer<>(alice, new StringDeserializer(), new StringDeserializer())) {
             consumer.assign(List.of(new TopicPartition("large", 0)));
-            await().until(() -> {
+            await().untilAsserted(() -> {
                 consumer.poll(Duration.ofMillis(200)).forEach(one -> read.add(one.value()));
-                return read.equals(sent);
+                assertThat(read.equals(sent))
+                        .as("the %d records read are those sent", read.size())
+                        .isTrue();
             });
         }
     }

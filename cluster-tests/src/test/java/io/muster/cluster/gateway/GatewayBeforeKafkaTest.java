@@ -92,9 +92,9 @@ class GatewayBeforeKafkaTest {
         List<String> values = new ArrayList<>();
         try (KafkaConsumer<String, String> consumer = classicConsumer("classic")) {
             consumer.subscribe(List.of("words"));
-            Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> {
+            Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
                 consumer.poll(Duration.ofMillis(200)).forEach(one -> values.add(one.value()));
-                return values.size() >= 101;
+                assertThat(values).hasSizeGreaterThanOrEqualTo(101);
             });
             consumer.commitSync();
         }

@@ -69,8 +69,10 @@ class LiveMigrationTest {
             topic.write(5);
             try (ConsumingMember busy = consume("busy", topic)) {
                 try (ConsumingMember idle = consume("idle", topic)) {
-                    await().atMost(Duration.ofMinutes(2))
-                            .until(() -> committed(admin, "busy") == 5 && committed(admin, "idle") == 5);
+                    await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
+                        assertThat(committed(admin, "busy")).isEqualTo(5);
+                        assertThat(committed(admin, "idle")).isEqualTo(5);
+                    });
                     assertThat(idle.failure()).isNull();
                 }
                 await().atMost(Duration.ofMinutes(2))

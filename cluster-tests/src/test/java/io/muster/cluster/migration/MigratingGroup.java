@@ -1,5 +1,6 @@
 package io.muster.cluster.migration;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.cluster.clients.OtherClient;
@@ -124,7 +125,7 @@ final class MigratingGroup implements AutoCloseable {
         await(id + " reads all records")
                 .atMost(LIMIT)
                 .failFast(this::assertWell)
-                .until(read::distinct, count -> count == records);
+                .untilAsserted(() -> assertThat(read.distinct()).isEqualTo(records));
     }
 
     private void restart(int place, GroupReader.Kind kind) {

@@ -96,7 +96,8 @@ class BackupAndRestoreTest {
         awaitShared();
         processMore();
         await().atMost(LIMIT)
-                .until(() -> readByYounger.keySet().equals(numbers.eachOnce().keySet()));
+                .untilAsserted(() -> assertThat(readByYounger.keySet())
+                        .isEqualTo(numbers.eachOnce().keySet()));
         int lastEpoch = GroupView.of(old.others(leader).get(0), READERS).epoch();
 
         // When
@@ -109,7 +110,8 @@ class BackupAndRestoreTest {
         awaitShared();
         processMore();
         await().atMost(LIMIT)
-                .until(() -> readByYounger.keySet().equals(numbers.eachOnce().keySet()));
+                .untilAsserted(() -> assertThat(readByYounger.keySet())
+                        .isEqualTo(numbers.eachOnce().keySet()));
         GroupView view = GroupView.of(restored.nodes().get(0), READERS);
         assertThat(view.epoch()).isGreaterThan(lastEpoch);
         assertThat(view.memberIds()).hasSize(2);
@@ -217,7 +219,8 @@ class BackupAndRestoreTest {
         await().atMost(LIMIT)
                 .failFast(
                         () -> readers.forEach(each -> assertThat(each.failure()).isNull()))
-                .until(() -> read.keySet().equals(numbers.eachOnce().keySet()));
+                .untilAsserted(() ->
+                        assertThat(read.keySet()).isEqualTo(numbers.eachOnce().keySet()));
         await().atMost(LIMIT)
                 .failFast(() -> assertThat(copier.failure()).isNull())
                 .untilAsserted(

@@ -1,5 +1,7 @@
 package io.muster.cluster.nodes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.grpc.StatusRuntimeException;
 import io.muster.cluster.kafka.Benchmark;
 import io.muster.cluster.kafka.ChildProcess.Surroundings;
@@ -248,8 +250,12 @@ public final class MusterCluster implements AutoCloseable {
                 .atMost(EQUAL_LIMIT)
                 .pollInterval(Duration.ofMillis(200))
                 .ignoreException(StatusRuntimeException.class)
-                .until(() ->
-                        nodes.stream().map(MusterCluster::stored).distinct().count() == 1);
+                .untilAsserted(() -> assertThat(nodes.stream()
+                                .map(MusterCluster::stored)
+                                .distinct()
+                                .count())
+                        .as("different stores")
+                        .isOne());
     }
 
     @Override

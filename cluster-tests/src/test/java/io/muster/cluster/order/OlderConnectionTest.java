@@ -128,7 +128,7 @@ class OlderConnectionTest {
                 producer.commit(current);
 
                 // Then
-                await().until(() -> current.committed() == 200);
+                await().untilAsserted(() -> assertThat(current.committed()).isEqualTo(200));
             }
         }
     }

@@ -256,7 +256,9 @@ class OneConnectionTest {
 
                 // Then
                 long offset = i;
-                Awaitility.await().atMost(LIMIT).until(() -> watcher.committed() == offset);
+                Awaitility.await()
+                        .atMost(LIMIT)
+                        .untilAsserted(() -> assertThat(watcher.committed()).isEqualTo(offset));
             }
         }
     }
@@ -275,7 +277,9 @@ class OneConnectionTest {
             }
 
             // Then
-            Awaitility.await().atMost(LIMIT).until(() -> watcher.members() == 0);
+            Awaitility.await()
+                    .atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(watcher.members()).isZero());
         }
     }
 
@@ -290,8 +294,12 @@ class OneConnectionTest {
             }
 
             // Then
-            Awaitility.await().atMost(LIMIT).until(() -> watcher.committed() == 7);
-            Awaitility.await().atMost(LIMIT).until(() -> watcher.members() == 0);
+            Awaitility.await()
+                    .atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(watcher.committed()).isEqualTo(7));
+            Awaitility.await()
+                    .atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(watcher.members()).isZero());
         }
     }
 
@@ -315,7 +323,9 @@ class OneConnectionTest {
 
             // Then
             long written = i;
-            Awaitility.await().atMost(LIMIT).until(() -> clients.endOf(topic) == written);
+            Awaitility.await()
+                    .atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(clients.endOf(topic)).isEqualTo(written));
         }
     }
 
@@ -355,7 +365,10 @@ class OneConnectionTest {
             }
 
             // Then
-            Awaitility.await().during(Duration.ofMillis(500)).atMost(LIMIT).until(() -> watcher.members() == 1);
+            Awaitility.await()
+                    .during(Duration.ofMillis(500))
+                    .atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(watcher.members()).isEqualTo(1));
         }
     }
 

@@ -143,15 +143,15 @@ final class SoakWorkload implements AutoCloseable {
                 .atMost(LIMIT)
                 .pollInterval(Duration.ofMillis(200))
                 .failFast("a consumer ended", () -> consumers.stream().anyMatch(each -> each.failure() != null))
-                .until(() -> consumed.keySet().equals(expected.keySet()));
+                .untilAsserted(() -> assertThat(consumed.keySet()).isEqualTo(expected.keySet()));
         assertThat(consumed).isEqualTo(expected);
         awaitCopied()
                 .untilAsserted(() ->
                         assertThat(CopyApplication.output(brokers, ONCE.to())).isEqualTo(expected));
         awaitCopied()
-                .until(() -> CopyApplication.output(brokers, AT_LEAST_ONCE.to())
-                        .keySet()
-                        .equals(expected.keySet()));
+                .untilAsserted(() -> assertThat(CopyApplication.output(brokers, AT_LEAST_ONCE.to())
+                                .keySet())
+                        .isEqualTo(expected.keySet()));
     }
 
     private ConditionFactory awaitCopied() {

@@ -55,12 +55,13 @@ final class Transactions {
     /** Waits until {@code read_committed} shows all that is committed by now. It must show each once, and nothing aborted. */
     void verify(String brokers, Duration limit) {
         Set<String> expected = Set.copyOf(committed);
-        Map<String, Integer> seen = Awaitility.await("every committed transaction is visible")
+        Awaitility.await("every committed transaction is visible")
                 .atMost(limit)
                 .pollDelay(Duration.ZERO)
-                .until(
-                        () -> CopyApplication.output(brokers, TOPIC),
-                        read -> read.keySet().containsAll(expected));
+                .untilAsserted(() -> assertThat(
+                                CopyApplication.output(brokers, TOPIC).keySet().containsAll(expected))
+                        .isTrue());
+        Map<String, Integer> seen = CopyApplication.output(brokers, TOPIC);
         assertThat(seen.keySet()).as("what read_committed sees").noneMatch(key -> key.startsWith(ABORTED));
         assertThat(seen.values()).as("how often it sees each").allMatch(count -> count == 1);
     }

@@ -144,7 +144,7 @@ class NoRecordLostTest {
             awaitWorkers(1);
             List<Place> later = writeTo(PARTITIONS);
             group.await("the other member reads all")
-                    .until(() -> healthy.handled().containsAll(later));
+                    .untilAsserted(() -> assertThat(healthy.handled()).containsAll(later));
             assertThat(group.run(0, "groups constraints GROUP")).contains("quarantine");
 
             hung.release();
