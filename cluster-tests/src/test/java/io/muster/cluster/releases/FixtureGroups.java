@@ -9,11 +9,15 @@ import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.releases.FixtureMember.OfConsumerGroup;
 import io.muster.cluster.releases.FixtureMember.OfStreamsGroup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Assignment;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Subscription;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
@@ -198,20 +202,44 @@ final class FixtureGroups {
         beginSeek(id("seek-waiting")).heartbeat();
     }
 
+    /** Groups with a member in quarantine, with a guarded seek, and with a topology that is approved from its description. */
+    void addGroupsOfLevel9() throws IOException {
+        String quarantine = id("quarantine");
+        configure(quarantine, Map.of("consumer.fence.producers.enable", "true"));
+        OfConsumerGroup hung = join(consumer(quarantine, "a"));
+        settle(quarantine, hung);
+        OfConsumerGroup successor = join(consumer(quarantine, "b"));
+        hung.heartbeat();
+        commands.require("members", "remove", quarantine, "a");
+        heartbeatUntil(quarantine, "\"Stable\".*QUARANTINE", successor);
+
+        beginSeek(id("seek-guarded"), "--expect=orders:0=7").heartbeat();
+
+        String described = id("described-versioned");
+        configure(described, Map.of("streams.assignor.name", "balanced"));
+        settle(described, join(streams(described, "a", reading(0, "orders"))));
+        Path description = Files.writeString(Files.createTempFile("topology-", ".txt"), """
+                Topologies:
+                   Sub-topology: 0
+                    Source: source (topics: [payments])
+                      --> sink
+                    Sink: sink (topic: logs-a)
+                      <-- source
+                """);
+        commands.require("groups", "topology", "approve", described, description.toString());
+        Files.delete(description);
+    }
+
     /** Returns the member that has to give up the partition. */
-    private OfConsumerGroup beginSeek(String groupId) {
+    private OfConsumerGroup beginSeek(String groupId, String... options) {
         OfConsumerGroup owner = join(consumer(groupId, "a"));
         settle(groupId, owner);
         owner.commit("orders");
+        Stream<String> command =
+                Stream.of("groups", "seek", groupId, "--topic=orders:0", "--to-earliest", "--execute", "--timeout=4");
         AdminRun seek = commands.run(
                 FixtureNode.ALL.get(0),
-                "groups",
-                "seek",
-                groupId,
-                "--topic=orders:0",
-                "--to-earliest",
-                "--execute",
-                "--timeout=4");
+                Stream.concat(command, Stream.of(options)).toArray(String[]::new));
         assertThat(seek.output()).contains("The seek goes on");
         return owner;
     }

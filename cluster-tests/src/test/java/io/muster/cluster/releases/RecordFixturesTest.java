@@ -138,6 +138,9 @@ class RecordFixturesTest {
         if (supportsLevel(8)) {
             groups.addGroupsOfLevel8();
         }
+        if (supportsLevel(9)) {
+            groups.addGroupsOfLevel9();
+        }
     }
 
     /** The nodes are stored only once they have changed. */
@@ -188,7 +191,10 @@ class RecordFixturesTest {
                     List.of("io.muster.cli.Main", "server", "--config", config.toString())));
         }
         nodes.forEach(node -> node.awaitLine("Muster is ready", TIMEOUT));
-        commands.require("groups", "list");
+        await("every shard has a leader")
+                .atMost(TIMEOUT)
+                .until(() ->
+                        commands.run(FixtureNode.ALL.get(0), "groups", "list").exit() == 0);
     }
 
     /** Writes what the release says about each group, once that has stopped changing. */
