@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.muster</groupId>
   <artifactId>muster</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Muster</name>
   <description>A replicated group coordinator for Apache Kafka</description>
@@ -13,6 +13,7 @@
 
   <modules>
     <module>storage</module>
+    <module>raft-state-machine/messages</module>
     <module>raft-state-machine</module>
     <module>wire-gateway</module>
     <module>deploy</module>
@@ -30,6 +31,9 @@
     <tests.excluded>full | soak</tests.excluded>
     <tests.forks>2</tests.forks>
     <tests.memory>-XX:MetaspaceSize=128m</tests.memory>
+    <!-- A test that hangs is interrupted. The JVM's limit ends those that JUnit cannot interrupt, such as properties. -->
+    <tests.limitSeconds>900</tests.limitSeconds>
+    <tests.jvmLimitSeconds>3600</tests.jvmLimitSeconds>
 
     <grpc.version>1.83.1</grpc.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -100,6 +104,7 @@
         <scope>import</scope>
       </dependency>
       <dependency><groupId>io.muster</groupId><artifactId>storage</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.muster</groupId><artifactId>messages</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.muster</groupId><artifactId>raft-state-machine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.muster</groupId><artifactId>wire-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.muster</groupId><artifactId>deploy</artifactId><version>${project.version}</version></dependency>
@@ -187,36 +192,8 @@
   </dependencies>
 
   <build>
-    <extensions>
-      <extension>
-        <groupId>kr.motd.maven</groupId>
-        <artifactId>os-maven-plugin</artifactId>
-        <version>1.7.1</version>
-      </extension>
-    </extensions>
     <pluginManagement>
       <plugins>
-        <plugin>
-          <groupId>org.xolstice.maven.plugins</groupId>
-          <artifactId>protobuf-maven-plugin</artifactId>
-          <version>0.6.1</version>
-          <configuration>
-            <protocArtifact>com.google.protobuf:protoc:${protobuf.version}:exe:${os.detected.classifier}</protocArtifact>
-            <pluginId>grpc-java</pluginId>
-            <pluginArtifact>io.grpc:protoc-gen-grpc-java:${grpc.version}:exe:${os.detected.classifier}</pluginArtifact>
-            <pluginParameter>@generated=omit</pluginParameter>
-            <!-- Files that are written again would make every build compile all modules. -->
-            <checkStaleness>true</checkStaleness>
-          </configuration>
-          <executions>
-            <execution>
-              <goals>
-                <goal>compile</goal>
-                <goal>compile-custom</goal>
-              </goals>
-            </execution>
-          </executions>
-        </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.4.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
@@ -233,40 +210,10 @@
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
               <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
               <arg>-Werror</arg>
-              <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:ERROR -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:JdkObsolete:OFF -Xep:AnnotateFormatMethod:OFF -Xep:StringCaseLocaleUsage:OFF</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
-          <executions>
-            <execution>
-              <!-- Tests look into maps and fields that they filled themselves: null checks there say nothing about the product. -->
-              <id>default-testCompile</id>
-              <configuration>
-                <compilerArgs combine.self="override">
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
-                  <arg>-Werror</arg>
-                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:JdkObsolete:OFF -Xep:AnnotateFormatMethod:OFF -Xep:StringCaseLocaleUsage:OFF</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -281,6 +228,10 @@
             <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <forkCount>${tests.forks}</forkCount>
+            <forkedProcessTimeoutInSeconds>${tests.jvmLimitSeconds}</forkedProcessTimeoutInSeconds>
+            <systemPropertyVariables>
+              <junit.jupiter.execution.timeout.default>${tests.limitSeconds}</junit.jupiter.execution.timeout.default>
+            </systemPropertyVariables>
             <environmentVariables>
               <!-- A node on a busy build machine may stand still for longer than the commands' usual second. -->
               <MUSTER_CONNECT_TIMEOUT>20</MUSTER_CONNECT_TIMEOUT>
@@ -329,14 +280,6 @@
               <removeUnusedImports/>
             </java>
           </configuration>
-          <executions>
-            <execution>
-              <phase>verify</phase>
-              <goals>
-                <goal>check</goal>
-              </goals>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -365,7 +308,7 @@
   </build>
 
   <profiles>
-    <!-- -Dtest=NAME runs a class of any tier. -->
+    <!-- -Dtest=NAME runs a class of any tier, at any size that its options give it. -->
     <profile>
       <id>named-tests</id>
       <activation>
@@ -373,6 +316,8 @@
       </activation>
       <properties>
         <tests.excluded/>
+        <tests.limitSeconds>86400</tests.limitSeconds>
+        <tests.jvmLimitSeconds>86400</tests.jvmLimitSeconds>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>
@@ -381,6 +326,8 @@
       <id>full</id>
       <properties>
         <tests.excluded>soak</tests.excluded>
+        <!-- Outside cluster-tests, these tests wait for half of their time. -->
+        <tests.forks>3</tests.forks>
       </properties>
     </profile>
     <!-- Only the long runs. -->
@@ -389,41 +336,89 @@
       <properties>
         <tests.included>soak</tests.included>
         <tests.excluded/>
+        <tests.limitSeconds>86400</tests.limitSeconds>
+        <tests.jvmLimitSeconds>86400</tests.jvmLimitSeconds>
       </properties>
     </profile>
-    <!-- Error Prone takes a minute for the tests' sources, so it checks them only with CI=true. -->
+    <!-- Checks all sources with Spotless, Error Prone and NullAway, and runs no test. -->
     <profile>
-      <id>outside-ci</id>
-      <activation>
-        <property><name>env.CI</name><value>!true</value></property>
-      </activation>
+      <id>checks</id>
+      <properties>
+        <skipTests>true</skipTests>
+        <errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:OnlyNullMarked=true -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:JdkObsolete:OFF -Xep:AnnotateFormatMethod:OFF -Xep:StringCaseLocaleUsage:OFF</errorprone>
+      </properties>
       <build>
+        <defaultGoal>spotless:check package</defaultGoal>
         <pluginManagement>
           <plugins>
             <plugin>
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
+                  <arg>-Werror</arg>
+                  <arg>${errorprone} -Xep:NullAway:ERROR</arg>
+                </compilerArgs>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${errorprone.version}</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${nullaway.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+              </configuration>
               <executions>
                 <execution>
+                  <!-- Tests look into maps and fields that they filled themselves: null checks there say nothing about the product. -->
                   <id>default-testCompile</id>
                   <configuration>
                     <compilerArgs combine.self="override">
+                      <arg>-XDcompilePolicy=simple</arg>
+                      <arg>--should-stop=ifError=FLOW</arg>
                       <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
                       <arg>-Werror</arg>
+                      <arg>${errorprone} -Xep:NullAway:OFF</arg>
                     </compilerArgs>
-                    <!-- With another list of sources, a later build with CI=true compiles and checks all tests. -->
-                    <testExcludes>
-                      <exclude>**/package-info.java</exclude>
-                    </testExcludes>
                   </configuration>
                 </execution>
               </executions>
             </plugin>
           </plugins>
         </pluginManagement>
+        <plugins>
+          <!-- Error Prone runs in the compiler, which would pass over classes that an ordinary build has left. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>unchecked-classes</id>
+                <phase>initialize</phase>
+                <goals><goal>clean</goal></goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes><include>*classes/**/*.class</include><include>benchmark/classes/**</include></includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
-    <!-- -Dquick builds the distribution without checks, tests and packages. -->
+    <!-- -Dquick builds the distribution without tests and packages. -->
     <profile>
       <id>quick</id>
       <activation>
@@ -431,30 +426,7 @@
       </activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <proc>none</proc>
-                <annotationProcessorPaths combine.self="override"/>
-                <compilerArgs combine.self="override"/>
-                <!-- Only the checks read these. With another list of sources, the next ordinary build compiles and checks everything. -->
-                <excludes>
-                  <exclude>**/package-info.java</exclude>
-                </excludes>
-                <testExcludes>
-                  <exclude>**/package-info.java</exclude>
-                </testExcludes>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
     </profile>
   </profiles>
 </project>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.muster</groupId>
     <artifactId>muster</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0-SNAPSHOT</version>
   </parent>
   <artifactId>cluster-tests</artifactId>
   <properties>
@@ -12,6 +12,9 @@
     <tests.forks>1</tests.forks>
     <!-- A full collection would stop the nodes in that JVM for seconds, so that they give up leading and reset their connections. -->
     <tests.memory>-XX:MetaspaceSize=1g -Xms3g -Xmn1g</tests.memory>
+    <!-- Only the full tier and the soak fetch the jars of other clients. -->
+    <other.clients.phase>none</other.clients.phase>
+    <spring.version>7.1.0</spring.version>
   </properties>
 
   <dependencies>
@@ -49,73 +52,72 @@
           </execution>
         </executions>
       </plugin>
+      <!-- The jars of older releases of Kafka Streams, for StreamsRelease, and those of Spring Kafka, for OtherClient. They stay off the tests' class path. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>older-streams</id>
+            <phase>${other.clients.phase}</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><version>4.1.1</version><outputDirectory>${project.build.directory}/streams-4.1</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.1.1</version><outputDirectory>${project.build.directory}/streams-4.1</outputDirectory></artifactItem>
+                <!-- The later releases use the same RocksDB as Muster. -->
+                <artifactItem><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>9.7.3</version><outputDirectory>${project.build.directory}/streams-4.1</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><version>4.2.0</version><outputDirectory>${project.build.directory}/streams-4.2</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.2.0</version><outputDirectory>${project.build.directory}/streams-4.2</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><version>4.3.0</version><outputDirectory>${project.build.directory}/streams-4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.3.0</version><outputDirectory>${project.build.directory}/streams-4.3</outputDirectory></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
+            <id>spring</id>
+            <phase>${other.clients.phase}</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/spring</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+              <artifactItems>
+                <artifactItem><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId><version>4.2.0</version></artifactItem>
+                <artifactItem><groupId>org.springframework</groupId><artifactId>spring-aop</artifactId><version>${spring.version}</version></artifactItem>
+                <artifactItem><groupId>org.springframework</groupId><artifactId>spring-beans</artifactId><version>${spring.version}</version></artifactItem>
+                <artifactItem><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>${spring.version}</version></artifactItem>
+                <artifactItem><groupId>org.springframework</groupId><artifactId>spring-core</artifactId><version>${spring.version}</version></artifactItem>
+                <artifactItem><groupId>org.springframework</groupId><artifactId>spring-expression</artifactId><version>${spring.version}</version></artifactItem>
+                <artifactItem><groupId>org.springframework</groupId><artifactId>spring-messaging</artifactId><version>${spring.version}</version></artifactItem>
+                <artifactItem><groupId>org.springframework</groupId><artifactId>spring-tx</artifactId><version>${spring.version}</version></artifactItem>
+                <artifactItem><groupId>io.micrometer</groupId><artifactId>micrometer-commons</artifactId><version>1.18.0</version></artifactItem>
+                <artifactItem><groupId>io.micrometer</groupId><artifactId>micrometer-observation</artifactId><version>1.18.0</version></artifactItem>
+                <artifactItem><groupId>commons-logging</groupId><artifactId>commons-logging</artifactId><version>1.3.5</version></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></artifactItem>
+                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></artifactItem>
+                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>${slf4j.version}</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- The jars of older releases of Kafka Streams, for StreamsRelease, and those of Spring Kafka, for OtherClient. They stay off the tests' class path. -->
     <profile>
       <id>full</id>
       <properties>
-        <spring.version>7.1.0</spring.version>
+        <other.clients.phase>generate-test-resources</other.clients.phase>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>older-streams</id>
-                <phase>generate-test-resources</phase>
-                <goals><goal>copy</goal></goals>
-                <configuration>
-                  <artifactItems>
-                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><version>4.1.1</version><outputDirectory>${project.build.directory}/streams-4.1</outputDirectory></artifactItem>
-                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.1.1</version><outputDirectory>${project.build.directory}/streams-4.1</outputDirectory></artifactItem>
-                    <!-- The later releases use the same RocksDB as Muster. -->
-                    <artifactItem><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>9.7.3</version><outputDirectory>${project.build.directory}/streams-4.1</outputDirectory></artifactItem>
-                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><version>4.2.0</version><outputDirectory>${project.build.directory}/streams-4.2</outputDirectory></artifactItem>
-                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.2.0</version><outputDirectory>${project.build.directory}/streams-4.2</outputDirectory></artifactItem>
-                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><version>4.3.0</version><outputDirectory>${project.build.directory}/streams-4.3</outputDirectory></artifactItem>
-                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.3.0</version><outputDirectory>${project.build.directory}/streams-4.3</outputDirectory></artifactItem>
-                  </artifactItems>
-                </configuration>
-              </execution>
-              <execution>
-                <id>spring</id>
-                <phase>generate-test-resources</phase>
-                <goals><goal>copy</goal></goals>
-                <configuration>
-                  <outputDirectory>${project.build.directory}/spring</outputDirectory>
-                  <stripVersion>true</stripVersion>
-                  <overWriteReleases>true</overWriteReleases>
-                  <artifactItems>
-                    <artifactItem><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId><version>4.2.0</version></artifactItem>
-                    <artifactItem><groupId>org.springframework</groupId><artifactId>spring-aop</artifactId><version>${spring.version}</version></artifactItem>
-                    <artifactItem><groupId>org.springframework</groupId><artifactId>spring-beans</artifactId><version>${spring.version}</version></artifactItem>
-                    <artifactItem><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>${spring.version}</version></artifactItem>
-                    <artifactItem><groupId>org.springframework</groupId><artifactId>spring-core</artifactId><version>${spring.version}</version></artifactItem>
-                    <artifactItem><groupId>org.springframework</groupId><artifactId>spring-expression</artifactId><version>${spring.version}</version></artifactItem>
-                    <artifactItem><groupId>org.springframework</groupId><artifactId>spring-messaging</artifactId><version>${spring.version}</version></artifactItem>
-                    <artifactItem><groupId>org.springframework</groupId><artifactId>spring-tx</artifactId><version>${spring.version}</version></artifactItem>
-                    <artifactItem><groupId>io.micrometer</groupId><artifactId>micrometer-commons</artifactId><version>1.18.0</version></artifactItem>
-                    <artifactItem><groupId>io.micrometer</groupId><artifactId>micrometer-observation</artifactId><version>1.18.0</version></artifactItem>
-                    <artifactItem><groupId>commons-logging</groupId><artifactId>commons-logging</artifactId><version>1.3.5</version></artifactItem>
-                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></artifactItem>
-                    <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></artifactItem>
-                    <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>${slf4j.version}</version></artifactItem>
-                  </artifactItems>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <!-- Long runs need the whole machine, so their classes run one after the other. -->
     <profile>
       <id>soak</id>
+      <properties>
+        <other.clients.phase>generate-test-resources</other.clients.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.muster</groupId>
     <artifactId>muster</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0-SNAPSHOT</version>
   </parent>
   <artifactId>deploy</artifactId>
   <dependencies>
@@ -249,6 +249,11 @@
               </includes>
               <groups>${tests.included}</groups>
               <excludedGroups>${tests.excluded}</excludedGroups>
+              <forkCount>2</forkCount>
+              <forkedProcessTimeoutInSeconds>${tests.jvmLimitSeconds}</forkedProcessTimeoutInSeconds>
+              <systemPropertyVariables>
+                <junit.jupiter.execution.timeout.default>${tests.limitSeconds}</junit.jupiter.execution.timeout.default>
+              </systemPropertyVariables>
               <argLine>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC</argLine>
               <trimStackTrace>false</trimStackTrace>
             </configuration>
@@ -263,6 +268,13 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>checks</id>
+      <properties>
+        <assembly.skipAssembly>true</assembly.skipAssembly>
+        <packages.phase>none</packages.phase>
+      </properties>
     </profile>
     <profile>
       <id>quick</id>

@@ -9,7 +9,7 @@ stamp=$root/deploy/target/distribution.stamp
 log=$root/deploy/target/quickstart-build.log
 
 is_built() {
-  local sources=("$root/pom.xml" "$root"/{storage,raft-state-machine,wire-gateway,deploy}/{pom.xml,src/main})
+  local sources=("$root"/{,raft-state-machine/messages/}pom.xml "$root"/{storage,raft-state-machine,wire-gateway,deploy}/{pom.xml,src/main})
   [ -x "$distribution/bin/muster" ] && [ -f "$stamp" ] && [ -z "$(find "${sources[@]}" -newer "$stamp" -print -quit)" ]
 }
 
@@ -37,7 +37,7 @@ show_steps() {
 
 build() {
   local status=0
-  echo "Building Muster, without tests and static analysis ..."
+  echo "Building Muster, without tests ..."
   mkdir -p "$root/deploy/target"
   rm -f "$stamp"
   # A file that is edited during the build is newer than the stamp.

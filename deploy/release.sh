@@ -16,7 +16,7 @@ edit() {
 
 # The first version in each pom is Muster's: the root's own, or that of a module's parent.
 set_version() {
-  for pom in pom.xml */pom.xml; do
+  for pom in pom.xml */pom.xml raft-state-machine/messages/pom.xml; do
     edit "$pom" "1,/<version>/s|<version>[^<]*<|<version>$1<|"
   done
 }
@@ -44,6 +44,7 @@ edit CHANGELOG.md "s|^## Unreleased$|&\\
 ## $version - $today|"
 # The commit comes first, because the build puts its id into the packages.
 git commit -qam "Release $version"
+mvn -B -Pchecks
 mvn -B -Pfull -Dsurface.record=this clean verify
 
 packages=deploy/target/packages

@@ -4,11 +4,12 @@
   <parent>
     <groupId>io.muster</groupId>
     <artifactId>muster</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0-SNAPSHOT</version>
   </parent>
   <artifactId>raft-state-machine</artifactId>
   <dependencies>
     <dependency><groupId>io.muster</groupId><artifactId>storage</artifactId></dependency>
+    <dependency><groupId>io.muster</groupId><artifactId>messages</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId></dependency>
@@ -36,31 +37,6 @@
         <excludes><exclude>**/version.txt</exclude></excludes>
       </resource>
     </resources>
-    <plugins>
-      <plugin><groupId>org.xolstice.maven.plugins</groupId><artifactId>protobuf-maven-plugin</artifactId></plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <!-- For the distribution's client directory: the classes of admin.proto, and of the files that it imports. -->
-          <execution>
-            <id>admin-client</id>
-            <goals><goal>jar</goal></goals>
-            <configuration>
-              <classifier>admin-client</classifier>
-              <includes>
-                <include>io/muster/rpc/proto/*</include>
-                <include>io/muster/codec/proto/Values*</include>
-              </includes>
-              <archive>
-                <!-- This module's pom would name RocksDB and Ratis as its dependencies. -->
-                <addMavenDescriptor>false</addMavenDescriptor>
-              </archive>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
   </build>
   <profiles>
     <!-- Benchmarks: mvn -Pbench -pl raft-state-machine -am -DskipTests test -Dbench=NAME ["-Dbench.options=JMH OPTIONS"] -->

@@ -54,7 +54,7 @@
       <outputDirectory>config</outputDirectory>
     </file>
     <file>
-      <source>../raft-state-machine/target/raft-state-machine-${project.version}-admin-client.jar</source>
+      <source>../raft-state-machine/messages/target/messages-${project.version}-admin-client.jar</source>
       <outputDirectory>client</outputDirectory>
       <destName>muster-admin-client-${project.version}.jar</destName>
     </file>

@@ -13,6 +13,7 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
@@ -23,11 +24,14 @@ import io.muster.core.state.DecisionContext;
 import io.muster.support.Backoff;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Says which package may import which, and holds each library to the packages that may know it. */
-@AnalyzeClasses(packages = "io.muster", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(
+        packages = "io.muster",
+        importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.WithoutMessages.class})
 final class ArchitectureTest {
     private static final String CORE = "io.muster.core..";
 
@@ -236,6 +240,16 @@ final class ArchitectureTest {
                                     .matches(
                                             "java\\.util\\.((Set|Map)\\.copyOf|stream\\.Collectors\\.toUnmodifiable(Set|Map))\\(.*")))
             .because("they take quadratic time for numbered names; use SafeCopies");
+
+    /** Leaves out the generated classes, which are most of the bytes. */
+    static final class WithoutMessages implements ImportOption {
+        private static final Pattern MODULE = Pattern.compile(".*/messages/(target/classes/|.*\\.jar!).*");
+
+        @Override
+        public boolean includes(Location location) {
+            return !location.matches(MODULE);
+        }
+    }
 
     private static void checkUsers(JavaClasses classes, String library, String users) {
         noClasses()

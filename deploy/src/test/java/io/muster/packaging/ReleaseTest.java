@@ -60,8 +60,10 @@ class ReleaseTest {
         shell("deploy/release.sh 90.2.0").assertFailed(1, "nothing under Unreleased");
 
         shell("git checkout -q v90.1.0").assertSucceeded();
-        assertThat(Matches.of("<version>(90.*)<", shell("cat pom.xml */pom.xml").output()))
-                .hasSize(6)
+        assertThat(Matches.of(
+                        "<version>(90.*)<",
+                        shell("git ls-files '*pom.xml' | xargs cat").output()))
+                .hasSize(7)
                 .containsOnly("90.1.0");
         assertVersionFollowsChangelog(repository);
         assertThat(repository.resolve("target/built-from"))
@@ -103,7 +105,7 @@ class ReleaseTest {
     private void createRepository() throws Exception {
         Files.writeString(Files.createDirectory(repository.resolve("target")).resolve("mvn"), MVN);
         shell("""
-                (cd "$OLDPWD/.." && tar c .gitignore CHANGELOG.md pom.xml */pom.xml deploy/release.sh %s) | tar x
+                (cd "$OLDPWD/.." && tar c .gitignore CHANGELOG.md pom.xml */pom.xml */messages/pom.xml deploy/release.sh %s) | tar x
                 awk '{ print } /^## Unreleased/ { print "- A change." }' CHANGELOG.md >target/log
                 mv target/log CHANGELOG.md
                 chmod +x target/mvn

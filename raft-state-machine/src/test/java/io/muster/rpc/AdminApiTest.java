@@ -140,7 +140,7 @@ class AdminApiTest {
         Path proto = Files.writeString(scratch.resolve("admin.proto"), source);
         Path set = scratch.resolve("admin.binpb");
         try (DirectoryStream<Path> found =
-                Files.newDirectoryStream(Path.of("target/protoc-plugins"), "protoc-[0-9]*")) {
+                Files.newDirectoryStream(Path.of("messages/target/protoc-plugins"), "protoc-[0-9]*")) {
             run(
                     found.iterator().next().toString(),
                     "-I" + scratch,

@@ -43,7 +43,7 @@ public record OtherClient(String name, boolean modern, List<String> command) {
         Prerequisites.require(
                 CLIENTS != null && Files.isExecutable(Path.of(CLIENTS, "bin", "node")),
                 "OTHER_CLIENTS names no directory with Node.js, kafka-python and the libraries that .ci/run installs");
-        Prerequisites.require(Files.isDirectory(SPRING), SPRING + " is missing: build with -Pfull");
+        Prerequisites.require(Files.isDirectory(SPRING), SPRING + " is missing: build with -Pfull or -Psoak");
     }
 
     /** The consumers that {@code .ci/run} installs. With the variable {@code DEFAULTS}, they have no setting that the docs advise. */

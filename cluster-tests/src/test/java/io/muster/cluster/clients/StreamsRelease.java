@@ -29,7 +29,7 @@ public enum StreamsRelease {
     public String classPath() throws IOException {
         Path directory = Path.of("target", "streams-" + number).toAbsolutePath();
         if (!Files.isDirectory(directory)) {
-            throw new IOException(directory + " is missing: build with -Pfull");
+            throw new IOException(directory + " is missing: build with -Pfull or -Psoak");
         }
         Stream<String> others = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> !new File(entry).getName().matches("kafka[-_].*\\.jar"));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** The pods run Kafka Streams 4.1, 4.2 and 4.3. Needs {@code -Pfull} too, for their jars. */
+/** The pods run Kafka Streams 4.1, 4.2 and 4.3. */
 @Tag("soak")
 @Isolated
 class RollingDeployOfOlderStreamsTest {
