@@ -24,8 +24,8 @@ final class BackupCallsTest {
 
                 // Then
                 await().during(Duration.ofMillis(500))
-                        .untilAsserted(() -> assertThat(node.backedUpMegabytes.get())
-                                .isLessThan(AdminNode.BACKUP_MEGABYTES / 2));
+                        .untilAsserted(() ->
+                                assertThat(node.backedUpMegabytes.get()).isLessThan(AdminNode.BACKUP_MEGABYTES / 2));
                 assertThatThrownBy(() -> node.stub().backup(REQUEST).next())
                         .hasMessageContaining("busy with another backup");
             }

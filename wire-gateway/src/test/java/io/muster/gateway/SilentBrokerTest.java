@@ -150,7 +150,8 @@ class SilentBrokerTest {
 
                     // Then
                     Awaitility.await()
-                            .untilAsserted(() -> assertThat(coordinatorPort(client)).isEqualTo(gateway.port(0)));
+                            .untilAsserted(
+                                    () -> assertThat(coordinatorPort(client)).isEqualTo(gateway.port(0)));
                 }
                 try (RawClient there = new RawClient(gateway.port(1))) {
                     assertThat(coordinatorPort(there)).isEqualTo(gateway.port(0));

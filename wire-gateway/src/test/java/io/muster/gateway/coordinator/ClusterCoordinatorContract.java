@@ -133,11 +133,11 @@ abstract class ClusterCoordinatorContract {
 
         // Then
         await().atMost(TIMEOUT)
-                .untilAsserted(() ->
-                        assertThat(one.gateways.warnings()).isEqualTo(List.of("gateway: no port for broker 3")));
+                .untilAsserted(
+                        () -> assertThat(one.gateways.warnings()).isEqualTo(List.of("gateway: no port for broker 3")));
         await().atMost(TIMEOUT)
-                .untilAsserted(() ->
-                        assertThat(two.gateways.warnings()).isEqualTo(List.of("gateway: no port for broker 3")));
+                .untilAsserted(
+                        () -> assertThat(two.gateways.warnings()).isEqualTo(List.of("gateway: no port for broker 3")));
         coordinator.close();
         await().atMost(TIMEOUT).until(() -> one.gateways.warnings().isEmpty());
     }
@@ -312,7 +312,8 @@ abstract class ClusterCoordinatorContract {
     }
 
     private void awaitTime(ShardTime time) {
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(coordinator.shardTimes()).isEqualTo(List.of(time)));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(coordinator.shardTimes()).isEqualTo(List.of(time)));
     }
 
     @Test
@@ -380,7 +381,8 @@ abstract class ClusterCoordinatorContract {
 
         await().atMost(TIMEOUT).untilAsserted(() -> assertThat(one.reports).isEqualTo(List.of(report)));
         coordinator.topicsChanged(Set.of("t", "other"), Set.of());
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(watcher.refreshes).isEqualTo(List.of(Set.of("t"))));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(watcher.refreshes).isEqualTo(List.of(Set.of("t"))));
         assertThat(one.topicsCreated).hasValue(1);
         coordinator.topicsChanged(Set.of("t"), Set.of("t"));
         await().atMost(TIMEOUT).until(() -> watcher.refreshes.size() == 2);
