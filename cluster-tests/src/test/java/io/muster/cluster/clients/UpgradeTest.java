@@ -39,7 +39,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The steps of docs/upgrade.md, from the {@link PreviousRelease} to this build, while clients work. */
-@Tag("soak")
+@Tag("full")
 @Isolated("It builds a release, whose nodes and commands then start without a class archive, and must answer in time.")
 class UpgradeTest {
     private static final Logger LOG = LoggerFactory.getLogger(UpgradeTest.class);
@@ -74,6 +74,7 @@ class UpgradeTest {
     }
 
     @Test
+    @Tag("soak")
     void rollingUpgrade_fromALowerLevel_costsNoRebalance_andTheRaisedLevelRefusesADowngrade(@TempDir Path stateDir)
             throws Exception {
         upgradeFrom(PreviousRelease.of(LOWER_LEVEL), stateDir);

@@ -31,13 +31,23 @@ final class ClientLedger {
     }
 
     boolean allFlowSince(Instant time) {
-        return FLOWS.stream()
-                .allMatch(kind -> kind.flows
-                        == of(kind).stream()
-                                .filter(event -> event.millis() > time.toEpochMilli())
-                                .map(ClientEvent::key)
-                                .distinct()
-                                .count());
+        return FLOWS.stream().allMatch(kind -> flowsSince(kind, time));
+    }
+
+    /** Whether each flow of this kind has advanced since then. New groups flow if all that had begun by then have committed. */
+    boolean flowsSince(Kind kind, Instant time) {
+        if (kind == Kind.GROUP_COMMITTED) {
+            return of(Kind.GROUP_BEGUN).stream()
+                    .filter(begun -> begun.millis() <= time.toEpochMilli())
+                    .map(ClientEvent::key)
+                    .allMatch(byKey(kind)::containsKey);
+        }
+        return kind.flows
+                == of(kind).stream()
+                        .filter(event -> event.millis() > time.toEpochMilli())
+                        .map(ClientEvent::key)
+                        .distinct()
+                        .count();
     }
 
     /** The longest time within this period in which one flow of this kind did not advance. */

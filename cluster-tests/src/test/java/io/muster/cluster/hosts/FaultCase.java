@@ -1,7 +1,10 @@
 package io.muster.cluster.hosts;
 
+import io.muster.cluster.hosts.ClientEvent.Kind;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** A row of the table, written as {@code one_link}, {@code vanish@balancer} or {@code vanish_broker@kafka}. */
@@ -18,6 +21,21 @@ record FaultCase(HostFault fault, ClientRoute route) {
                         .filter(fault -> (fault == HostFault.VANISH_BROKER) == (route == ClientRoute.KAFKA))
                         .map(fault -> new FaultCase(fault, route)))
                 .toList();
+    }
+
+    /** The kinds of events that must go on while the fault lasts, and the mishaps that must not happen. */
+    Set<Kind> promised() {
+        Set<Kind> kinds = switch (fault.promise) {
+            case BRIEF_STALL, LIKE_KAFKA -> EnumSet.allOf(Kind.class);
+            case RECORDS_FLOW -> EnumSet.of(Kind.SENT, Kind.SEND_FAILED);
+            case SAFETY -> EnumSet.noneOf(Kind.class);
+        };
+        // The four clients of a Streams application time out one after the other, as on Kafka. Its commits are among
+        // those seen.
+        if (fault.promise == HostFault.Promise.LIKE_KAFKA && route != ClientRoute.BALANCER) {
+            kinds.removeAll(Set.of(Kind.COUNTED, Kind.COMMITTED));
+        }
+        return kinds;
     }
 
     @Override

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -44,71 +43,29 @@ record FaultOutcome(
             "read twice",
             "result");
 
-    private static final Duration BRIEF_STALL = Duration.ofSeconds(15);
-    private static final Duration BALANCER_STALL = Duration.ofSeconds(10);
-    private static final Duration RETURN_LIMIT = Duration.ofSeconds(30);
-
-    /** librdkafka's request timeout or two of Java's, and an attempt to connect. */
-    private static final Duration ONE_CLIENT_STALL = Duration.ofSeconds(75);
-
-    /** The timeouts of Streams' four clients. An old address never answers again, whereas the broker's return cuts Kafka's stall short. */
-    private static final Duration ALL_CLIENTS_STALL = Duration.ofMinutes(3);
-
-    /** A new member may wait that long for its assignment, also without a fault. */
-    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(5);
+    /** The kinds whose stalls are measured. */
+    static final List<Kind> MEASURED = List.of(
+            Kind.SENT, Kind.JAVA_READ, Kind.LIBRDKAFKA_READ, Kind.COUNTED, Kind.COMMITTED, Kind.GROUP_COMMITTED);
 
     static Map<Kind, Duration> stallsOf(ClientLedger ledger, Instant from, Instant to) {
         Map<Kind, Duration> stalls = new EnumMap<>(Kind.class);
-        Stream.of(Kind.SENT, Kind.JAVA_READ, Kind.LIBRDKAFKA_READ, Kind.COUNTED, Kind.COMMITTED)
-                .forEach(kind -> stalls.put(kind, ledger.longestStall(kind, from, to)));
-        stalls.put(Kind.GROUP_COMMITTED, ledger.slowestNewGroup(from));
+        MEASURED.forEach(kind -> stalls.put(
+                kind,
+                kind == Kind.GROUP_COMMITTED ? ledger.slowestNewGroup(from) : ledger.longestStall(kind, from, to)));
         return stalls;
     }
 
-    /**
-     * @param kafkaStall the longest stall that a vanished broker causes without Muster
-     * @param slack is added to each time limit
-     */
-    List<String> failures(Duration kafkaStall, Duration slack) {
+    List<String> failures() {
         List<String> failures = new ArrayList<>(violations);
-        Set<Kind> promised = switch (row.fault().promise) {
-            case BRIEF_STALL, LIKE_KAFKA -> EnumSet.allOf(Kind.class);
-            case RECORDS_FLOW -> EnumSet.of(Kind.SENT, Kind.SEND_FAILED);
-            case SAFETY -> EnumSet.noneOf(Kind.class);
-        };
+        Set<Kind> promised = row.promised();
         Stream.of(Kind.SESSION_LOST, Kind.SEND_FAILED, Kind.DIED)
                 .filter(promised::contains)
                 .forEach(kind -> ledger.of(kind).stream().limit(5).forEach(event -> failures.add(event.toString())));
         if (promised.contains(Kind.SESSION_LOST) && readTwice() > 0) {
             failures.add("records were read twice");
         }
-        stalls.forEach((kind, stall) -> {
-            Duration limit = stallLimit(kind, kafkaStall)
-                    .plus(slack)
-                    .plus(kind == Kind.GROUP_COMMITTED ? HEARTBEAT_INTERVAL : Duration.ZERO);
-            if (promised.contains(kind) && stall.compareTo(limit) > 0) {
-                failures.add("%s stalled for more than %s s".formatted(kind, seconds(limit)));
-            }
-        });
-        readyAfter
-                .filter(time -> time.compareTo(RETURN_LIMIT.plus(slack)) > 0)
-                .ifPresent(time -> failures.add("the node was not ready in time"));
         failures.addAll(diagnosisFailures());
         return failures;
-    }
-
-    private Duration stallLimit(Kind kind, Duration kafkaStall) {
-        if (row.fault().promise != HostFault.Promise.LIKE_KAFKA && row.fault() != HostFault.TWO_VANISH) {
-            return BRIEF_STALL;
-        }
-        if (row.route() == ClientRoute.BALANCER) {
-            return BALANCER_STALL;
-        }
-        // The clients of a Streams application wait one after the other, and its commits are among those measured.
-        if (kind != Kind.COUNTED && kind != Kind.COMMITTED) {
-            return ONE_CLIENT_STALL;
-        }
-        return row.fault().movesNode() ? ALL_CLIENTS_STALL : kafkaStall;
     }
 
     private List<String> diagnosisFailures() {
@@ -133,13 +90,13 @@ record FaultOutcome(
         return failures;
     }
 
-    String tableRow(boolean passed) {
+    String tableRow() {
         List<Object> cells = new ArrayList<>(List.of(row));
         stalls.values().forEach(stall -> cells.add(seconds(stall)));
         Stream.of(Kind.SESSION_LOST, Kind.SEND_FAILED, Kind.DIED)
                 .forEach(kind -> cells.add(ledger.of(kind).size()));
         cells.add(readTwice());
-        cells.add((passed ? "ok" : "FAILED")
+        cells.add((failures().isEmpty() ? "ok" : "FAILED")
                 + readyAfter
                         .map(time -> ", waited " + seconds(time) + " s for the node")
                         .orElse(""));

@@ -1,6 +1,7 @@
 package io.muster.cluster.hosts;
 
 import io.muster.cluster.clients.Librdkafka;
+import io.muster.cluster.hosts.ClientEvent.Kind;
 import io.muster.cluster.hosts.ClientPlan.Step;
 import io.muster.cluster.kafka.ChildProcess;
 import java.io.IOException;
@@ -98,6 +99,7 @@ final class FaultTrial {
         Optional<Duration> readyAfter = row.fault().movesNode() ? Optional.of(awaitReturn(begin)) : Optional.empty();
         List<String> findings = new ArrayList<>(observeUntil(begin.plus(length)));
         findings.removeAll(earlierFindings);
+        awaitProgressSince(begin.plus(length.dividedBy(2)));
         Instant end = recover();
 
         plan.announce(Step.STOP_PRODUCING);
@@ -136,6 +138,21 @@ final class FaultTrial {
             operator.scrape();
         }
         return doctor.get();
+    }
+
+    /** Keeps the fault in place until the clients have gone on in spite of it. A client that is trapped never does. */
+    private void awaitProgressSince(Instant time) throws IOException {
+        if (!Waits.holdsWithin(RECOVERY_LIMIT, () -> stoppedSince(time).isEmpty())) {
+            violations.add(stoppedSince(time) + " stood still for as long as the fault lasted");
+        }
+    }
+
+    private List<Kind> stoppedSince(Instant time) throws IOException {
+        ClientLedger ledger = ledger();
+        return FaultOutcome.MEASURED.stream()
+                .filter(row.promised()::contains)
+                .filter(kind -> !ledger.flowsSince(kind, time))
+                .toList();
     }
 
     /** Ends the fault, and returns the time at which all was well again. */

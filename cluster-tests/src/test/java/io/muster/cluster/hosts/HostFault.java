@@ -39,7 +39,7 @@ enum HostFault {
     /** For comparison, on plain Kafka. */
     VANISH_BROKER(Promise.SAFETY);
 
-    /** What clients can count on. {@link FaultOutcome} has the limits. */
+    /** What clients can count on. {@link FaultCase} says what is checked. */
     enum Promise {
         BRIEF_STALL,
         LIKE_KAFKA,

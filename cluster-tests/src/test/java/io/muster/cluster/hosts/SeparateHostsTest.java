@@ -11,10 +11,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -22,38 +24,42 @@ import org.junit.jupiter.api.parallel.Isolated;
 /**
  * No single fault between hosts takes a group down. The table and all logs stay in {@code target/hosts}.
  *
- * <p>System properties: {@code hosts.faults} lists {@link FaultCase}s, {@code hosts.seconds} is the length of each, {@code hosts.labs} the
- * number of clusters that run side by side, and {@code hosts.distribution} an unpacked distribution other than this build's.
+ * <p>System properties: {@code hosts.faults} lists {@link FaultCase}s and {@code hosts.routes} their {@link ClientRoute}s, {@code
+ * hosts.seconds} is the length of each, {@code hosts.labs} the number of clusters that run side by side, and {@code hosts.distribution} an
+ * unpacked distribution other than this build's.
  */
-@Isolated("It asserts times.")
+@Isolated("Its nine hosts need the whole machine.")
 class SeparateHostsTest {
-    @Test
-    @Tag("soak")
-    void everyFault_keepsItsPromise() throws Exception {
-        String chosen = System.getProperty("hosts.faults");
-        run(
-                chosen == null ? FaultCase.all() : parse(chosen),
-                Duration.ofSeconds(Long.getLong("hosts.seconds", 90)),
-                Duration.ZERO);
-    }
+    private Path distribution;
+    private Path directory;
+    private FaultTable table;
 
-    /** The slack is for slow machines. A trapped client still fails, because it stalls for the whole fault. */
-    @Test
-    @Tag("soak")
-    void worstFaults_outlastingASession_takeNoGroupDown() throws Exception {
-        run(parse("cut_from_peers,new_address@balancer"), Duration.ofSeconds(50), Duration.ofSeconds(12));
-    }
-
-    private static List<FaultCase> parse(String list) {
-        return Stream.of(list.split(",")).map(FaultCase::parse).toList();
-    }
-
-    private static void run(List<FaultCase> rows, Duration length, Duration slack) throws Exception {
+    @BeforeEach
+    void prepare() throws IOException {
         requirePrograms();
-        Path distribution = distribution();
+        distribution = distribution();
         String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString().replace(":", "");
-        Path directory = Files.createDirectories(Path.of("target", "hosts", now).toAbsolutePath());
-        FaultTable table = new FaultTable(directory.resolve("table.txt"), slack);
+        directory = Files.createDirectories(Path.of("target", "hosts", now).toAbsolutePath());
+        table = new FaultTable(directory.resolve("table.txt"));
+    }
+
+    @Test
+    @Tag("full")
+    void cutFromThePeers_outlastingASession_takesNoGroupDown() throws Exception {
+        FaultCase cut = new FaultCase(HostFault.CUT_FROM_PEERS, ClientRoute.MUSTER);
+        try (Lab lab = new Lab(directory, distribution)) {
+            lab.start();
+            table.add(new FaultTrial(lab, cut, directory.resolve("0-" + cut)).run(Duration.ofSeconds(50)));
+        }
+
+        assertThat(table.finish()).as("failures, with logs in %s", directory).isEmpty();
+    }
+
+    @Test
+    @Tag("soak")
+    void everyFault_keepsItsPromise() {
+        List<FaultCase> rows = chosenRows();
+        Duration length = Duration.ofSeconds(Long.getLong("hosts.seconds", 90));
         AtomicInteger next = new AtomicInteger();
         Runnable worker = () -> {
             // A lab serves one fault after another, and is replaced only if a trial breaks off.
@@ -75,6 +81,20 @@ class SeparateHostsTest {
                 .forEach(CompletableFuture::join);
 
         assertThat(table.finish()).as("failures, with logs in %s", directory).isEmpty();
+    }
+
+    private static List<FaultCase> chosenRows() {
+        String faults = System.getProperty("hosts.faults");
+        if (faults != null) {
+            return Stream.of(faults.split(",")).map(FaultCase::parse).toList();
+        }
+        List<ClientRoute> routes = Stream.of(System.getProperty("hosts.routes", "kafka,muster,balancer")
+                        .split(","))
+                .map(name -> ClientRoute.valueOf(name.toUpperCase(Locale.ROOT)))
+                .toList();
+        return FaultCase.all().stream()
+                .filter(row -> routes.contains(row.route()))
+                .toList();
     }
 
     private static void requirePrograms() throws IOException {

@@ -1,7 +1,5 @@
 package io.muster.cluster.hosts;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Callable;
@@ -14,12 +12,16 @@ final class Waits {
     private Waits() {}
 
     static void require(String description, Duration limit, Callable<Boolean> condition) {
-        assertThat(holdsWithin(limit, condition)).as(description).isTrue();
+        polling()
+                .alias(description)
+                .pollInterval(Duration.ofSeconds(1))
+                .atMost(limit)
+                .until(condition);
     }
 
     static boolean holdsWithin(Duration limit, Callable<Boolean> condition) {
         try {
-            polling().pollInterval(Duration.ofSeconds(1)).atMost(limit).until(condition);
+            require("the condition", limit, condition);
             return true;
         } catch (ConditionTimeoutException e) {
             return false;
@@ -31,9 +33,6 @@ final class Waits {
     }
 
     private static ConditionFactory polling() {
-        return Awaitility.await()
-                .dontCatchUncaughtExceptions()
-                .pollInSameThread()
-                .pollDelay(Duration.ZERO);
+        return Awaitility.await().pollInSameThread().pollDelay(Duration.ZERO);
     }
 }

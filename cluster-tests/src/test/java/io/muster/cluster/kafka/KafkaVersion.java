@@ -17,7 +17,7 @@ public enum KafkaVersion {
     V4_4,
     /** On a class path of its own, written by the build. */
     V3_9,
-    /** The oldest that Muster supports. Fetched on first use, so only for the soak profile. */
+    /** The oldest that Muster supports. Fetched on first use, so not for the first tier. */
     V3_0,
     /** Stands for a Kafka-compatible broker without topic ids and batched group requests. Fetched on first use. */
     V2_7;

@@ -8,22 +8,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.utils.Utils;
 
 /**
  * The distribution of the release before this one. {@code -Dupgrade.distribution=DIRECTORY} names an unpacked one. Otherwise it is built
- * from {@code -Dupgrade.from=REF}, by default the newest release tag before HEAD, and kept in {@code target/previous-release}.
+ * from {@code -Dupgrade.from=REF}, by default the newest release before HEAD, and kept in {@code target/previous-release}.
  */
 public record PreviousRelease(Path home) {
-    /** The newest release that has no tag. */
-    private static final String BEFORE_THE_FIRST_TAG = "45e99001";
-
-    private static final Path REPOSITORY = Path.of("..");
-    private static final Path CACHE = Path.of("target", "previous-release").toAbsolutePath();
-
     /** Finds or builds it. A build needs git, tar and mvn, and takes minutes. */
     public static PreviousRelease find() throws IOException {
-        return find(System.getProperty("upgrade.from", newestTag()));
+        return find(System.getProperty("upgrade.from", "last"));
     }
 
     /** Builds this commit, unless an unpacked distribution is named. */
@@ -34,14 +27,8 @@ public record PreviousRelease(Path home) {
 
     /** Builds a commit of this repository, unless that was done before. */
     public static PreviousRelease of(String ref) throws IOException {
-        String commit = run(REPOSITORY, "git", "rev-parse", "--verify", ref + "^{commit}");
-        Path home = CACHE.resolve(commit);
-        if (!Files.isDirectory(home)) {
-            Path source = Files.createTempDirectory(Files.createDirectories(CACHE), "source-");
-            Files.move(build(commit, source), home);
-            Utils.delete(source.toFile());
-        }
-        return new PreviousRelease(home);
+        List<String> said = run(Path.of("."), "./build-release.sh", ref).lines().toList();
+        return new PreviousRelease(Path.of(said.get(said.size() - 1)));
     }
 
     /** The jars of a node. */
@@ -58,34 +45,6 @@ public record PreviousRelease(Path home) {
         Stream<String> launcher = Stream.of(home.resolve("bin/muster").toString());
         return run(
                 home, Stream.concat(launcher, Stream.of(arguments.split(" "))).toArray(String[]::new));
-    }
-
-    private static String newestTag() throws IOException {
-        return run(
-                        REPOSITORY,
-                        "git",
-                        "tag",
-                        "--list",
-                        "v[0-9]*",
-                        "--merged=HEAD",
-                        "--no-contains=HEAD",
-                        "--sort=-v:refname")
-                .lines()
-                .findFirst()
-                .orElse(BEFORE_THE_FIRST_TAG);
-    }
-
-    /** Error Prone is left out: it has checked that code before, and takes most of the time. */
-    private static Path build(String commit, Path source) throws IOException {
-        run(REPOSITORY, "git", "archive", "--output=" + source.resolve("source.tar"), commit);
-        run(source, "tar", "-xf", "source.tar");
-        Path pom = source.resolve("pom.xml");
-        Files.writeString(pom, Files.readString(pom).replaceAll("<arg>-Xplugin:ErrorProne[^<]*</arg>", ""));
-        run(source, "mvn", "-B", "-q", "-pl", "deploy", "-am", "-Dmaven.test.skip", "-DskipPackages", "package");
-        try (Stream<Path> homes = Files.find(
-                source.resolve("deploy/target"), 2, (path, attributes) -> Files.exists(path.resolve("bin/muster")))) {
-            return homes.findFirst().orElseThrow(() -> new IOException("no distribution was built in " + source));
-        }
     }
 
     private static String run(Path directory, String... command) throws IOException {
