@@ -4,18 +4,17 @@ import static org.awaitility.Awaitility.await;
 
 import io.grpc.StatusRuntimeException;
 import io.muster.cluster.clients.OtherClient;
+import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
-import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * kafka-python, KafkaJS, platformatic, librdkafka and Spring Kafka run through Muster at their default settings. {@link
@@ -23,29 +22,28 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  */
 @Tag("full")
 @Isolated("It starts some twenty processes, and asserts the pauses of the classic groups.")
-@ResourceLock(SharedKafka.THREE_BROKERS)
 class OtherClientsTest {
     /** Sessions of the consumer protocol outlast the test, so a group that stalls until one ends fails a wait. */
     private static final String LONG_SESSIONS =
             "coordinator:\n  consumer: {sessionTimeout: 1h, maxSessionTimeout: 1h}\n";
 
-    @RegisterExtension
-    static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.threeWithoutModernGroups(KafkaVersion.V4_4));
+    /** Isolated classes run last, and shared brokers would idle until then. */
+    @AutoClose
+    private final KafkaBrokers brokers = KafkaBrokers.start(KafkaSetup.threeWithoutModernGroups(KafkaVersion.V4_4));
 
     /** This is the worst case: the stopped node leads, and has every group's connections to its coordinator. */
     @Test
     void clients_throughFreshGatewaysAStoppedNodeAndAMigration_loseNothing() throws Exception {
         OtherClient.requireAll();
-        try (MusterCluster muster = MusterCluster.start(KAFKA.brokers(), LONG_SESSIONS)) {
+        try (MusterCluster muster = MusterCluster.start(brokers, LONG_SESSIONS)) {
             MusterNode leader = leadAtCoordinatorsGateway(muster);
-            try (OtherClientsRun run =
-                    new OtherClientsRun(KAFKA.brokers(), muster.bootstrap(), muster.gatewayPorts(leader))) {
+            try (OtherClientsRun run = new OtherClientsRun(brokers, muster.bootstrap(), muster.gatewayPorts(leader))) {
                 run.run(leader::stop, leader::restart);
             }
         }
     }
 
-    /** Earlier tests have stopped brokers, so some may coordinate no group. */
+    /** One gateway may be advertised for no broker that coordinates a group. */
     private static MusterNode leadAtCoordinatorsGateway(MusterCluster muster) {
         return await("the leader's gateway serves a coordinator")
                 .atMost(Duration.ofMinutes(1))
