@@ -24,6 +24,9 @@ record QuotedCommand(List<String> arguments) {
                     + ")+)+)",
             Pattern.MULTILINE);
 
+    /** Building it takes far longer than parsing a line, and each parse begins afresh. */
+    private static final CommandLine PARSER = new CommandLine(Main.class).setExpandAtFiles(false);
+
     /** Finds the commands in shell text. */
     static Stream<QuotedCommand> in(String text) {
         return COMMAND.matcher(text.replace("\\\n", " ")).results().flatMap(QuotedCommand::of);
@@ -63,7 +66,7 @@ record QuotedCommand(List<String> arguments) {
 
     private Optional<ParameterException> refusal() {
         try {
-            new CommandLine(Main.class).setExpandAtFiles(false).parseArgs(arguments.toArray(String[]::new));
+            PARSER.parseArgs(arguments.toArray(String[]::new));
             return Optional.empty();
         } catch (ParameterException e) {
             boolean placeholder = e.getCause() instanceof TypeConversionException

@@ -28,6 +28,12 @@ class RollingDeployTest {
 
     @TestFactory
     Stream<DynamicTest> deploys(@TempDir Path stateDir) {
-        return new Deploys("rolling", KAFKA.brokers(), muster, stateDir).aFewAtATime(RollingDeploys.ALL);
+        return new Deploys("rolling", KAFKA.brokers(), muster, stateDir).aFewAtATime(RollingDeploys.MAIN_KINDS);
+    }
+
+    @TestFactory
+    @Tag("soak")
+    Stream<DynamicTest> otherDeploys(@TempDir Path stateDir) {
+        return new Deploys("rolling", KAFKA.brokers(), muster, stateDir).aFewAtATime(RollingDeploys.OTHER_KINDS);
     }
 }

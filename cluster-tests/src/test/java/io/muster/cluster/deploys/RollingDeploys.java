@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cluster.deploys.Deploys.Deploy;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 
 /**
@@ -20,19 +21,24 @@ import org.apache.kafka.clients.producer.Producer;
  * while Muster's leader is killed. {@link Deployment#finish} checks that the counts are exact and that no partition had two readers.
  */
 final class RollingDeploys {
-    /** The first takes longest until the leader is killed, because its canary has a JVM of its own. */
-    static final List<Deploy> ALL = List.of(
+    /** One wave. The first takes longest until the leader is killed, because its canary has a JVM of its own. */
+    static final List<Deploy> MAIN_KINDS = List.of(
             new Deploy("canary-killed", RollingDeploys::canary_thatIsKilled_leavesItsTasksToTheOldPods),
-            new Deploy("topic-configs", RollingDeploys::otherTopicConfigs_areTheSameVersion),
             new Deploy("added", RollingDeploys::addedStoreAndSource_withAnOldPodThatRestarts_areTheNextVersion),
+            new Deploy("split", RollingDeploys::splitSubtopology_onceApproved_movesItsStore),
+            new Deploy("renamed", RollingDeploys::renamedStore_onceApproved_startsEmptyAndMissesNoRecord));
+
+    static final List<Deploy> OTHER_KINDS = List.of(
+            new Deploy("topic-configs", RollingDeploys::otherTopicConfigs_areTheSameVersion),
             new Deploy("removed", RollingDeploys::removedStoreAndSource_onceApproved_roll_untilARollbackBarsThem),
             new Deploy("canary-throws", RollingDeploys::canary_thatThrows_isWithdrawn),
             new Deploy("shifted", RollingDeploys::shiftedIds_costOnlyARestore),
-            new Deploy("split", RollingDeploys::splitSubtopology_onceApproved_movesItsStore),
             new Deploy("merged", RollingDeploys::mergedSubtopologies_areRefusedWithTheUnreadRecordsBetweenThem),
             new Deploy("drained", RollingDeploys::removedRepartitionTopic_onceApproved_isDrainedByTheLastOldPod),
-            new Deploy("renamed", RollingDeploys::renamedStore_onceApproved_startsEmptyAndMissesNoRecord),
             new Deploy("impossible", RollingDeploys::impossiblePartitionCount_isRefusedWhileTheOldPodsGoOn));
+
+    static final List<Deploy> ALL =
+            Stream.concat(MAIN_KINDS.stream(), OTHER_KINDS.stream()).toList();
 
     private static final String REFUSED = "StreamsInvalidTopologyEpochException";
 

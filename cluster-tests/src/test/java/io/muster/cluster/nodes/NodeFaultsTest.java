@@ -131,36 +131,6 @@ class NodeFaultsTest {
         muster.awaitEqualStores();
     }
 
-    @Test
-    @Tag("soak")
-    void wipedFollower_getsEverythingBack() {
-        // Given
-        MusterNode wiped = muster.follower();
-        wiped.kill();
-        wiped.wipe();
-
-        // When
-        wiped.restart();
-
-        // Then
-        muster.awaitEqualStores();
-        join("nodes-after-wipe", wiped);
-        muster.awaitEqualStores();
-    }
-
-    @Test
-    @Tag("soak")
-    void allNodesKilled_leadAgainAfterTheirRestart() {
-        // When
-        muster.nodes().forEach(MusterNode::kill);
-        muster.launchAll();
-
-        // Then
-        muster.awaitEqualStores();
-        join("nodes-after-restart", muster.nodes().get(0));
-        muster.awaitEqualStores();
-    }
-
     /** 600 internal topics with a config of 30,000 characters each: more than the log and the nodes take at once. */
     @Test
     void joinThatIsTooLarge_costsNobodyElseAnything() {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Opens the data that each release has written, and compares every group with what that release printed. {@link RecordFixturesTest} makes
  * the fixtures. They never change: if this test fails, users' data would not open either.
  */
+@Tag("full")
 class ReleasedDataTest {
     static final Path FIXTURES = Path.of("src", "test", "resources", "releases");
     static final String PRINTED = "printed.json";

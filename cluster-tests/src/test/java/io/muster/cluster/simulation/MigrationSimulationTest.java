@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Many seeds, each one a life of groups that are upgraded and downgraded; see docs/testing.md. */
+@Tag("full")
 final class MigrationSimulationTest {
     private static final int SEEDS = 9;
 
@@ -27,7 +28,6 @@ final class MigrationSimulationTest {
     }
 
     @Test
-    @Tag("full")
     void life_isRepeatedByItsSeed() {
         assertThat(MigrationLife.live(1, directory, Safeguard.all()))
                 .isEqualTo(MigrationLife.live(1, directory, Safeguard.all()));
