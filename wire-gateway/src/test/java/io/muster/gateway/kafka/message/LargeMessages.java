@@ -21,7 +21,7 @@ final class LargeMessages {
     private static final int FIRST_UNKNOWN_TAG = 100;
 
     /** Shared, so that a test allocates little beside what it measures. */
-    private final ByteBuffer out = ByteBuffer.allocate(16 * 1024 * 1024);
+    private final ByteBuffer out = ByteBuffer.allocate(64 * 1024 * 1024);
 
     /** What the elements of the long list are called. The first one names the group that Muster owns. */
     enum Names {
