@@ -9,7 +9,7 @@
   <artifactId>wire-gateway</artifactId>
   <properties>
     <!-- Its tests mostly wait for sockets. -->
-    <tests.forks>3</tests.forks>
+    <tests.forks>4</tests.forks>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@ final class ProgressSimulationTest {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"NODE_FROM_NODE", "GATEWAY_FROM_NODE", "VANISHED_MACHINE"})
+    @Tag("full")
     void worstVariant_stopsNoMember(LastingFault fault) {
         ProgressLife.live(fault, 1, directory, Safeguard.all());
     }

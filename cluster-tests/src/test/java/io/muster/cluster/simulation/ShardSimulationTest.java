@@ -17,6 +17,7 @@ final class ShardSimulationTest {
     private Path directory;
 
     @Test
+    @Tag("full")
     void shard_losesNothing_andRecovers_whateverHappens() {
         Seeds.forEachCounted(
                 "simulation",
