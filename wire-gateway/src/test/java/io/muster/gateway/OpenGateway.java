@@ -1,5 +1,6 @@
 package io.muster.gateway;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -84,7 +85,7 @@ public final class OpenGateway implements AutoCloseable {
                 .atMost(Duration.ofSeconds(20))
                 .pollDelay(Duration.ZERO)
                 .ignoreException(MeterNotFoundException.class)
-                .until(() -> metric(name, labels), found -> found == value);
+                .untilAsserted(() -> assertThat(metric(name, labels)).isEqualTo(value));
     }
 
     /** The value of a metric, named without {@code muster.gateway.}. */
