@@ -20,17 +20,22 @@ final class HeldLoops implements AutoCloseable {
         }
     }
 
-    /** Waits until each loop has polled a few times. A task that a task schedules runs after the next poll. */
+    /** Waits until each loop has polled a few times. */
     static void awaitPolls(List<EventExecutor> loops) {
         for (EventExecutor loop : loops) {
             for (int i = 0; i < 4; i++) {
-                CompletableFuture<Boolean> polled = new CompletableFuture<>();
-                loop.execute(() -> {
-                    var unused = loop.schedule(() -> polled.complete(true), 0, TimeUnit.NANOSECONDS);
-                });
-                polled.join();
+                afterPoll(loop, () -> {}).join();
             }
         }
+    }
+
+    /** Has the loop run the task after its next poll, as it does with any task that a task schedules. */
+    static CompletableFuture<Void> afterPoll(EventExecutor loop, Runnable task) {
+        return CompletableFuture.runAsync(
+                task,
+                run -> loop.execute(() -> {
+                    var unused = loop.schedule(run, 0, TimeUnit.NANOSECONDS);
+                }));
     }
 
     @Override

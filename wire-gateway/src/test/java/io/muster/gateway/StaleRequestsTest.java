@@ -172,6 +172,36 @@ class StaleRequestsTest {
         awaitNothingDelivered();
     }
 
+    /** The acceptor is never paused. It has taken the first connections when the other loops go on, and takes the rest later. */
+    @Test
+    void stuckLoop_resetsConnectionsThatWaitedBehindABusyAcceptor() throws Exception {
+        // Given
+        start();
+        EventExecutor acceptor = loops().get(0);
+        List<EventExecutor> others = loops().subList(1, loops().size());
+
+        // When
+        try (HeldLoops stuck = new HeldLoops(others)) {
+            CompletableFuture<Void> resumed;
+            try (HeldLoops busy = new HeldLoops(List.of(acceptor))) {
+                for (int i = 0; i < 40; i++) {
+                    connect().send(endTxn());
+                }
+                gateway.advance(BOUND);
+                resumed = HeldLoops.afterPoll(acceptor, () -> {
+                    gateway.advance(BOUND);
+                    stuck.close();
+                    HeldLoops.awaitPolls(others);
+                });
+            }
+            resumed.join();
+        }
+
+        // Then
+        gateway.awaitMetric(40, "client.disconnects", "reason", "gateway_paused");
+        awaitNothingDelivered();
+    }
+
     @Test
     void pause_keepsBackACommitThatWasAdmitted() throws Exception {
         // Given

@@ -26,7 +26,7 @@ public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
     private final RequestBacklog backlog = new RequestBacklog();
     private final Runnable pauseListener = this::onPause;
     private final boolean acceptedLate;
-    private final long acceptedAtNanos;
+    private final long queuedSinceNanos;
     private final long firstPoll;
     private @Nullable Holder holder;
 
@@ -52,14 +52,13 @@ public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
      * How a connection came through the accept queue.
      *
      * @param sinceNanos it was not in the queue before this time
-     * @param atNanos when it was accepted
      * @param late whether it may have waited there through a pause
      */
-    public record Accepted(long sinceNanos, long atNanos, boolean late) {
+    public record Accepted(long sinceNanos, boolean late) {
         /** A connection that is accepted now, by the loop of this clock. */
         public static Accepted now(LoopClock acceptor) {
             acceptor.check();
-            return new Accepted(acceptor.polledNanos(), acceptor.checkedNanos(), acceptor.isCatchingUp());
+            return new Accepted(acceptor.polledNanos(), acceptor.isCatchingUp());
         }
     }
 
@@ -69,8 +68,8 @@ public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
         this.channel = channel;
         this.clock = clock;
         this.gate = ReadGate.of(channel);
-        this.acceptedLate = accepted.late() || clock.wasPausedSince(accepted.atNanos());
-        this.acceptedAtNanos = accepted.atNanos();
+        this.acceptedLate = accepted.late() || clock.wasPausedSince(accepted.sinceNanos());
+        this.queuedSinceNanos = accepted.sinceNanos();
         this.firstPoll = clock.poll();
         this.readingPoll = firstPoll;
         this.unreadSinceNanos = accepted.sinceNanos();
@@ -103,7 +102,7 @@ public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
     /** The same for a connection that has been kept waiting since it was accepted. */
     public boolean checkSinceAccept() {
         clock.check();
-        if (clock.wasPausedSince(acceptedAtNanos)) {
+        if (clock.wasPausedSince(queuedSinceNanos)) {
             resetAfterPause();
         }
         return !reset;
