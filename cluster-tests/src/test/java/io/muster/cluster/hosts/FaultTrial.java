@@ -99,7 +99,7 @@ final class FaultTrial {
         Optional<Duration> readyAfter = row.fault().movesNode() ? Optional.of(awaitReturn(begin)) : Optional.empty();
         List<String> findings = new ArrayList<>(observeUntil(begin.plus(length)));
         findings.removeAll(earlierFindings);
-        awaitProgressSince(begin.plus(length.dividedBy(2)));
+        awaitProgressSince(begin.plus(length));
         Instant end = recover();
 
         plan.announce(Step.STOP_PRODUCING);
