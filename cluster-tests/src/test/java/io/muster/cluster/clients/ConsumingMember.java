@@ -27,7 +27,7 @@ public final class ConsumingMember implements AutoCloseable {
     private final AtomicInteger timesLate = new AtomicInteger();
     private final AtomicBoolean closing = new AtomicBoolean();
     private final Thread thread;
-    private volatile @Nullable Throwable failure;
+    private final ThreadFailure failure = new ThreadFailure();
     private volatile int partitions;
     private volatile boolean mayBeFenced;
 
@@ -79,7 +79,12 @@ public final class ConsumingMember implements AutoCloseable {
 
     /** What ended it before it was closed; null while it is well. */
     public @Nullable Throwable failure() {
-        return failure;
+        return failure.get();
+    }
+
+    /** Waits for an end that the test has brought about. */
+    public Throwable awaitFailure() {
+        return failure.expect();
     }
 
     private void consume(String topic) {
@@ -92,10 +97,10 @@ public final class ConsumingMember implements AutoCloseable {
             }
         } catch (WakeupException closed) {
             if (!closing.get()) {
-                failure = closed;
+                failure.set(closed);
             }
-        } catch (RuntimeException e) {
-            failure = e;
+        } catch (RuntimeException | Error e) {
+            failure.set(e);
         }
     }
 
@@ -120,6 +125,7 @@ public final class ConsumingMember implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        failure.assertNone(thread.getName());
     }
 
     private final class Losses implements ConsumerRebalanceListener {

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
@@ -28,7 +27,7 @@ public final class CopyApplication implements AutoCloseable {
     private static final int COMMIT_INTERVAL_MILLIS = 100;
 
     private final KafkaStreams streams;
-    private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+    private final ThreadFailure failure = new ThreadFailure();
 
     /** Copies exactly once. */
     CopyApplication(String bootstrap, String group, String from, String to, int replicas, Path stateDir) {
@@ -50,7 +49,7 @@ public final class CopyApplication implements AutoCloseable {
         config.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, COMMIT_INTERVAL_MILLIS);
         this.streams = new KafkaStreams(topology(copy.from(), copy.to()), config);
         streams.setUncaughtExceptionHandler(thrown -> {
-            failure.compareAndSet(null, thrown);
+            failure.set(thrown);
             return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
         });
         streams.start();
@@ -102,5 +101,6 @@ public final class CopyApplication implements AutoCloseable {
         if (!streams.close(Duration.ofSeconds(20))) {
             throw new IllegalStateException("the application did not stop");
         }
+        failure.assertNone("the application");
     }
 }

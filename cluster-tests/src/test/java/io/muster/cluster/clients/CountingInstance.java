@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
@@ -37,7 +36,7 @@ final class CountingInstance implements StatefulInstance {
 
     private final KafkaStreams streams;
     private final Map<TopicPartition, Long> restored = new ConcurrentHashMap<>();
-    private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+    private final ThreadFailure failure = new ThreadFailure();
 
     /**
      * @param name its instance id, under which it comes back after a restart
@@ -53,7 +52,7 @@ final class CountingInstance implements StatefulInstance {
         this.streams = new KafkaStreams(topology(application), config);
         streams.setGlobalStateRestoreListener(new Restores());
         streams.setUncaughtExceptionHandler(thrown -> {
-            failure.compareAndSet(null, thrown);
+            failure.set(thrown);
             return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
         });
         streams.start();
@@ -136,6 +135,11 @@ final class CountingInstance implements StatefulInstance {
         return failure.get();
     }
 
+    /** Waits for an end that the test has brought about. */
+    Throwable awaitFailure() {
+        return failure.expect();
+    }
+
     @Override
     public void stopSilently() {
         close(GroupMembershipOperation.REMAIN_IN_GROUP);
@@ -151,5 +155,6 @@ final class CountingInstance implements StatefulInstance {
         if (!streams.close(CloseOptions.groupMembershipOperation(operation).withTimeout(CLOSE_LIMIT))) {
             throw new IllegalStateException("the instance did not stop");
         }
+        failure.assertNone("the instance");
     }
 }

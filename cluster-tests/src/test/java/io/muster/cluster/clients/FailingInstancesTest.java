@@ -137,8 +137,7 @@ class FailingInstancesTest {
             // Given
             await().until(() -> victim.active().size() == PARTITIONS);
             try (CountingInstance twin = new CountingInstance(application, "pod", stateDir.resolve("twin"))) {
-                await().until(() -> twin.failure() != null);
-                assertThat(twin.failure()).hasStackTraceContaining(UnreleasedInstanceIdException.class.getName());
+                assertThat(twin.awaitFailure()).hasStackTraceContaining(UnreleasedInstanceIdException.class.getName());
             }
             assertThat(victim.failure()).isNull();
 
@@ -148,9 +147,7 @@ class FailingInstancesTest {
 
         // Then
         try (CountingInstance restarted = new CountingInstance(application, "pod", stateDir)) {
-            await().until(() ->
-                    restarted.failure() != null || restarted.active().size() == PARTITIONS);
-            assertThat(restarted.failure()).isNull();
+            await().untilAsserted(() -> assertThat(restarted.active()).hasSize(PARTITIONS));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.muster.cluster.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.grpc.StatusRuntimeException;
 import io.muster.cluster.kafka.KafkaBrokers;
@@ -12,7 +13,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.function.Executable;
 
 /**
  * Two consumers and a Streams application that process the same numbers through all gateways, and what must hold however nodes fail:
@@ -56,13 +59,19 @@ final class Workload implements AutoCloseable {
     static Workload start(KafkaBrokers brokers, MusterCluster muster, String bootstrap, Names names, Path stateDir)
             throws ExecutionException, InterruptedException {
         Workload workload = new Workload(brokers, muster, bootstrap, names, stateDir);
-        Awaitility.await("two partitions for each consumer, and a running application")
-                .atMost(LIMIT)
-                .until(() -> workload.consumers.stream().allMatch(each -> each.partitions() == PARTITIONS / 2)
-                        && workload.application.isRunning());
-        workload.write(100);
-        workload.awaitProcessed();
-        return workload;
+        try {
+            Awaitility.await("two partitions for each consumer, and a running application")
+                    .atMost(LIMIT)
+                    .until(() -> workload.consumers.stream().allMatch(each -> each.partitions() == PARTITIONS / 2)
+                            && workload.application.isRunning());
+            workload.write(100);
+            workload.awaitProcessed();
+            return workload;
+        } catch (RuntimeException | Error e) {
+            try (workload) {
+                throw e;
+            }
+        }
     }
 
     private Workload(KafkaBrokers brokers, MusterCluster muster, String bootstrap, Names names, Path stateDir)
@@ -139,8 +148,8 @@ final class Workload implements AutoCloseable {
 
     @Override
     public void close() {
-        consumers.forEach(ConsumingMember::close);
-        application.close();
-        numbers.close();
+        assertAll(Stream.concat(
+                consumers.stream().<Executable>map(each -> each::close),
+                Stream.of(application::close, numbers::close)));
     }
 }

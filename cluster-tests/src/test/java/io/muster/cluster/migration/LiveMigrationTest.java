@@ -147,10 +147,10 @@ class LiveMigrationTest {
             // When
             try (ConsumingMember modern =
                     new ConsumingMember(muster.bootstrap(), group.id(), group.topic(), new ConcurrentHashMap<>())) {
-                await().atMost(Duration.ofMinutes(2)).until(() -> modern.failure() != null);
+                Throwable refusal = modern.awaitFailure();
 
                 // Then
-                before.forEach(member -> assertThat(modern.failure())
+                before.forEach(member -> assertThat(refusal)
                         .hasMessageContaining("do not use a gateway")
                         .hasMessageContaining(
                                 member.consumerId() + " (client " + member.clientId() + " at " + member.host()));

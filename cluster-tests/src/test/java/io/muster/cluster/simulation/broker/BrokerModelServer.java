@@ -10,9 +10,11 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
@@ -67,6 +69,7 @@ public final class BrokerModelServer implements AutoCloseable {
     private final Scheduler thread = new Scheduler("broker-model");
     private final ExecutorService connections = DaemonThreads.cachedPool("broker-model-connection");
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+    private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
     private final BrokerModel model;
 
     /** @param fences see {@link BrokerModel.Settings} */
@@ -104,7 +107,8 @@ public final class BrokerModelServer implements AutoCloseable {
             socket.setTcpNoDelay(true);
             DataInputStream in = new DataInputStream(socket.getInputStream());
             while (true) {
-                ByteBuffer frame = ByteBuffer.wrap(in.readNBytes(in.readInt()));
+                ByteBuffer frame = ByteBuffer.allocate(in.readInt());
+                in.readFully(frame.array());
                 RequestHeader header = RequestHeader.parse(frame);
                 ApiMessage request = header.apiKey().messageType.newRequest();
                 request.read(new ByteBufferAccessor(frame), header.apiVersion());
@@ -121,6 +125,10 @@ public final class BrokerModelServer implements AutoCloseable {
             }
         } catch (IOException | ExecutionException | InterruptedException ended) {
             sockets.remove(socket);
+        } catch (RuntimeException e) {
+            if (!listener.isClosed()) {
+                failures.add(e);
+            }
         }
     }
 
@@ -179,5 +187,8 @@ public final class BrokerModelServer implements AutoCloseable {
         disconnectAll();
         connections.shutdownNow();
         thread.close();
+        if (!failures.isEmpty()) {
+            throw new AssertionError("the model could not serve a request", failures.peek());
+        }
     }
 }
