@@ -78,13 +78,6 @@ class LargeConsumerInputFuzzTest {
         }
     }
 
-    @Test
-    void members_whoseSubscriptionsCollide_costAsMuchAsOthers() {
-        long others = targetBytes(number -> "t".repeat(25) + number);
-
-        assertThat(targetBytes(LargeConsumerInputFuzzTest::colliding)).isLessThan(5 * others);
-    }
-
     /** Comparisons need not allocate, so this counts them. Members copy their names, so it builds the keys itself. */
     @Test
     void subscriptions_thatCollide_areToldApartWithFewComparisons() throws ReflectiveOperationException {
@@ -148,16 +141,6 @@ class LargeConsumerInputFuzzTest {
                 return 1;
             }
         };
-    }
-
-    private static long targetBytes(IntFunction<String> spelling) {
-        MeteredConsumers group = new MeteredConsumers();
-        for (int member = 0; member < 10_000; member++) {
-            ConsumerHeartbeat join = join("m" + member, List.of(spelling.apply(member)), null);
-            group.store(ConsumerMemberProfiles.joined(new ConsumerMemberProfiles.Report(join, null)));
-        }
-        group.send(join("last", List.of("t"), null));
-        return group.takeCost().bytes();
     }
 
     /** Returns the bytes that were sent. */

@@ -102,7 +102,7 @@ class LargeRequestFuzzTest {
     @Tag("full")
     @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void request_withAVeryLongList_isHandled(ApiKeys api, String path) {
-        LargeMessages.Shape shape = new LargeMessages.Shape(path, VERY_MANY, LargeMessages.Names.NUMBERED, 0);
+        LargeMessages.Shape shape = new LargeMessages.Shape(path, VERY_MANY, LargeMessages.Names.COLLIDING, 0);
         byte[] frame = MESSAGES.request(api, api.latestVersion(), shape);
         FuzzedSession session = new FuzzedSession(new FuzzedGroups());
 
