@@ -53,6 +53,21 @@ class CiStepsTest {
     }
 
     @Test
+    void jvmThatDies_failsTheRun_althoughItsOtherTestsHavePassed() throws Exception {
+        Files.writeString(project.resolve("storage/src/test/java/SampleTest.java"), """
+                import org.junit.jupiter.api.*;
+                class SampleTest {
+                    @Test void passes() {}
+                    @AfterAll static void dies() { Runtime.getRuntime().halt(0); }
+                }
+                """);
+
+        CommandRun run = shell("source .ci/steps.sh; tests sample test -o; finish");
+
+        run.assertFailed(1, "FAILED the step sample;");
+    }
+
+    @Test
     void failedStep_letsTheNextOneRun_andFailsTheRun() throws Exception {
         CommandRun run = shell("source .ci/steps.sh; step first false; step second touch done; finish");
 

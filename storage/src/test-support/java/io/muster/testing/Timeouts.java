@@ -20,7 +20,8 @@ public final class Timeouts {
                 && causes.stream().noneMatch(Timeouts::isAssertion)
                 && causes.stream()
                         .flatMap(cause -> Stream.of(cause.getSuppressed()))
-                        .allMatch(other -> other instanceof InterruptedException || isOnlyCauseOf(other));
+                        .allMatch(other ->
+                                (other instanceof InterruptedException && !isAssertion(other)) || isOnlyCauseOf(other));
     }
 
     /** By name, because the JDK, Awaitility, Kafka, Netty and gRPC each have their own, and not every module has them all. */
