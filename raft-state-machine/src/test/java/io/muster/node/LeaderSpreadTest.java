@@ -111,7 +111,7 @@ final class LeaderSpreadTest {
                 nodes.get("n1").shards().leader(0).submit(new OperatorCommand.Inspect("g"));
 
         // Then
-        await().atMost(TIMEOUT).until(() -> serves("n2") || serves("n3"));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(serving()).containsAnyOf("n2", "n3"));
         assertThat(queued).succeedsWithin(TIMEOUT).isInstanceOf(Response.Refused.class);
         assertThat(nodes.get("n1").shards().health(0).stuckThread()).isPresent();
         String second = serves("n2") ? "n2" : "n3";
@@ -128,14 +128,19 @@ final class LeaderSpreadTest {
         });
 
         // Then
-        await().atMost(TIMEOUT)
-                .until(() -> (serves("n2") || serves("n3"))
-                        && nodes.get("n1").raft().status(0).term() >= term + 2);
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            assertThat(serving()).containsAnyOf("n2", "n3");
+            assertThat(nodes.get("n1").raft().status(0).term()).isGreaterThanOrEqualTo(term + 2);
+        });
 
         // When
         block(second);
-        await().atMost(TIMEOUT)
-                .until(() -> serves(third) && nodes.get(second).shards().isStuck(0));
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            assertThat(serving()).contains(third);
+            assertThat(nodes.get(second).shards().isStuck(0))
+                    .as("%s is stuck", second)
+                    .isTrue();
+        });
         block(third);
 
         // Then
@@ -147,7 +152,7 @@ final class LeaderSpreadTest {
         release.complete(null);
 
         // Then
-        await().atMost(TIMEOUT).until(() -> IDS.stream().anyMatch(this::serves));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(serving()).isNotEmpty());
         awaitOneShardEach();
         assertThat(nodes.get("n1").shards().listGroups(0)).succeedsWithin(TIMEOUT);
         assertThat(fatal).isEmpty();
@@ -164,7 +169,7 @@ final class LeaderSpreadTest {
             first.start(Duration.ofMillis(50));
 
             // Then
-            await().atMost(TIMEOUT).until(() -> serves("n2") || serves("n3"));
+            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(serving()).containsAnyOf("n2", "n3"));
             assertThat(nodes.get("n2").raft().transfers(1).readySuccessor("n1")).isEmpty();
 
             // When
@@ -211,6 +216,10 @@ final class LeaderSpreadTest {
 
     private static RaftLink linkTo(RaftMember member) throws IOException {
         return new RaftLink(URI.create("//" + member.address()).getPort());
+    }
+
+    private List<String> serving() {
+        return IDS.stream().filter(this::serves).toList();
     }
 
     private boolean serves(String id) {

@@ -260,7 +260,8 @@ final class RatisNodeTest {
         nodes.start("n1");
 
         // Then
-        await().atMost(Duration.ofSeconds(30)).until(() -> !nodes.fatal().isEmpty());
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(nodes.fatal()).isNotEmpty());
         assertThat(nodes.takeFatal()).singleElement().asString().contains("put back to an earlier state");
         nodes.stop("n1");
         nodes.start("n1");

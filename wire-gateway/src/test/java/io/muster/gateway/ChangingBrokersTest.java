@@ -108,7 +108,10 @@ class ChangingBrokersTest {
 
             // Then
             assertThat(client.isClosed()).isTrue();
-            await().until(() -> !isOpen(1) && serverBehind(2) == 1);
+            await().untilAsserted(() -> {
+                assertThat(isOpen(1)).as("the port of broker 1 is open").isFalse();
+                assertThat(serverBehind(2)).isEqualTo(1);
+            });
         }
     }
 
@@ -120,7 +123,9 @@ class ChangingBrokersTest {
             belongs(0, "red");
 
             // Then
-            await().until(() -> !isOpen(0));
+            await().untilAsserted(() -> assertThat(isOpen(0))
+                    .as("the port of the other cluster's broker is open")
+                    .isFalse());
             assertThat(metadata(client).brokers()).extracting("rack").containsExactly("rack-1");
             assertThat(metadata(client).controllerId()).isEqualTo(1);
 
@@ -198,7 +203,9 @@ class ChangingBrokersTest {
         try (Gateway gateway = gateway(LONG, bootstrap);
                 RawClient client = connect(gateway, 1)) {
             // Then
-            await().until(() -> !isOpen(0));
+            await().untilAsserted(() -> assertThat(isOpen(0))
+                    .as("the port of the other cluster's broker is open")
+                    .isFalse());
             assertThat(metadata(client).clusterId()).isEqualTo("blue");
         }
     }
@@ -211,7 +218,10 @@ class ChangingBrokersTest {
             belongs(0, "red");
             belongs(1, "red");
 
-            await().until(() -> Files.readString(file).contains("cluster=red") && serverBehind(1) == 1);
+            await().untilAsserted(() -> {
+                assertThat(Files.readString(file)).contains("cluster=red");
+                assertThat(serverBehind(1)).isEqualTo(1);
+            });
         }
     }
 

@@ -1,6 +1,7 @@
 package io.muster.cluster.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.muster.cluster.kafka.ChildProcess;
 import io.muster.cluster.kafka.KafkaSetup;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Streams application with state and {@code exactly_once_v2} moves from the classic protocol by a rolling deploy. */
@@ -159,7 +161,7 @@ class ClassicRollTest {
 
     @AfterEach
     void stopInstances() {
-        instances.forEach(CountingInstance::stopSilently);
+        assertAll(instances.stream().<Executable>map(each -> each::stopSilently));
     }
 
     /** A classic instance's session outlasts a restart on a slow machine. */

@@ -1,6 +1,7 @@
 package io.muster.cluster.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
@@ -53,8 +54,7 @@ class ClientsThroughFaultsTest {
 
     @AfterAll
     void stop() {
-        workload.close();
-        muster.close();
+        assertAll(workload::close, muster::close);
     }
 
     @Test
@@ -173,6 +173,7 @@ class ClientsThroughFaultsTest {
     }
 
     /** Something for the log: the groups of the test are silent there. */
+    @SuppressWarnings("try") // the visitor only has to run
     private void aGroupComesAndGoes(String group) {
         ConcurrentMap<String, Integer> read = new ConcurrentHashMap<>();
         NumberedTopic numbers = workload.numbers();
@@ -181,7 +182,6 @@ class ClientsThroughFaultsTest {
                     .atMost(LIMIT)
                     .untilAsserted(() -> assertThat(read.keySet())
                             .isEqualTo(numbers.eachOnce().keySet()));
-            assertThat(visitor.failure()).isNull();
         }
     }
 }

@@ -84,7 +84,6 @@ class CrashedMembersTest {
 
                 // Then
                 assertThat(survivor.timesLost()).isZero();
-                assertThat(survivor.failure()).isNull();
                 assertThat(muster.follower()
                                 .run("groups history " + GROUP)
                                 .output()

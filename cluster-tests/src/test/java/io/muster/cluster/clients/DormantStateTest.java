@@ -69,11 +69,13 @@ class DormantStateTest {
             Instance caughtUp = new Instance(connection, "caught-up", RECORDS);
 
             // Then the one that has all gets a task without a warm-up first, and the other none
-            Awaitility.await("a task goes where its state is").atMost(LIMIT).until(() -> {
-                running.heartbeat();
-                assertThat(behind.heartbeat()).isZero();
-                return caughtUp.heartbeat() == 1;
-            });
+            Awaitility.await("a task goes where its state is")
+                    .atMost(LIMIT)
+                    .failFast(() -> {
+                        running.heartbeat();
+                        assertThat(behind.heartbeat()).isZero();
+                    })
+                    .untilAsserted(() -> assertThat(caughtUp.heartbeat()).isOne());
         }
     }
 

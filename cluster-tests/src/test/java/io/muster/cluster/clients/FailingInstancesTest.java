@@ -53,20 +53,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 class FailingInstancesTest {
     private static final int PARTITIONS = 2;
-    private static final String SETTINGS = """
-            coordinator:
-              consumer:
-                heartbeatInterval: 500ms
-                minHeartbeatInterval: 500ms
-                sessionTimeout: 1h
-                maxSessionTimeout: 1h
-              streams:
-                heartbeatInterval: 500ms
-                minHeartbeatInterval: 500ms
-                sessionTimeout: 1h
-                maxSessionTimeout: 1h
-                initialRebalanceDelay: 0ms
-            """;
 
     @RegisterExtension
     static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
@@ -81,7 +67,7 @@ class FailingInstancesTest {
 
     @BeforeAll
     static void start() {
-        muster = MusterCluster.startOne(KAFKA.brokers(), SETTINGS);
+        muster = MusterCluster.startOne(KAFKA.brokers(), MusterCluster.HOUR_LONG_SESSIONS);
     }
 
     @AfterAll
@@ -122,9 +108,11 @@ class FailingInstancesTest {
         failOnce(id);
 
         // Then
-        await().until(() -> instance.metadataForLocalThreads().stream()
-                .anyMatch(thread -> thread.threadName().endsWith("-2")
-                        && thread.activeTasks().size() == PARTITIONS));
+        await().untilAsserted(() -> assertThat(instance.metadataForLocalThreads())
+                .anySatisfy(thread -> {
+                    assertThat(thread.threadName()).endsWith("-2");
+                    assertThat(thread.activeTasks()).hasSize(PARTITIONS);
+                }));
     }
 
     @Test
@@ -160,7 +148,7 @@ class FailingInstancesTest {
             victim.join(victim.heartbeat("victim", 0, "pod"));
             assertThat(joinAsTwin(id)).isEqualTo(Errors.UNRELEASED_INSTANCE_ID);
         }
-        await().until(() -> joinAsTwin(id) != Errors.UNRELEASED_INSTANCE_ID);
+        await().untilAsserted(() -> assertThat(joinAsTwin(id)).isNotEqualTo(Errors.UNRELEASED_INSTANCE_ID));
         Map<String, Object> config = Map.of(
                 "bootstrap.servers",
                 muster.bootstrap(),
@@ -176,9 +164,9 @@ class FailingInstancesTest {
             restarted.subscribe(List.of(id));
 
             // Then
-            await().pollInSameThread().until(() -> {
+            await().pollInSameThread().untilAsserted(() -> {
                 restarted.poll(Duration.ZERO);
-                return restarted.assignment().size() == PARTITIONS;
+                assertThat(restarted.assignment()).hasSize(PARTITIONS);
             });
         }
     }
@@ -222,10 +210,13 @@ class FailingInstancesTest {
 
             // When
             admin.deleteTopics(List.of(id)).all().get();
-            await().until(() -> List.of().equals(send.apply(quiet).activeTasks()));
+            await().untilAsserted(
+                            () -> assertThat(send.apply(quiet).activeTasks()).isEmpty());
 
             // Then
-            await().until(() -> send.apply(quiet).errorCode() == Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
+            await().untilAsserted(
+                            () -> assertThat(Errors.forCode(send.apply(quiet).errorCode()))
+                                    .isEqualTo(Errors.COORDINATOR_LOAD_IN_PROGRESS));
             assertThat(send.apply(quiet).errorCode()).isZero();
             int revoking = quiet.memberEpoch();
             assertThat(send.apply(listing.setMemberEpoch(revoking)).memberEpoch())
@@ -249,7 +240,9 @@ class FailingInstancesTest {
         List<KafkaStreams> two = List.of(
                 start(id, "a", isStatic, StreamThreadExceptionResponse.SHUTDOWN_APPLICATION),
                 start(id, "b", isStatic, StreamThreadExceptionResponse.SHUTDOWN_APPLICATION));
-        await().until(() -> two.stream().allMatch(instance -> tasksOf(instance) == 1));
+        await().untilAsserted(() -> assertThat(
+                        two.stream().map(FailingInstancesTest::tasksOf).toList())
+                .containsOnly(1));
         return two;
     }
 

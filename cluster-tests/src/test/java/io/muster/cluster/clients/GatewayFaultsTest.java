@@ -105,7 +105,6 @@ class GatewayFaultsTest {
                 awaitHeartbeat(survivors.get(0), name, before);
                 writeAndAwait(numbers);
                 writeAndAwait(numbers); // the consumer reads these only after a commit
-                assertThat(consumer.failure()).isNull();
                 assertThat(consumer.timesLost()).isZero();
                 assertThat(awaitStable(survivors.get(0), name)).isEqualTo(before);
             }

@@ -181,7 +181,8 @@ class GroupsOnKafka44Test {
             // Then
             Awaitility.await()
                     .atMost(LIMIT)
-                    .until(() -> sessionTimeout(atBrokers, id).equals("50000"));
+                    .untilAsserted(
+                            () -> assertThat(sessionTimeout(atBrokers, id)).isEqualTo("50000"));
             assertThat(sessionTimeout(atGateway, id)).isEqualTo("50000");
         }
         setSessionTimeout(id, "55000");

@@ -1,6 +1,7 @@
 package io.muster.cluster.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
@@ -88,11 +89,7 @@ class KafkaToolsTest {
         try {
             sharer.join();
         } finally {
-            reader.close();
-            application.close();
-            topic.close();
-            muster.close();
-            tools.shutdownNow();
+            assertAll(reader::close, application::close, topic::close, muster::close, tools::shutdownNow);
         }
     }
 

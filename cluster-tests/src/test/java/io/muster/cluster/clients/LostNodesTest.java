@@ -71,7 +71,6 @@ class LostNodesTest {
             operator.start(operator.announce("node2", survivor));
             readMore(numbers);
             muster.awaitEqualStores();
-            assertThat(reader.failure()).isNull();
             violations.assertNone();
         }
     }

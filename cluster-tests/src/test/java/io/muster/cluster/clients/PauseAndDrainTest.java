@@ -82,8 +82,6 @@ class PauseAndDrainTest {
             await().untilAsserted(() -> assertThat(CopyApplication.output(brokers, application.to()))
                     .isEqualTo(words.eachOnce()));
             assertThat(b.mostRestored()).isLessThanOrEqualTo(restoredBefore + ACCEPTABLE_LAG);
-            assertThat(a.failure()).isNull();
-            assertThat(b.failure()).isNull();
         }
     }
 

@@ -66,13 +66,15 @@ public final class QueryScenarios {
 
     private void scaleOutWithTwoThreadsEach() {
         start(1, 2);
-        await("all keys are found at one instance").until(this::findsAllKeys);
+        await("all keys are found at one instance").untilAsserted(this::assertAllKeysAreFound);
 
         KafkaStreams second = start(2, 2);
-        await("all keys are found after the scale-out").until(() -> {
-            assertNoLookUpNamesAWrongPartition();
-            return activeTasks(second) == PARTITIONS / 2 && findsAllKeys();
-        });
+        await("all keys are found after the scale-out")
+                .failFast(this::assertNoLookUpNamesAWrongPartition)
+                .untilAsserted(() -> {
+                    assertThat(activeTasks(second)).isEqualTo(PARTITIONS / 2);
+                    assertAllKeysAreFound();
+                });
     }
 
     private void standbyHostLeaves() {
@@ -80,12 +82,14 @@ public final class QueryScenarios {
         await("the first instance has the task").until(() -> activeTasks(owner) == 1);
         KafkaStreams standby = start(2, 1);
         await("the standby's host is named")
-                .until(() -> locate(owner, "key").standbyHosts().size() == 1);
+                .untilAsserted(
+                        () -> assertThat(locate(owner, "key").standbyHosts()).hasSize(1));
 
         standby.close();
-        await("the host that has left is gone")
-                .until(() -> locate(owner, "key").standbyHosts().isEmpty()
-                        && owner.metadataForAllStreamsClients().size() == 1);
+        await("the host that has left is gone").untilAsserted(() -> {
+            assertThat(locate(owner, "key").standbyHosts()).isEmpty();
+            assertThat(owner.metadataForAllStreamsClients()).hasSize(1);
+        });
     }
 
     private void assertNoLookUpNamesAWrongPartition() {
@@ -99,8 +103,8 @@ public final class QueryScenarios {
         }
     }
 
-    private boolean findsAllKeys() {
-        return byPort.values().stream().allMatch(asked -> KEYS.stream().allMatch(key -> isFound(asked, key)));
+    private void assertAllKeysAreFound() {
+        byPort.forEach((port, asked) -> assertThat(KEYS).allMatch(key -> isFound(asked, key), "found from " + port));
     }
 
     private boolean isFound(KafkaStreams asked, String key) {

@@ -65,9 +65,10 @@ class RackAwareTest {
                     .get();
             Awaitility.await("the group hears of the replica's rack")
                     .atMost(LIMIT)
-                    .until(() -> {
+                    .untilAsserted(() -> {
                         poll(List.of(first, second));
-                        return GroupView.of(muster.nodes().get(0), "racks").epoch() > epoch;
+                        assertThat(GroupView.of(muster.nodes().get(0), "racks").epoch())
+                                .isGreaterThan(epoch);
                     });
             assertThat(partitions(first)).isEqualTo(Set.of(0, 2));
 
@@ -105,9 +106,10 @@ class RackAwareTest {
     }
 
     private static void awaitPartitions(List<KafkaConsumer<String, String>> consumers, List<Set<Integer>> expected) {
-        Awaitility.await("partitions " + expected).atMost(LIMIT).until(() -> {
+        Awaitility.await("partitions " + expected).atMost(LIMIT).untilAsserted(() -> {
             poll(consumers);
-            return consumers.stream().map(RackAwareTest::partitions).toList().equals(expected);
+            assertThat(consumers.stream().map(RackAwareTest::partitions).toList())
+                    .isEqualTo(expected);
         });
     }
 

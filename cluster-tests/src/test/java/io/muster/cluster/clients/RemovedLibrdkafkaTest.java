@@ -71,7 +71,8 @@ class RemovedLibrdkafkaTest {
 
             // When
             resumeUntilRejoined(removed);
-            await().atMost(LIMIT).until(() -> classic.partitions() == 1);
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(classic.partitions()).isOne());
             topic.write(RECORDS);
 
             // Then
@@ -83,7 +84,6 @@ class RemovedLibrdkafkaTest {
                     .extracting(Event::detail)
                     .containsOnly(removed.events(Kind.READ).get(0).detail());
             assertThat(readByClassic.values()).containsOnly(1);
-            assertThat(classic.failure()).isNull();
         }
     }
 

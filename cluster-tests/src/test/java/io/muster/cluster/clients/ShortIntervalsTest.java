@@ -17,9 +17,9 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
@@ -40,6 +40,7 @@ import org.slf4j.LoggerFactory;
 class ShortIntervalsTest {
     private static final Logger LOG = LoggerFactory.getLogger(ShortIntervalsTest.class);
     private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final Duration POLL = Duration.ofMillis(50);
     private static final int PARTITIONS = 2;
     private static final int DIGITS = 10;
 
@@ -68,25 +69,30 @@ class ShortIntervalsTest {
             // Given a Java consumer that gives nothing up until it polls again, and a librdkafka consumer that stands
             // still
             idle.subscribe(List.of(topic.name()), new LossCounter());
-            pollUntil(idle, () -> idle.assignment().size() == PARTITIONS);
+            await().atMost(LIMIT).pollInSameThread().until(() -> {
+                idle.poll(POLL);
+                return idle.assignment().size() == PARTITIONS;
+            });
             await().atMost(LIMIT).until(() -> owner.events(Kind.ASSIGNED).size() == PARTITIONS);
             owner.pause();
             try (ConsumingMember waiting = new ConsumingMember(muster.bootstrap(), java, topic.name(), seen);
                     Librdkafka successor = Librdkafka.ordinary(topic.name(), settings)) {
-                List<GroupView> before =
-                        List.of(awaitTwoMembers(java, "Reconciling"), awaitTwoMembers(librdkafka, "Reconciling"));
+                List<GroupView> before = List.of(awaitTwoReconciling(java), awaitTwoReconciling(librdkafka));
 
                 // When
                 muster.awaitLeader(muster.nodes()).kill();
                 owner.resume();
 
                 // Then
-                pollUntil(idle, () -> idle.assignment().size() == 1 && waiting.partitions() == 1);
-                assertThat(List.of(awaitTwoMembers(java, "Stable"), awaitTwoMembers(librdkafka, "Stable")))
+                await().atMost(LIMIT).pollInSameThread().untilAsserted(() -> {
+                    idle.poll(POLL);
+                    assertThat(idle.assignment()).hasSize(1);
+                    assertThat(waiting.partitions()).isOne();
+                });
+                assertThat(List.of(awaitTwoStable(java), awaitTwoStable(librdkafka)))
                         .usingRecursiveFieldByFieldElementComparatorIgnoringFields("state")
                         .isEqualTo(before);
                 assertThat(timesLost + waiting.timesLost()).isZero();
-                assertThat(waiting.failure()).isNull();
                 assertThat(List.of(owner, successor))
                         .flatMap(each -> each.events(Kind.LOST, Kind.FATAL))
                         .isEmpty();
@@ -117,7 +123,7 @@ class ShortIntervalsTest {
             await().atMost(LIMIT).untilAsserted(() -> OlderStreamsTest.assertCountedTo(brokers, id, 1));
             owner.pause();
             try (ChildProcess waiting = DigitCounter.start(classPath, muster.bootstrap(), id, "b", stateDir)) {
-                GroupView before = awaitTwoMembers(id, "Reconciling");
+                GroupView before = awaitTwoReconciling(id);
 
                 // When
                 Duration cpuBefore = cpuTime(waiting);
@@ -127,7 +133,7 @@ class ShortIntervalsTest {
                 numbers.write(DIGITS);
 
                 // Then
-                assertThat(awaitTwoMembers(id, "Stable").memberIds()).isEqualTo(before.memberIds());
+                assertThat(awaitTwoStable(id).memberIds()).isEqualTo(before.memberIds());
                 LOG.warn(
                         "{}: stable after {}, with {} of the waiting member's CPU",
                         id,
@@ -150,24 +156,30 @@ class ShortIntervalsTest {
                 .orElseThrow();
     }
 
-    private GroupView awaitTwoMembers(String group, String state) {
-        return await(group + " is " + state)
+    private GroupView awaitTwoReconciling(String group) {
+        return await(group + " is reconciling")
                 .atMost(LIMIT)
                 .ignoreException(StatusRuntimeException.class)
                 .until(
                         () -> GroupView.of(liveNode(), group),
-                        view -> view.memberIds().size() == 2 && view.state().equalsIgnoreCase(state));
+                        view -> view.memberIds().size() == 2 && view.state().equalsIgnoreCase("Reconciling"));
+    }
+
+    private GroupView awaitTwoStable(String group) {
+        AtomicReference<GroupView> view = new AtomicReference<>();
+        await(group + " is stable")
+                .atMost(LIMIT)
+                .ignoreException(StatusRuntimeException.class)
+                .untilAsserted(() -> {
+                    view.set(GroupView.of(liveNode(), group));
+                    assertThat(view.get().memberIds()).hasSize(2);
+                    assertThat(view.get().state()).isEqualToIgnoringCase("Stable");
+                });
+        return view.get();
     }
 
     private MusterNode liveNode() {
         return muster.nodes().stream().filter(MusterNode::isAlive).findFirst().orElseThrow();
-    }
-
-    private static void pollUntil(KafkaConsumer<?, ?> consumer, Callable<Boolean> condition) {
-        await().atMost(LIMIT).pollInSameThread().until(() -> {
-            consumer.poll(Duration.ofMillis(50));
-            return condition.call();
-        });
     }
 
     private final class LossCounter implements ConsumerRebalanceListener {

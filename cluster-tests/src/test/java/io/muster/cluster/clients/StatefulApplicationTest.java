@@ -1,6 +1,7 @@
 package io.muster.cluster.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.muster.cluster.clients.GroupHistoryView.Changes;
 import io.muster.cluster.kafka.KafkaSetup;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -75,8 +77,9 @@ class StatefulApplicationTest {
 
     @AfterEach
     void closeInstances() {
-        instances.values().forEach(StatefulInstance::close);
+        List<StatefulInstance> open = List.copyOf(instances.values());
         instances.clear();
+        assertAll(open.stream().<Executable>map(each -> each::close));
     }
 
     @AfterAll

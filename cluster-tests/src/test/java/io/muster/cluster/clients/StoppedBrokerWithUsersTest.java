@@ -53,10 +53,8 @@ class StoppedBrokerWithUsersTest {
             // Then
             numbers.write(RECORDS);
             awaitConsumed(numbers);
-            assertThat(consumers).allSatisfy(each -> {
-                assertThat(each.failure()).isNull();
-                assertThat(each.timesLost()).isZero();
-            });
+            assertThat(consumers)
+                    .allSatisfy(each -> assertThat(each.timesLost()).isZero());
             assertThat(GroupView.of(muster.nodes().get(0), GROUP)).isEqualTo(before);
         }
     }

@@ -86,9 +86,9 @@ class ClientCertificatesTest extends SecuredGatewayFixture {
             map("job", token.tokenInfo().tokenId(), token.hmacAsBase64String(), true);
         }
 
-        await().ignoreException(UncheckedIOException.class).until(() -> {
+        await().ignoreException(UncheckedIOException.class).untilAsserted(() -> {
             try (RawKafka job = connect("job")) {
-                return verdict(job) == Errors.NONE;
+                assertThat(verdict(job)).isEqualTo(Errors.NONE);
             }
         });
     }

@@ -198,15 +198,14 @@ class SecuredGatewayTest extends SecuredGatewayFixture {
 
         try (RawKafka bob = connect().as(BOB);
                 Admin alice = saslAdmin("PLAIN", ALICE)) {
-            await().until(
-                            () -> bob.call(
-                                    ApiKeys.STREAMS_GROUP_HEARTBEAT,
-                                    1,
-                                    heartbeat,
-                                    StreamsGroupHeartbeatResponseData.class),
-                            answer -> answer.errorCode() == 0);
+            await().untilAsserted(() -> {
+                var answer = bob.call(
+                        ApiKeys.STREAMS_GROUP_HEARTBEAT, 1, heartbeat, StreamsGroupHeartbeatResponseData.class);
+                assertThat(Errors.forCode(answer.errorCode())).isEqualTo(Errors.NONE);
+            });
 
-            await().until(() -> alice.listTopics().names().get().contains("changelog"));
+            await().untilAsserted(
+                            () -> assertThat(alice.listTopics().names().get()).contains("changelog"));
         }
     }
 

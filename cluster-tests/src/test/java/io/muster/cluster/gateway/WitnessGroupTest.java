@@ -1,5 +1,6 @@
 package io.muster.cluster.gateway;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.cluster.kafka.KafkaSetup;
@@ -39,19 +40,24 @@ class WitnessGroupTest {
             await().atMost(LIMIT)
                     .ignoreExceptions()
                     .during(Duration.ofSeconds(1))
-                    .until(() -> {
+                    .untilAsserted(() -> {
                         balanced.answer();
-                        return !isolated.ask("gateway") && members(admin) == 1;
+                        assertThat(isolated.ask("gateway"))
+                                .as("answered by another pool")
+                                .isFalse();
+                        assertThat(members(admin)).isOne();
                     });
 
             // When
-            await().atMost(LIMIT).until(() -> {
+            await().atMost(LIMIT).untilAsserted(() -> {
                 peer.answer();
-                return isolated.ask("gateway");
+                assertThat(isolated.ask("gateway"))
+                        .as("answered by the same pool")
+                        .isTrue();
             });
 
             // Then
-            await().atMost(LIMIT).until(() -> members(admin) == 0);
+            await().atMost(LIMIT).untilAsserted(() -> assertThat(members(admin)).isZero());
         }
     }
 

@@ -92,15 +92,12 @@ class KafkaBrokersTest {
             Awaitility.await()
                     .atMost(Duration.ofSeconds(60))
                     .ignoreException(ExecutionException.class)
-                    .until(() ->
-                            admin
-                                    .describeTopics(List.of("kept"))
+                    .untilAsserted(() -> assertThat(admin.describeTopics(List.of("kept"))
                                     .allTopicNames()
                                     .get()
                                     .get("kept")
-                                    .partitions()
-                                    .stream()
-                                    .allMatch(partition -> partition.isr().size() == 3));
+                                    .partitions())
+                            .allSatisfy(partition -> assertThat(partition.isr()).hasSize(3)));
         }
     }
 }

@@ -142,7 +142,7 @@ final class MigratingGroup implements AutoCloseable {
         await(id + " shares its partitions")
                 .atMost(LIMIT)
                 .failFast(this::assertWell)
-                .until(() -> read.areSharedBy(members, since));
+                .untilAsserted(() -> read.assertSharedBy(members, since));
     }
 
     private void assertWell() {

@@ -137,21 +137,21 @@ final class OtherClientGroup implements AutoCloseable {
 
     private void awaitProgress() {
         long since = System.nanoTime();
-        until("shares its partitions").until(() -> read.areSharedBy(List.copyOf(members), since));
+        until("shares its partitions").untilAsserted(() -> read.assertSharedBy(List.copyOf(members), since));
         for (Exporter exporter : exporters) {
             until("is seen by each admin client")
-                    .until(() -> exporter.offsets().areSharedBy(List.of(exporter.process()), since));
+                    .untilAsserted(() -> exporter.offsets().assertSharedBy(List.of(exporter.process()), since));
         }
     }
 
     private void awaitType(GroupType type) {
         until("has the type " + type)
-                .until(() -> admin.describeConsumerGroups(List.of(id))
+                .untilAsserted(() -> assertThat(admin.describeConsumerGroups(List.of(id))
                                 .all()
                                 .get()
                                 .get(id)
-                                .type()
-                        == type);
+                                .type())
+                        .isEqualTo(type));
     }
 
     /** Waits until each partition's committed offset has moved. */

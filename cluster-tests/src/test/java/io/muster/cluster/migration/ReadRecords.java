@@ -1,5 +1,7 @@
 package io.muster.cluster.migration;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.Collection;
@@ -39,13 +41,16 @@ final class ReadRecords {
         }
     }
 
-    /** Whether these readers, and no others, have read an equal share of the partitions since this time. */
-    synchronized boolean areSharedBy(Collection<GroupReader> readers, long sinceNanos) {
+    /** Fails unless these readers, and no others, have read an equal share of the partitions since this time. */
+    synchronized void assertSharedBy(Collection<GroupReader> readers, long sinceNanos) {
         Map<GroupReader, Long> shares = last.values().stream()
                 .filter(one -> one.nanos() - sinceNanos > 0)
                 .collect(Collectors.groupingBy(Last::reader, Collectors.counting()));
-        return readers.stream()
-                .allMatch(reader -> shares.getOrDefault(reader, 0L) == SteadyWriter.PARTITIONS / readers.size());
+        assertThat(readers.stream()
+                        .map(reader -> shares.getOrDefault(reader, 0L))
+                        .toList())
+                .as("the partitions of each reader of %s", groupId)
+                .allMatch(share -> share == SteadyWriter.PARTITIONS / readers.size(), "an equal share");
     }
 
     synchronized long distinct() {

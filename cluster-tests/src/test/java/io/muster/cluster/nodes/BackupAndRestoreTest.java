@@ -2,6 +2,7 @@ package io.muster.cluster.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.grpc.StatusRuntimeException;
 import io.muster.cli.Main;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
@@ -72,10 +74,8 @@ class BackupAndRestoreTest {
     private CopyApplication copier;
 
     @AfterEach
-    void close() throws Exception {
-        while (!open.isEmpty()) {
-            open.pop().close();
-        }
+    void close() {
+        assertAll(open.stream().<Executable>map(each -> each::close));
     }
 
     @Test
@@ -105,8 +105,10 @@ class BackupAndRestoreTest {
         MusterCluster restored = restore(file, layout);
 
         // Then
-        await().atMost(LIMIT)
-                .until(() -> younger.timesLost() > 0 && readers.stream().allMatch(each -> each.timesLost() > 0));
+        await().atMost(LIMIT).untilAsserted(() -> {
+            assertThat(younger.timesLost()).isPositive();
+            assertThat(readers).allSatisfy(each -> assertThat(each.timesLost()).isPositive());
+        });
         awaitShared();
         processMore();
         await().atMost(LIMIT)
@@ -133,7 +135,6 @@ class BackupAndRestoreTest {
         processMore();
         assertThat(GroupView.of(restored.nodes().get(0), READERS)).isEqualTo(view);
         assertThat(claim(restored.nodes().get(0), READERS).getState()).isEqualTo(GroupDetails.Claim.State.STATE_HELD);
-        assertThat(younger.failure()).isNull();
         violations.assertNone();
     }
 

@@ -27,6 +27,22 @@ import org.awaitility.Awaitility;
  * stay in {@code target/muster}.
  */
 public final class MusterCluster implements AutoCloseable {
+    /** Settings with quick heartbeats. Sessions outlast a test, so whatever stalls until one ends fails a wait. */
+    public static final String HOUR_LONG_SESSIONS = """
+            coordinator:
+              consumer:
+                heartbeatInterval: 500ms
+                minHeartbeatInterval: 500ms
+                sessionTimeout: 1h
+                maxSessionTimeout: 1h
+              streams:
+                heartbeatInterval: 500ms
+                minHeartbeatInterval: 500ms
+                sessionTimeout: 1h
+                maxSessionTimeout: 1h
+                initialRebalanceDelay: 0ms
+            """;
+
     private static final int NODES = 3;
     private static final int SHARD = 0;
     private static final Duration LEADER_LIMIT = Duration.ofSeconds(30);

@@ -35,7 +35,9 @@ class StartAndStopTest {
         try (MusterNode node = new MusterNode(layout, place)) {
             // When
             node.restart();
-            await().atMost(LIMIT).until(() -> node.run("doctor").output().contains("upstream cannot be reached"));
+            await().atMost(LIMIT)
+                    .untilAsserted(
+                            () -> assertThat(node.run("doctor").output()).contains("upstream cannot be reached"));
 
             // Then
             assertThat(node.run("doctor").exit()).isEqualTo(3);

@@ -140,17 +140,22 @@ class HiddenPermissionsTest {
 
     @Test
     void internalTopics_areCreatedWithCreateOnTheCluster() {
-        Awaitility.await().atMost(LIMIT).until(() -> {
-            assertThat(streamsStatus(GRANTED)).doesNotContain("Unauthorized");
-            return admin.listTopics().names().get().contains("app-granted-changelog");
-        });
+        Awaitility.await()
+                .atMost(LIMIT)
+                .failFast(() -> {
+                    assertThat(streamsStatus(GRANTED)).doesNotContain("Unauthorized");
+                })
+                .untilAsserted(
+                        () -> assertThat(admin.listTopics().names().get()).contains("app-granted-changelog"));
     }
 
     @ParameterizedTest
     @CsvSource({DENIED, PLAIN})
     void internalTopics_areNotCreatedWithoutIt(String user) throws ExecutionException, InterruptedException {
         // When
-        Awaitility.await().atMost(LIMIT).until(() -> streamsStatus(user).contains("Unauthorized to CREATE"));
+        Awaitility.await()
+                .atMost(LIMIT)
+                .untilAsserted(() -> assertThat(streamsStatus(user)).contains("Unauthorized to CREATE"));
 
         // Then
         assertThat(admin.listTopics().names().get()).doesNotContain("app-" + user + "-changelog");

@@ -1,9 +1,12 @@
 package io.muster.cluster.security;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.muster.cluster.kafka.RawKafka;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -33,19 +36,17 @@ final class PatternQuestions {
                 .setGroupId(group)
                 .setMemberId("reader")
                 .setMemberEpoch(joined.memberEpoch());
-        ConsumerGroupHeartbeatResponseData told = Awaitility.await()
-                .atMost(LIMIT)
-                .until(
-                        () -> {
-                            ConsumerGroupHeartbeatResponseData answer = heartbeat(on.connection(), next);
-                            next.setMemberEpoch(answer.memberEpoch());
-                            return answer;
-                        },
-                        answer -> answer.errorCode() != 0
-                                || (answer.assignment() != null
-                                        && !answer.assignment()
-                                                .topicPartitions()
-                                                .isEmpty()));
+        AtomicReference<ConsumerGroupHeartbeatResponseData> last = new AtomicReference<>();
+        Awaitility.await().atMost(LIMIT).untilAsserted(() -> {
+            ConsumerGroupHeartbeatResponseData answer = heartbeat(on.connection(), next);
+            next.setMemberEpoch(answer.memberEpoch());
+            last.set(answer);
+            if (answer.errorCode() == 0) {
+                assertThat(answer.assignment()).as("%s", answer).isNotNull();
+                assertThat(answer.assignment().topicPartitions()).isNotEmpty();
+            }
+        });
+        ConsumerGroupHeartbeatResponseData told = last.get();
         on.add(
                 "assigned",
                 told.errorCode(),

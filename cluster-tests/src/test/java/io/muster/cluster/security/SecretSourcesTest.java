@@ -70,7 +70,10 @@ class SecretSourcesTest {
 
             try (RawKafka client =
                     RawKafka.reconnecting(node.gatewayPort()).waitAtMost(LIMIT).as(Users.ADMINISTRATOR)) {
-                Awaitility.await().atMost(LIMIT).until(() -> join(client).errorCode() == 0);
+                Awaitility.await()
+                        .atMost(LIMIT)
+                        .untilAsserted(
+                                () -> assertThat(join(client).errorCode()).isZero());
             }
 
             assertThat(node.said()).doesNotContain("hunter2");

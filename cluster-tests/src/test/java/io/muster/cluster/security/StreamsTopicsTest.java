@@ -14,6 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -108,18 +111,20 @@ class StreamsTopicsTest {
             create(atGateway, topic("app-eu-orders", 2), topic("app-us-orders", 3));
 
             // Then
-            await().until(() -> member.tasks() == 3);
-            await().until(() -> member.sources().size() == 2);
+            awaitAnswer(member::tasks, tasks -> assertThat(tasks).isEqualTo(3));
+            awaitAnswer(member::sources, sources -> assertThat(sources).hasSize(2));
             assertThat(member.sources()).containsExactly("app-eu-orders", "app-us-orders");
 
             // When one vanishes
             atGateway.deleteTopics(List.of("app-us-orders")).all().get();
 
             // Then the group goes on with the other
-            await().until(() -> {
-                assertThat(member.heartbeat().status()).isEmpty();
-                return member.tasks() == 2;
-            });
+            awaitAnswer(
+                    () -> {
+                        assertThat(member.heartbeat().status()).isEmpty();
+                        return member.tasks();
+                    },
+                    tasks -> assertThat(tasks).isEqualTo(2));
             assertThat(member.sources()).containsExactly("app-eu-orders");
         }
     }
@@ -144,6 +149,12 @@ class StreamsTopicsTest {
             admin.deleteAcls(List.of(permission.toFilter())).all().get();
             awaitSources(member, atGateway, "app-bills");
         }
+    }
+
+    /** Asks until the answer passes the check. An assertion that fails while asking ends the wait at once. */
+    private static <T> void awaitAnswer(Supplier<T> ask, Consumer<T> check) {
+        AtomicReference<T> answer = new AtomicReference<>();
+        await().failFast(() -> answer.set(ask.get())).untilAsserted(() -> check.accept(answer.get()));
     }
 
     /** A topic that is created through a gateway brings the next look-up forward. Describe is refused until a revoked topic has left. */

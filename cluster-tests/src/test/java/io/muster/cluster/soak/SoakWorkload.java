@@ -1,6 +1,7 @@
 package io.muster.cluster.soak;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.grpc.StatusRuntimeException;
 import io.muster.cluster.clients.ConsumingMember;
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.function.Executable;
 
 /**
  * What works while faults happen: two consumers and two Streams applications, one of them exactly once, which must keep their places,
@@ -178,12 +180,13 @@ final class SoakWorkload implements AutoCloseable {
 
     @Override
     public void close() {
-        newGroups.close();
-        roamers.close();
-        shortTimeoutClients.close();
-        watch.close();
-        consumers.forEach(ConsumingMember::close);
-        applications.forEach(CopyApplication::close);
-        numbers.close();
+        assertAll(
+                newGroups::close,
+                roamers::close,
+                shortTimeoutClients::close,
+                watch::close,
+                () -> assertAll(consumers.stream().<Executable>map(each -> each::close)),
+                () -> assertAll(applications.stream().<Executable>map(each -> each::close)),
+                numbers::close);
     }
 }

@@ -44,22 +44,6 @@ class SteeringTest {
     private static final Logger LOG = LoggerFactory.getLogger(SteeringTest.class);
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    /** Sessions outlast the test, so a partition that stalls until one ends fails a wait. */
-    private static final String CONFIG = """
-            coordinator:
-              consumer:
-                heartbeatInterval: 500ms
-                minHeartbeatInterval: 500ms
-                sessionTimeout: 1h
-                maxSessionTimeout: 1h
-              streams:
-                heartbeatInterval: 500ms
-                minHeartbeatInterval: 500ms
-                sessionTimeout: 1h
-                maxSessionTimeout: 1h
-                initialRebalanceDelay: 0ms
-            """;
-
     private static final TopicPartition UNTOUCHED = Traffic.PARTITIONS.get(0);
     private static final TopicPartition POISONED = Traffic.PARTITIONS.get(1);
     private static final List<TopicPartition> PAUSED = Traffic.PARTITIONS.subList(2, 4);
@@ -86,7 +70,7 @@ class SteeringTest {
     void start() throws ExecutionException, InterruptedException {
         Librdkafka.require();
         traffic = new Traffic(KAFKA.brokers().bootstrap());
-        muster = MusterCluster.start(KAFKA.brokers(), CONFIG);
+        muster = MusterCluster.start(KAFKA.brokers(), MusterCluster.HOUR_LONG_SESSIONS);
         asked = muster.follower();
         java = new JavaConsumers(muster.bootstrap(), "steered-java");
         librdkafka = new LibrdkafkaConsumer(muster.bootstrap(), "steered-librdkafka");

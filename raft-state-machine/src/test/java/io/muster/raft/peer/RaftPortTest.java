@@ -219,14 +219,14 @@ final class RaftPortTest {
         var unused = node().log(0).propose(new LogEntry(badTerm, ++sequence, List.of(batch("bad"))));
 
         // Then the node says what to start it with
-        await().atMost(TIMEOUT).until(() -> !fatal.isEmpty());
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(fatal).isNotEmpty());
         Matcher named = Pattern.compile("--skip-entry (0:" + badTerm + ":\\d+)").matcher(fatal.element());
         assertThat(named.find()).as(fatal.element()).isTrue();
 
         // And again at the next start
         fatal.clear();
         restart(null, StoreThatRefuses.group("bad"), Set.of());
-        await().atMost(TIMEOUT).until(() -> !fatal.isEmpty());
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(fatal).isNotEmpty());
         fatal.clear();
 
         // And with that it goes on without the entry

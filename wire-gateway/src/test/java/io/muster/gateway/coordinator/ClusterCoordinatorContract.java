@@ -139,7 +139,8 @@ abstract class ClusterCoordinatorContract {
                 .untilAsserted(
                         () -> assertThat(two.gateways.warnings()).isEqualTo(List.of("gateway: no port for broker 3")));
         coordinator.close();
-        await().atMost(TIMEOUT).until(() -> one.gateways.warnings().isEmpty());
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(one.gateways.warnings()).isEmpty());
     }
 
     @Test
@@ -273,14 +274,20 @@ abstract class ClusterCoordinatorContract {
         two.lead(2);
 
         // Then
-        await().atMost(TIMEOUT).until(() -> !coordinator.ownershipKnown("b"));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(coordinator.ownershipKnown("b"))
+                        .as("ownership known")
+                        .isFalse());
         assertThat(coordinator.owns("a")).isTrue();
 
         // When
         two.gateways.ownedAtStart(0, 2, new TreeSet<>(Set.of("a", "b")));
 
         // Then
-        await().atMost(TIMEOUT).until(() -> coordinator.ownershipKnown("b") && coordinator.owns("b"));
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            assertThat(coordinator.ownershipKnown("b")).as("ownership known").isTrue();
+            assertThat(coordinator.owns("b")).as("owned").isTrue();
+        });
     }
 
     @Test
@@ -337,7 +344,10 @@ abstract class ClusterCoordinatorContract {
 
         two.lead(2);
 
-        await().atMost(TIMEOUT).until(claims.givenUp.get(0)::getAsBoolean);
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(claims.givenUp.get(0).getAsBoolean())
+                        .as("given up")
+                        .isTrue());
     }
 
     @Test
@@ -355,7 +365,10 @@ abstract class ClusterCoordinatorContract {
 
         // When the next one succeeds
         two.lead(2);
-        await().atMost(TIMEOUT).until(claims.givenUp.get(0)::getAsBoolean);
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(claims.givenUp.get(0).getAsBoolean())
+                        .as("given up")
+                        .isTrue());
     }
 
     @Test
@@ -373,7 +386,7 @@ abstract class ClusterCoordinatorContract {
     void topics_areWatchedUnderTheLeaseAndReported() {
         one.lead(1);
         one.gateways.topicWatch(0).watch(Set.of("t"));
-        await().atMost(TIMEOUT).until(() -> watcher.names.contains(Set.of("t")));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(watcher.names).contains(Set.of("t")));
         TopicReport report =
                 new TopicReport(List.of(new TopicInfo("t", new java.util.UUID(1, 2), 3)), Set.of("absent"), Set.of());
 
@@ -385,7 +398,8 @@ abstract class ClusterCoordinatorContract {
                 .untilAsserted(() -> assertThat(watcher.refreshes).isEqualTo(List.of(Set.of("t"))));
         assertThat(one.topicsCreated).hasValue(1);
         coordinator.topicsChanged(Set.of("t"), Set.of("t"));
-        await().atMost(TIMEOUT).until(() -> watcher.refreshes.size() == 2);
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(watcher.refreshes).hasSize(2));
         assertThat(one.topicsCreated).hasValue(1);
     }
 
@@ -397,7 +411,7 @@ abstract class ClusterCoordinatorContract {
 
         one.gateways.topicWatch(0).watch(Set.of("kept", "new"));
 
-        await().atMost(TIMEOUT).until(() -> watcher.names.contains(Set.of("kept", "new")));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(watcher.names).contains(Set.of("kept", "new")));
     }
 
     @Test

@@ -62,7 +62,10 @@ class RemoteNodesTest extends ClusterCoordinatorContract {
 
         one.server.close();
 
-        await().atMost(TIMEOUT).until(() -> claims.givenUp.get(0).getAsBoolean());
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(claims.givenUp.get(0).getAsBoolean())
+                        .as("given up")
+                        .isTrue());
     }
 
     @Test

@@ -201,7 +201,9 @@ final class ClientTlsTest {
     }
 
     private void awaitSubject(OpenGateway gateway, String subject) {
-        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> subjectOf(gateway), subject::equals);
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(subjectOf(gateway)).isEqualTo(subject));
     }
 
     private String subjectOf(OpenGateway gateway) throws Exception {
