@@ -36,10 +36,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Probes and metrics of two coordinator-only nodes and a gateway-only one that has no broker. */
+@Tag("full")
 class MonitoringTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final Path DOCS = Path.of("../docs/monitoring.md");

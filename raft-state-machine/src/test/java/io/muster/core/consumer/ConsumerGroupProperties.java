@@ -14,12 +14,19 @@ import java.util.Set;
 import java.util.TreeSet;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /** Random lives of a group whose members keep to the protocol; a failing one is replayed from its seed. */
 @AddLifecycleHook(PropertySeeds.class)
 class ConsumerGroupProperties {
-    @Property(tries = 300)
+    @Property(tries = 250)
+    @Tag("full")
+    void manyMoreLives_doTheSame(@ForAll long seed) {
+        anyLife_neverGivesAPartitionTwice_andEndsSettled(~seed);
+    }
+
+    @Property(tries = 50)
     void anyLife_neverGivesAPartitionTwice_andEndsSettled(@ForAll long seed) {
         RandomConsumerLife life = new RandomConsumerLife(new Random(seed));
         int groupEpoch = 0;

@@ -17,12 +17,19 @@ import java.util.Random;
 import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /** Random lives of a group whose members keep to the protocol; a failing one is replayed from its seed. */
 @AddLifecycleHook(PropertySeeds.class)
 class StreamsGroupProperties {
-    @Property(tries = 150)
+    @Property(tries = 125)
+    @Tag("full")
+    void manyMoreLives_doTheSame(@ForAll long seed) {
+        anyLife_neverGivesATaskTwice_andEndsSettled(~seed);
+    }
+
+    @Property(tries = 25)
     void anyLife_neverGivesATaskTwice_andEndsSettled(@ForAll long seed) {
         RandomStreamsLife life = new RandomStreamsLife(new Random(seed));
         PartitionTenures tenures = new PartitionTenures();
