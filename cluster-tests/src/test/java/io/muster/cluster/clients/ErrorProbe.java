@@ -34,11 +34,11 @@ final class ErrorProbe implements AutoCloseable {
     private GroupConnection connection;
     private int gateway;
 
-    /** Joins a group of its own, through the gateway that its number selects. */
+    /** Joins a group of its own, which is named after the topic, through the gateway that its number selects. */
     ErrorProbe(List<MusterNode> nodes, String topic, int number) {
         this.nodes = nodes;
         this.gateway = number;
-        this.connection = open("probe-" + number, topic);
+        this.connection = open(topic + "-probe-" + number, topic);
         this.epoch = connection.join(MEMBER);
         var unused = thread.scheduleWithFixedDelay(this::probe, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
