@@ -22,6 +22,7 @@ if [ ! -d "$home" ]; then
   # The first releases lack -Dquick. Error Prone has checked their code before, and takes most of the time.
   sed -i.checked 's|<arg>-Xplugin:ErrorProne[^<]*</arg>||' "$source/pom.xml"
   (cd "$source" && mvn -B -q -pl deploy -am -Dquick -Dmaven.test.skip -DskipPackages "$@" package >&2)
+  echo >&2 # Maven leaves a colour code on its last line, which would become part of the directory's name
   mv "$source"/deploy/target/muster-*/muster-* "$home"
 fi
 echo "$home"
