@@ -71,8 +71,8 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
     private static final String GROUP = "group";
     private static final long TIME = 1_700_000_000_000L;
 
-    static final List<StoredSamples> ALL =
-            List.of(level1(), level2(), level3(), level4(), level5(), level6(), level7(), level8(), level9());
+    static final List<StoredSamples> ALL = List.of(
+            level1(), level2(), level3(), level4(), level5(), level6(), level7(), level8(), level9(), level10());
 
     @Override
     public String toString() {
@@ -261,6 +261,11 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
                 true)));
         return new StoredSamples(
                 9, records, List.of(new LogEntry(7, 300, List.of(), new ShardChange(9, "mark", IDENTITY))));
+    }
+
+    private static StoredSamples level10() {
+        List<GroupRecord> records = new ArrayList<>();
+        return new StoredSamples(10, records, List.of());
     }
 
     private static List<GroupRecord> seeks() {

@@ -102,7 +102,7 @@ public final class FeatureLevel {
     public static final int SHORT_HEARTBEATS = 9;
 
     /** The highest level that this version reads. */
-    public static final int SUPPORTED = 9;
+    public static final int SUPPORTED = 10;
 
     private static final Set<Reason> REASONS_OF_CONSTRAINTS = EnumSet.of(
             Reason.PAUSED, Reason.RESUMED, Reason.DRAINING, Reason.DRAIN_ENDED, Reason.SEEK_STARTED, Reason.SEEK_ENDED);
