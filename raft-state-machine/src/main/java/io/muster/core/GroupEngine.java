@@ -73,7 +73,7 @@ public final class GroupEngine {
         if (draft.group().isSeeking()) {
             new SeekLogic(claims, types.of(draft.group()).orElseThrow(), draft).advance();
         }
-        claims.conclude(draft);
+        claims.conclude(draft, arrivals);
         draft.endRebalanceIfStable();
         MemberConnections.recordAnswered(draft, arrivals);
         accept(draft, arrivals, true, accepted);

@@ -1,5 +1,7 @@
 package io.muster.core.claim;
 
+import io.muster.core.message.FeatureLevel;
+import java.util.List;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.ClaimOperation;
@@ -160,7 +162,7 @@ public final class ClaimLogic implements ClaimRules {
     }
 
     @Override
-    public void conclude(GroupDraft draft) {
+    public void conclude(GroupDraft draft, List<Arrival> arrivals) {
         if (hasIdentity(draft) && Admissions.hasAdmissionOfRemovedMember(draft)) {
             // Its gateway may reuse the admission; the fence recalls it (ADR 4).
             ClaimDraft.want(draft, Wanted.FENCE);
@@ -174,8 +176,7 @@ public final class ClaimLogic implements ClaimRules {
             finishHandingBack(draft);
         }
         if (progress.operation().isEmpty() && !progress.retryArmed()) {
-            startWanted(draft);
-        }
+            startWanted(draft, arrivals); }
         ListedPartitions.follow(draft);
         OffsetRetention.follow(draft);
         ClaimDraft.keepReleaseTimer(draft, isIdle(draft));
@@ -216,7 +217,7 @@ public final class ClaimLogic implements ClaimRules {
         }
     }
 
-    private static void startWanted(GroupDraft draft) {
+    private static void startWanted(GroupDraft draft, List<Arrival> arrivals) {
         if (Upgrade.isUnderWay(draft)) {
             Upgrade.nextOperation(draft).ifPresent(next -> ClaimDraft.start(draft, next));
             return;
@@ -225,11 +226,8 @@ public final class ClaimLogic implements ClaimRules {
         if (!(draft.group().claim() instanceof Claim.Held held)) {
             if (wanted == Wanted.JOIN || hasMembers(draft)) {
                 // A classic instance may still restart, so its successors are served only once the claim keeps it out.
-                ClaimDraft.start(
-                        draft,
-                        new ClaimOperation.Join(
-                                draft.context().config().retention().claimSessionTimeoutMillis(),
-                                draft.group().claim() instanceof Claim.None && !ClassicOccupancy.hasWaiters(draft)));
+                boolean deferrable = draft.group().claim() instanceof Claim.None && !ClassicOccupancy.hasWaiters(draft);
+                ListedPartitions.join(draft, arrivals, deferrable).ifPresent(join -> ClaimDraft.start(draft, join));
             } else {
                 ClaimDraft.wantOnly(draft, Wanted.NOTHING);
             }

@@ -1,5 +1,15 @@
 package io.muster.core.claim;
 
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.Arrival;
+import io.muster.core.state.KnownTopics;
+import io.muster.core.collection.SafeCopies;
+import java.util.Collection;
+import java.util.SortedSet;
+import java.util.Optional;
+import java.util.Objects;
+import java.util.Map;
+import java.util.List;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.state.Group;
@@ -13,8 +23,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Keeps the group's partitions in the claim's assignment, for lag exporters that ask the brokers (ADR 3). Every fence carries them. If
- * they change and no fence comes, one is made for them. They depend on the topics alone, so a rebalance costs nothing here.
+ * Keeps the group's partitions in the claim's assignment, for lag exporters that ask the brokers (ADR 3). A consumer group's first join
+ * and every fence carry them. If they change and no fence comes, one is made for them. They depend on the topics alone, so a rebalance costs nothing here.
  * The same fences carry the {@link ListedTopics}.
  */
 final class ListedPartitions {
@@ -27,6 +37,31 @@ final class ListedPartitions {
     private static final int TOPIC_HEADER_BYTES = Short.BYTES + Integer.BYTES;
 
     private ListedPartitions() {}
+
+    /**
+     * The claim's join, which names the topics of the consumer that waits for it. Empty while those are being looked up: that takes
+     * less than the fence that it saves.
+     */
+    static Optional<ClaimOperation.Join> join(GroupDraft draft, List<Arrival> arrivals, boolean deferrable) {
+        SortedSet<String> names = SafeCopies.sortedSetOf(draft.group().typed().isEmpty() ? firstSubscription(draft, arrivals) : List.of());
+        KnownTopics topics = KnownTopics.of(draft);
+        return names.stream().anyMatch(topics::isUnknown)
+                ? Optional.empty()
+                : Optional.of(new ClaimOperation.Join(
+                        draft.context().config().retention().claimSessionTimeoutMillis(),
+                        deferrable,
+                        countsOf(names, topics.existing(names)),
+                        ListedTopics.of(draft, names)));
+    }
+
+    private static List<String> firstSubscription(GroupDraft draft, List<Arrival> arrivals) {
+        for (int index = 0; index < arrivals.size(); index++) {
+            if (!draft.isAnswered(index) && arrivals.get(index).command() instanceof ConsumerHeartbeat join) {
+                return Objects.requireNonNullElse(join.subscribedTopicNames(), List.of());
+            }
+        }
+        return List.of();
+    }
 
     static ClaimOperation.Fence fence(GroupDraft draft, Claim.Held held) {
         ClaimSubscription topics = ListedTopics.wanted(draft);
@@ -76,6 +111,8 @@ final class ListedPartitions {
         SortedMap<String, Integer> listed = before.partitionCounts();
         if (outcome instanceof ClaimOutcome.Fenced fenced && operation instanceof ClaimOperation.Fence fence) {
             listed = fenced.assigned() ? fence.partitionCounts() : ClaimListing.NONE.partitionCounts();
+        } else if (outcome instanceof ClaimOutcome.Joined joined && joined.assigned() && operation instanceof ClaimOperation.Join join) {
+            listed = join.partitionCounts();
         } else if (outcome instanceof ClaimOutcome.Joined || outcome instanceof ClaimOutcome.Left) {
             listed = ClaimListing.NONE.partitionCounts();
         }
@@ -97,15 +134,17 @@ final class ListedPartitions {
                 && ClaimDraft.of(draft).operation().isEmpty();
     }
 
-    /** The partition counts of the topics that fit, in the order of their names. An empty group keeps what it had, so its lag shows. */
+    /** An empty group keeps what it had, so its lag shows. */
     private static SortedMap<String, Integer> wanted(Group group) {
+        return countsOf(group.typed().isEmpty() ? List.of() : group.typed().consumedTopics(), group.topicBasis());
+    }
+
+    /** The partition counts of the topics that fit, in the order of their names. */
+    private static SortedMap<String, Integer> countsOf(Collection<String> names, Map<String, TopicInfo> topics) {
         SortedMap<String, Integer> counts = new TreeMap<>();
-        if (group.typed().isEmpty()) {
-            return counts;
-        }
         long bytesLeft = MAX_BYTES;
-        for (String name : group.typed().consumedTopics()) {
-            TopicInfo topic = group.topicBasis().get(name);
+        for (String name : names) {
+            TopicInfo topic = topics.get(name);
             if (topic != null && bytesOf(topic) <= bytesLeft) {
                 bytesLeft -= bytesOf(topic);
                 counts.put(name, topic.partitions());

@@ -1,5 +1,6 @@
 package io.muster.core.claim;
 
+import java.util.Collection;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.FeatureLevel;
@@ -10,16 +11,18 @@ import io.muster.core.value.claim.ClaimSubscription.Coverage;
 
 /**
  * Decides which topics the claim subscribes to, and so whose offsets the brokers keep (ADR 3). A first join names all topics that have
- * offsets. After that, a topic is added soon after a member subscribes to it, and removed long after the group has dropped it.
+ * offsets, and those of the first consumer. After that, a topic is added soon after a member subscribes to it, and removed long after the group has dropped it.
  */
 final class ListedTopics {
     private ListedTopics() {}
 
     /** Empty if the subscription shall stay as it is, as that of an empty group does. */
     static ClaimSubscription wanted(GroupDraft draft) {
-        return !isEnabled(draft) || draft.group().typed().isEmpty()
-                ? ClaimSubscription.NONE
-                : ClaimSubscription.of(draft.group().typed().consumedTopics());
+        return draft.group().typed().isEmpty() ? ClaimSubscription.NONE : of(draft, draft.group().typed().consumedTopics());
+    }
+
+    static ClaimSubscription of(GroupDraft draft, Collection<String> names) {
+        return isEnabled(draft) ? ClaimSubscription.of(names) : ClaimSubscription.NONE;
     }
 
     static boolean areOutdated(GroupDraft draft) {
@@ -43,6 +46,11 @@ final class ListedTopics {
     /** What is known once an operation has ended. */
     static ClaimTopics after(GroupDraft draft, ClaimOperation operation, ClaimOutcome outcome) {
         ClaimTopics before = known(draft);
+        if (outcome instanceof ClaimOutcome.Joined joined
+                && operation instanceof ClaimOperation.Join join
+                && (joined.coverage() == Coverage.EXACT || joined.coverage() == Coverage.WIDER)) {
+            return new ClaimTopics(join.subscription(), joined.coverage(), draft.clock().nowMillis());
+        }
         if (outcome instanceof ClaimOutcome.Joined || outcome instanceof ClaimOutcome.Left) {
             return ClaimTopics.NONE;
         }

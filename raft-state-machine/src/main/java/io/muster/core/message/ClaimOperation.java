@@ -59,8 +59,18 @@ public sealed interface ClaimOperation {
      *
      * @param deferrable whether members may be served before the join. If the group is empty upstream, a deferrable join reports
      *     {@link ClaimOutcome.Vacant} instead of {@link ClaimOutcome.Locked} and queues behind the urgent joins
+     * @param partitionCounts by topic, what the claim's first assignment shall name
+     * @param subscription what the claim shall subscribe to, besides the topics that the group has offsets of
      */
-    record Join(int sessionTimeoutMillis, boolean deferrable) implements ClaimOperation {
+    record Join(int sessionTimeoutMillis, boolean deferrable, SortedMap<String, Integer> partitionCounts, ClaimSubscription subscription) implements ClaimOperation {
+        public Join {
+            partitionCounts = Collections.unmodifiableSortedMap(new TreeMap<>(partitionCounts));
+        }
+
+        /** Leaves it to a fence to name the group's topics. */
+        public Join(int sessionTimeoutMillis, boolean deferrable) {
+            this(sessionTimeoutMillis, deferrable, Collections.emptySortedMap(), ClaimSubscription.NONE);
+        }
         /** A join that members wait for. */
         public Join(int sessionTimeoutMillis) {
             this(sessionTimeoutMillis, false);

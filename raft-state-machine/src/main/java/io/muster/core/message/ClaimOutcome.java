@@ -73,9 +73,14 @@ public sealed interface ClaimOutcome {
      * @param sessionTimeoutMillis the longest session timeout that the broker accepted
      * @param inPlace whether this replaced an existing member of ours; if not, other clients could have joined before
      * @param offsets the group's offsets, read after the join, if it was deferrable
+     * @param assigned whether the claim's assignment names the partitions that the join asked for
+     * @param coverage how the claim's subscription compares with the join's
      */
-    record Joined(ClaimIdentity identity, int sessionTimeoutMillis, boolean inPlace, OffsetsDigest offsets)
-            implements ClaimOutcome {
+    record Joined(ClaimIdentity identity, int sessionTimeoutMillis, boolean inPlace, OffsetsDigest offsets, boolean assigned, ClaimSubscription.Coverage coverage) implements ClaimOutcome {
+        /** Says nothing of the assignment and the subscription. */
+        public Joined(ClaimIdentity identity, int sessionTimeoutMillis, boolean inPlace, OffsetsDigest offsets) {
+            this(identity, sessionTimeoutMillis, inPlace, offsets, false, ClaimSubscription.Coverage.UNKNOWN);
+        }
         /** Joined without reading the offsets. */
         public Joined(ClaimIdentity identity, int sessionTimeoutMillis, boolean inPlace) {
             this(identity, sessionTimeoutMillis, inPlace, OffsetsDigest.UNKNOWN);
@@ -93,7 +98,7 @@ public sealed interface ClaimOutcome {
         }
 
         public Joined withOffsets(OffsetsDigest read) {
-            return new Joined(identity, sessionTimeoutMillis, inPlace, read);
+            return new Joined(identity, sessionTimeoutMillis, inPlace, read, assigned, coverage);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.muster.core.state;
 
+import java.util.List;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.CommitCommand;
@@ -98,7 +99,7 @@ public interface ClaimRules {
     void onLoaded(GroupDraft draft, InternalCommand.Loaded loaded);
 
     /** Starts the claim operation that the decision needs, if any. Called once, at the end of each decision. */
-    void conclude(GroupDraft draft);
+    void conclude(GroupDraft draft, List<Arrival> arrivals);
 
     /** Describes the state of the claim for operators. */
     String describe(Group group, LeaderMemory memory);

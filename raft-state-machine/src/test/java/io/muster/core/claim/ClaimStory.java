@@ -109,7 +109,7 @@ final class ClaimStory {
                 time);
         GroupDraft draft = new GroupDraft(group, context, ClaimStory::evolve);
         decide.accept(draft);
-        claims.conclude(draft);
+        claims.conclude(draft, List.of());
         last = draft.decision(List.of());
         group = last.after();
         memory = last.memory();

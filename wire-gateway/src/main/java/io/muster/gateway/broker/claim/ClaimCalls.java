@@ -1,5 +1,6 @@
 package io.muster.gateway.broker.claim;
 
+import io.muster.core.value.claim.OffsetsDigest;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.muster.core.message.ClaimOperation;
@@ -54,6 +55,9 @@ final class ClaimCalls {
     private final ClaimTask task;
     private final String groupId;
 
+    /** What the assignment of a new generation names; nothing once the broker has refused that as too large. */
+    private SortedMap<String, Integer> firstPartitions;
+
     ClaimCalls(BrokerClaims.Shared shared, BrokerConnection connection, GroupInspector inspector, ClaimTask task) {
         this.timeouts = shared.timeouts();
         this.claimName = shared.claimName();
@@ -61,6 +65,7 @@ final class ClaimCalls {
         this.inspector = inspector;
         this.task = task;
         this.groupId = task.groupId();
+ this.firstPartitions = asked().partitionCounts();
     }
 
     /**
@@ -70,10 +75,27 @@ final class ClaimCalls {
      */
     CompletableFuture<ClaimOutcome> join(int sessionTimeoutMillis, DescribedGroup before) {
         boolean isAbsent = before.errorCode() == Errors.GROUP_ID_NOT_FOUND.code() && GroupInspector.isVacant(before);
-        return (isAbsent && task.marks().namesTopics()
-                        ? completedFuture(ClaimSubscription.NONE)
-                        : keepingAllOffsets(ClaimSubscription.NONE))
+        ClaimSubscription asked = asked().subscription();
+        return (isAbsent && task.marks().namesTopics() ? completedFuture(asked) : keepingAllOffsets(asked))
                 .thenCompose(topics -> join(sessionTimeoutMillis, before, topics));
+    }
+
+    /** What a first assignment shall name. Operations other than a join leave that to a fence. */
+    private ClaimOperation.Join asked() {
+        return task.operation() instanceof ClaimOperation.Join join ? join : new ClaimOperation.Join(0);
+    }
+
+    /** A member that was replaced keeps the assignment and the subscription that it had. */
+    private ClaimOutcome joined(Entry entry, int sessionTimeoutMillis) {
+        StoredClaim now = new StoredClaim(entry.synced().filter(any -> !entry.inPlace()), entry.topics());
+        boolean knowsTopics = task.marks().namesTopics() && now.assignment().isPresent();
+        return new ClaimOutcome.Joined(
+                entry.identity(),
+                sessionTimeoutMillis,
+                entry.inPlace(),
+                OffsetsDigest.UNKNOWN,
+                !asked().partitionCounts().isEmpty() && now.assigns(asked().partitionCounts()),
+                knowsTopics && !asked().subscription().isEmpty() ? now.coverageOf(asked().subscription()) : ClaimSubscription.Coverage.UNKNOWN);
     }
 
     private CompletableFuture<ClaimOutcome> join(
@@ -81,7 +103,7 @@ final class ClaimCalls {
         int asked = timeouts.atMost(sessionTimeoutMillis);
         return enter(before, topics, asked, FIRST_JOIN_TIMEOUT_MILLIS, MAX_REJOINS)
                 .thenCompose(entry -> switch (entry.error()) {
-                    case NONE -> completedFuture(new ClaimOutcome.Joined(entry.identity(), asked, entry.inPlace()));
+                    case NONE -> completedFuture(joined(entry, asked));
                     case INVALID_SESSION_TIMEOUT -> joinShorterThan(asked, before, topics);
                     case REBALANCE_IN_PROGRESS -> completedFuture(KEEPS_REBALANCING);
                     default -> refusal(entry.error());
@@ -240,7 +262,11 @@ final class ClaimCalls {
     }
 
     /** How a JoinGroup, and the SyncGroup that may have to follow, ended; the rest counts without an error only. */
-    private record Entry(Errors error, ClaimIdentity identity, boolean inPlace, ClaimSubscription topics) {}
+    private record Entry(Errors error, ClaimIdentity identity, boolean inPlace, ClaimSubscription topics, Optional<ClaimAssignment> synced) {
+        Entry(Errors error, ClaimIdentity identity, boolean inPlace, ClaimSubscription topics) {
+            this(error, identity, inPlace, topics, Optional.empty());
+        }
+    }
 
     private CompletableFuture<Entry> enter(
             DescribedGroup before, ClaimSubscription topics, int sessionTimeoutMillis, int timeoutMillis, int tries) {
@@ -249,9 +275,15 @@ final class ClaimCalls {
                 .thenCompose(entry -> entry.error() == Errors.REBALANCE_IN_PROGRESS && tries > 1
                         ? enter(before, topics, sessionTimeoutMillis, timeoutMillis, tries - 1)
                         : completedFuture(entry))
-                .thenCompose(entry -> mayBeTooLarge(entry.topics(), entry.error())
-                        ? enter(before, ClaimSubscription.ALL, sessionTimeoutMillis, timeoutMillis, tries)
-                        : completedFuture(entry));
+                .thenCompose(entry -> {
+                    if (entry.error() == Errors.UNKNOWN_SERVER_ERROR && !firstPartitions.isEmpty()) {
+                        firstPartitions = Collections.emptySortedMap();
+                        return enter(before, topics, sessionTimeoutMillis, timeoutMillis, tries);
+                    }
+                    return mayBeTooLarge(entry.topics(), entry.error())
+                            ? enter(before, ClaimSubscription.ALL, sessionTimeoutMillis, timeoutMillis, tries)
+                            : completedFuture(entry);
+                });
     }
 
     private CompletableFuture<Entry> syncIfNeeded(
@@ -279,12 +311,12 @@ final class ClaimCalls {
         return sync(offered, claimName).thenApply(synced -> {
             boolean ignored = !ClaimAssignment.parse(synced.data().assignment()).equals(Optional.of(offered));
             boolean inPlace = !joined.leader().equals(joined.memberId()) || (wasListed && ignored);
-            return new Entry(synced.error(), identity, inPlace, topics);
+            return new Entry(synced.error(), identity, inPlace, topics, ignored ? Optional.empty() : Optional.of(offered));
         });
     }
 
-    private static ClaimAssignment firstAssignment(ClaimIdentity identity, ClaimSubscription topics) {
-        return new ClaimAssignment(Collections.emptySortedMap(), identity, identity.generation(), topics);
+    private ClaimAssignment firstAssignment(ClaimIdentity identity, ClaimSubscription topics) {
+        return new ClaimAssignment(firstPartitions, identity, identity.generation(), topics);
     }
 
     private static ClaimIdentity identityOf(JoinGroupResponseData joined) {
