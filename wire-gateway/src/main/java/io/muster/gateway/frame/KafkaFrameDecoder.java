@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KafkaFrameDecoder extends ChannelDuplexHandler {
     private static final int FIRST_BYTES = 512;
-    private static final int STEPS_PER_TURN = 128;
+    private static final int STEPS_PER_TURN = 8;
 
     private final Supplier<FrameLimits> limits;
     private final FrameMemory memory;

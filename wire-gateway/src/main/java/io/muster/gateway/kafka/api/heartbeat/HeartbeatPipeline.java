@@ -1,5 +1,9 @@
 package io.muster.gateway.kafka.api.heartbeat;
 
+import io.muster.core.value.GroupError;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import java.time.Duration;
 import io.muster.core.group.HeartbeatValidation;
 import io.muster.core.limit.ClientText;
 import io.muster.core.message.Response;
@@ -22,6 +26,12 @@ final class HeartbeatPipeline {
     /** A refusal may quote several of the client's strings, and must still fit into one. */
     private static final int MAX_MESSAGE_LENGTH = 10_000;
 
+    private static final Response OVERLOADED = new Response.Refused(
+            GroupError.COORDINATOR_NOT_AVAILABLE, "Many new groups are starting, and this one has not had its turn yet.");
+
+    /** By broker id, so that a hung broker holds up only its own groups. */
+    private final Map<Integer, FoundingJoins> foundingJoins = new ConcurrentHashMap<>();
+
     private final Coordinator coordinator;
     private final QuestionRunner questions;
     private final LeaveHeartbeats leaves;
@@ -43,10 +53,33 @@ final class HeartbeatPipeline {
 
     /** @param deadlineNanos the request's deadline */
     Route route(GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
-        CompletableFuture<ApiMessage> answer = authorizer.isCachedAsAllowed(session, heartbeat)
-                ? decide(heartbeat, session, deadlineNanos)
-                : authorize(heartbeat, session, deadlineNanos);
+        CompletableFuture<ApiMessage> answer;
+        if (heartbeat.command().joins() && !coordinator.owns(heartbeat.command().groupId())) {
+            answer = inItsTurn(heartbeat, session, deadlineNanos);
+        } else {
+            answer = authorizer.isCachedAsAllowed(session, heartbeat)
+                    ? decide(heartbeat, session, deadlineNanos)
+                    : authorize(heartbeat, session, deadlineNanos);
+        }
         return new Route.Answer(answer, Optional.of(() -> heartbeat.refusal(Errors.COORDINATOR_NOT_AVAILABLE)));
+    }
+
+    /** A join may wait for half of its time. It holds up the later responses of its connection, which may be those of other members. */
+    private CompletableFuture<ApiMessage> inItsTurn(GroupHeartbeat join, ClientSession session, long deadlineNanos) {
+        FoundingJoins joins = foundingJoins.computeIfAbsent(session.brokerId(), id -> new FoundingJoins());
+        Duration timeout = Duration.ofNanos(Math.max(0, deadlineNanos - session.thread().nanoTime()) / 2);
+        return joins.awaitTurn(join.command().client().clientHost(), session.thread(), timeout).thenCompose(begins -> {
+            if (!begins) {
+                return CompletableFuture.completedFuture(join.answer(OVERLOADED));
+            }
+            CompletableFuture<ApiMessage> answer = CompletableFuture.completedFuture(join)
+                    .thenCompose(same -> authorize(same, session, deadlineNanos));
+            if (coordinator.owns(join.command().groupId())) {
+                joins.end(); // the rest of a large group joins in one batch
+                return answer;
+            }
+            return answer.whenComplete((response, failure) -> joins.end());
+        });
     }
 
     /** The broker cannot be asked about a string that no longer fits into a request. */

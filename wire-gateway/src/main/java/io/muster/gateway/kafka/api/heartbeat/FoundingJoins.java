@@ -1,0 +1,62 @@
+package io.muster.gateway.kafka.api.heartbeat;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.muster.gateway.kafka.order.ConnectionThread;
+import io.muster.support.FairQueue;
+import io.muster.support.Priority;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Bounds the joins of new groups that a gateway has in progress for one broker (ADR 30). The others wait here, before the broker or the
+ * leader has done anything for them, and their tenants take turns. Thread-safe.
+ */
+final class FoundingJoins {
+    /** The leader asks the broker about that many groups in one request. */
+    static final int MAX_IN_PROGRESS = 128;
+
+    @GuardedBy("this")
+    private final FairQueue<CompletableFuture<Boolean>> waiting = new FairQueue<>();
+
+    @GuardedBy("this")
+    private int inProgress;
+
+    /** Completes on the connection's thread: with true when it is the join's turn, which must then {@link #end}, or with false after the timeout. */
+    CompletableFuture<Boolean> awaitTurn(String tenant, ConnectionThread thread, Duration timeout) {
+        CompletableFuture<Boolean> turn = new CompletableFuture<>();
+        synchronized (this) {
+            if (inProgress < MAX_IN_PROGRESS) {
+                inProgress++;
+                return CompletableFuture.completedFuture(true);
+            }
+            waiting.add(turn, Priority.NEW, tenant, 0);
+        }
+        Runnable cancel = thread.schedule(timeout, () -> giveUp(turn));
+        return turn.whenCompleteAsync((begins, failure) -> cancel.run(), thread);
+    }
+
+    private void giveUp(CompletableFuture<Boolean> turn) {
+        boolean waited;
+        synchronized (this) {
+            waited = waiting.remove(turn);
+        }
+        if (waited) {
+            turn.complete(false);
+        }
+    }
+
+    /** Passes a join's turn on. */
+    void end() {
+        CompletableFuture<Boolean> next = next();
+        if (next != null) {
+            next.complete(true);
+        }
+    }
+
+    private synchronized @Nullable CompletableFuture<Boolean> next() {
+        CompletableFuture<Boolean> next = waiting.poll();
+        inProgress -= next == null ? 1 : 0;
+        return next;
+    }
+}
