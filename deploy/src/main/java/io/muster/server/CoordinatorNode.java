@@ -297,6 +297,11 @@ final class CoordinatorNode implements AutoCloseable {
         return admin.sampledGroups();
     }
 
+    /** Whether a shard that this node leads has a backlog. */
+    boolean isBehind() {
+        return shards.isBehind();
+    }
+
     /** For the gateway of this process. */
     LocalCoordinator local() {
         return new LocalCoordinator(shards.gateways(), shards, membership.identity());

@@ -1,5 +1,7 @@
 package io.muster.server;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import io.muster.codec.NewerLevelException;
 import io.muster.gateway.Gateway;
 import io.muster.gateway.broker.BrokerClient;
@@ -204,12 +206,19 @@ public final class MusterServer {
     private void warmUp() {
         try {
             if (config.node().has(Role.COORDINATOR)) {
-                WarmUp.run();
-            }
+                WarmUp.run(this::awaitNoBacklog);
+ }
+ awaitNoBacklog();
             gateway.map(GatewayNode::gateway).ifPresent(Gateway::warmUp);
             LOG.info("the warm-up is done");
         } catch (RuntimeException e) {
             LOG.warn("the warm-up failed", e);
+        }
+    }
+
+    private void awaitNoBacklog() {
+        while (coordinator.filter(CoordinatorNode::isBehind).isPresent()) {
+            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
         }
     }
 

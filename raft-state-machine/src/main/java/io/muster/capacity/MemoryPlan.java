@@ -10,7 +10,7 @@ import io.muster.core.limit.MessageSizeLimits;
  *
  * <pre>
  * heap      1/2   groups (of what remains after 32 MB), and an eighth more for groups that exist
- *           1/16  commands that wait for a decision
+ *           1/16  commands that wait for a decision, and a quarter more for commits that wait for a claim
  *           1/16  entries of the Raft logs
  *           1/32  the index of the Raft logs
  *           1/32  the past of the groups' lag
@@ -36,6 +36,8 @@ public record MemoryPlan(long heapBytes, int shards) {
     private static final int INDEX_BYTES_PER_ENTRY = 200;
 
     private static final int MIN_LOG_ENTRIES = 1_000;
+ private static final int MIN_REQUESTS_IN_FLIGHT = 4_096;
+ private static final int HEAP_PER_REQUEST_IN_FLIGHT = 16 * 1024;
 
     /** Ratis adds a length and a checksum to an entry. */
     private static final int LOG_FRAMING_BYTES = 8;
@@ -61,6 +63,14 @@ public record MemoryPlan(long heapBytes, int shards) {
     /** For the commands that wait in all shards together. */
     public long queuedCommandBytes() {
         return heapBytes / 16;
+    }
+
+    /**
+     * How many requests of one gateway may be unanswered. That is more than the joins and commits that may {@linkplain #queuedCommandBytes wait},
+     * so a backlog forms at the leader, which knows what goes first, and the requests of running groups always find room (ADR 30).
+     */
+    public int requestsInFlight() {
+        return (int) Math.max(MIN_REQUESTS_IN_FLIGHT, heapBytes / HEAP_PER_REQUEST_IN_FLIGHT);
     }
 
     /** For the past of all groups' lag. */

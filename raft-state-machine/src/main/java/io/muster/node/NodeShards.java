@@ -248,6 +248,11 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
         return leaders.get(shard).health();
     }
 
+    /** Whether a shard that this node leads has a backlog. */
+    public boolean isBehind() {
+        return leaders.stream().anyMatch(ShardLeader::isBehind);
+    }
+
     /** The shards that this node leads now. */
     public List<Integer> led() {
         return IntStream.range(0, count())
@@ -280,6 +285,11 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     @Override
     public CompletableFuture<Response> submit(Command command) {
         return leaders.get(router.shardOf(command.groupId())).submit(command);
+    }
+
+    @Override
+    public CompletableFuture<Response> submit(Command command, long timeoutMillis) {
+        return leaders.get(router.shardOf(command.groupId())).submit(command, timeoutMillis);
     }
 
     @Override

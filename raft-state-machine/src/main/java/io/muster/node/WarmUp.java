@@ -37,16 +37,18 @@ public final class WarmUp {
     /**
      * Blocks for some seconds.
      *
+     * @param beforeStep blocks while real work should go first
      * @throws RuntimeException if a heartbeat is refused or not answered
      */
-    public static void run() {
+    public static void run(Runnable beforeStep) {
         Scheduler background = new Scheduler("warm-up-aside");
         try (ShardThread thread = new ShardThread(ScratchShard.NUMBER, background, background, LOG::warn)) {
             ScratchShard shard = new ScratchShard(thread);
             int[] consumerEpochs = new int[GROUPS_PER_TYPE];
             int[] streamsEpochs = new int[GROUPS_PER_TYPE];
             for (int term = 1; term <= TERMS; term++) {
-                shard.lead(term);
+                beforeStep.run();
+ shard.lead(term);
                 for (int group = 0; group < GROUPS_PER_TYPE; group++) {
                     int number = group;
                     consumerEpochs[group] = rehearse(shard, consumerEpochs[group], epoch -> consumer(number, epoch));

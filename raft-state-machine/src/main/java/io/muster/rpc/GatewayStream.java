@@ -1,5 +1,6 @@
 package io.muster.rpc;
 
+import io.muster.runtime.ShardLeader;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -50,7 +51,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     /** Extra capacity for reports, so they never queue behind requests that wait for them. */
     private static final int REPORT_HEADROOM = 256;
 
-    private static final int MAX_UNANSWERED = CoordinatorSession.MAX_IN_FLIGHT + REPORT_HEADROOM;
+    
 
     /** A frame of replies is sent once it reaches this size. */
     private static final int FULL_FRAME_BYTES = 256 * 1024;
@@ -69,6 +70,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     private final ConnectedGateways gateways;
     private final LocalShards shards;
     private final NodeIdentity node;
+ private final int maxInFlight;
     private final SendQueue<PendingReply> pendingReplies;
     private final SendQueue<OwnedChange> newGroups;
     private final Consumer<NodeDirectory> nodesListener = this::onNodesChanged;
@@ -104,6 +106,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
         this.gateways = gateways;
         this.shards = shards;
         this.node = node;
+ this.maxInFlight = shards.maxInFlight();
         this.pendingReplies = new SendQueue<>(sender, this::sendReplies);
         this.newGroups = new SendQueue<>(sender, this::writeNewGroups);
         this.silence = gateways.newIdleDetector(this::closeIfSilent);
@@ -323,7 +326,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
                 .setWelcome(Wire.Welcome.newBuilder()
                         .setCluster(ValueCodec.encode(node.cluster()))
                         .setNodeId(node.nodeId())
-                        .setMaxInFlight(CoordinatorSession.MAX_IN_FLIGHT)));
+                        .setMaxInFlight(maxInFlight)));
         open();
     }
 
@@ -380,7 +383,8 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
             refuseUnknown(correlationId, String.valueOf(e.getMessage()));
             return;
         }
-        opened.submit(command, answer -> reply(correlationId, answer));
+        long timeoutMillis = request.hasTimeoutMillis() ? request.getTimeoutMillis() : ShardLeader.DEFAULT_TIMEOUT_MILLIS;
+        opened.submit(command, timeoutMillis, answer -> reply(correlationId, answer));
     }
 
     /** The error is retriable, because this node will be upgraded too. All other clients of the gateway keep the stream. */
@@ -474,7 +478,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
 
     private void readNext() {
         synchronized (this) {
-            readPaused = closed || unanswered >= MAX_UNANSWERED || !out.isReady();
+            readPaused = closed || unanswered >= maxInFlight + REPORT_HEADROOM || !out.isReady();
             if (readPaused) {
                 return;
             }

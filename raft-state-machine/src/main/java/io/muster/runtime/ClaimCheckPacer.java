@@ -7,7 +7,7 @@ package io.muster.runtime;
 final class ClaimCheckPacer {
     static final int MAX_IMMEDIATE = 16;
     static final long PAUSE_MILLIS = 5_000;
-    static final long GAP_MILLIS = 4;
+    static final long GAP_MILLIS = 16;
 
     private long burstEndsMillis = Long.MIN_VALUE;
     private int inBurst;

@@ -32,7 +32,7 @@ final class DecisionOutcomes {
     private final GroupMailboxes mailboxes;
     private final LoadedGroups groups;
     private final GroupTimers timers;
-    private final EffectRunner effects;
+    private final ClaimQueue effects;
     private final FailingGroups failing;
     private final ShardCounters counters;
 
@@ -41,8 +41,7 @@ final class DecisionOutcomes {
             GroupMailboxes mailboxes,
             LoadedGroups groups,
             GroupTimers timers,
-            EffectRunner effects,
-            FailingGroups failing,
+            ClaimQueue effects, FailingGroups failing,
             ShardCounters counters) {
         this.term = term;
         this.mailboxes = mailboxes;

@@ -1,5 +1,7 @@
 package io.muster.runtime;
 
+import io.muster.core.value.GroupError;
+import io.muster.runtime.budget.QueuedCommands;
 import io.muster.core.state.Decision;
 import io.muster.runtime.Proposals.Proposed;
 import io.muster.runtime.budget.StateBudget;
@@ -24,7 +26,9 @@ final class DecisionRounds {
     static final int MAX_GROUPS = 128;
 
     /** No further decision begins once the decisions since the last keep-alives have taken this long. */
-    static final long MAX_TURN_MILLIS = 100;
+    static final long MAX_TURN_MILLIS = 25;
+
+    private static final String OBSOLETE = "The coordinator is overloaded, and did not get to the request in time.";
 
     private final TermExecutor term;
     private final Clock clock;
@@ -37,6 +41,8 @@ final class DecisionRounds {
     private final KeepAlives keepAlives;
     private final HeartbeatPacer pacer;
     private final ShardCounters counters;
+ private final QueuedCommands queue;
+ private final long maxWaitMillis;
 
     /** The decisions of one round: their replies are held back. */
     private record Round(List<Proposed> changing, List<PendingReplies> quiet) {}
@@ -52,7 +58,7 @@ final class DecisionRounds {
             DecisionOutcomes outcomes,
             KeepAlives keepAlives,
             HeartbeatPacer pacer,
-            ShardCounters counters) {
+            ShardCounters counters, QueuedCommands queue, long maxWaitMillis) {
         this.term = term;
         this.clock = clock;
         this.mailboxes = mailboxes;
@@ -64,18 +70,17 @@ final class DecisionRounds {
         this.keepAlives = keepAlives;
         this.pacer = pacer;
         this.counters = counters;
+ this.queue = queue;
+ this.maxWaitMillis = maxWaitMillis;
     }
 
     /**
-     * Decides on the touched mailboxes. Those beyond {@link #MAX_GROUPS} or {@link #MAX_TURN_MILLIS} wait until the inbox has been drained again.
+     * Decides on the touched mailboxes. Those beyond {@link #MAX_GROUPS} or {@link #MAX_TURN_MILLIS} keep their places, and
+     * wait until the inbox has been drained again.
      */
     void run() {
-        int left = MAX_GROUPS;
-        long endMillis = clock.monotonicMillis() + MAX_TURN_MILLIS;
-        while (left > 0 && mailboxes.hasTouched() && clock.monotonicMillis() < endMillis) {
-            List<GroupMailbox> touched = mailboxes.takeTouched(left);
-            left -= touched.size();
-            runRound(touched, endMillis);
+        if (mailboxes.hasTouched()) {
+            runRound(clock.monotonicMillis() + MAX_TURN_MILLIS);
         }
         budget.publish();
         if (mailboxes.hasTouched()) {
@@ -83,12 +88,14 @@ final class DecisionRounds {
         }
     }
 
-    private void runRound(List<GroupMailbox> touched, long endMillis) {
+    private void runRound(long endMillis) {
         Round round = new Round(new ArrayList<>(), new ArrayList<>());
-        for (GroupMailbox mailbox : touched) {
-            if (clock.monotonicMillis() >= endMillis) {
-                mailboxes.touch(mailbox);
-            } else if (!mailbox.isInFlight()) {
+        for (int count = 0; count < MAX_GROUPS && clock.monotonicMillis() < endMillis; count++) {
+            GroupMailbox mailbox = mailboxes.takeTouched();
+            if (mailbox == null) {
+                break;
+            }
+            if (!mailbox.isInFlight()) {
                 decide(mailbox, round);
             }
         }
@@ -106,7 +113,7 @@ final class DecisionRounds {
         List<PendingCommand> commands = List.of();
         try {
             budget.load(mailbox, groups::load);
-            commands = mailbox.take();
+            commands = withoutObsolete(mailbox.take());
             if (mailbox.hasMore()) {
                 mailboxes.touch(mailbox);
             }
@@ -118,6 +125,19 @@ final class DecisionRounds {
         } catch (RuntimeException | StackOverflowError e) {
             outcomes.failed(mailbox, commands, e);
         }
+    }
+
+    private List<PendingCommand> withoutObsolete(List<PendingCommand> commands) {
+        long now = clock.monotonicMillis();
+        List<PendingCommand> wanted = new ArrayList<>(commands.size());
+        for (PendingCommand pending : commands) {
+            if (pending.isObsolete(now)) {
+                pending.refuse(GroupError.COORDINATOR_NOT_AVAILABLE, OBSOLETE);
+            } else {
+                wanted.add(pending);
+            }
+        }
+        return wanted;
     }
 
     private void decide(GroupMailbox mailbox, List<PendingCommand> commands, Round round) {
@@ -136,8 +156,7 @@ final class DecisionRounds {
         Decision decision = replies.decision();
         PendingReplies paced = pacer.pace(mailbox, replies);
         counters.add(Count.COMMANDS, replies.commands().size());
-        mailbox.leaveWaiting(
-                decision.waiting().stream().map(replies.commands()::get).toList(), decision.topicsNeeded());
+        mailbox.leaveWaiting(waiting(replies), decision.topicsNeeded());
         if (!decision.records().isEmpty()) {
             GroupBatch batch = new GroupBatch(mailbox.groupId(), mailbox.token(), decision.records());
             groups.beginProposal(mailbox);
@@ -153,6 +172,19 @@ final class DecisionRounds {
         } else {
             round.quiet().add(paced);
         }
+    }
+
+    private List<PendingCommand> waiting(PendingReplies replies) {
+        List<PendingCommand> waiting = new ArrayList<>();
+        for (int index : replies.decision().waiting()) {
+            PendingCommand pending = replies.commands().get(index);
+            if (pending.hasWaited()) {
+                waiting.add(pending);
+            } else if (!queue.refusesToLetWait(pending)) {
+                waiting.add(pending.waitingUntil(clock.monotonicMillis() + maxWaitMillis));
+            }
+        }
+        return waiting;
     }
 
     private void confirm(List<PendingReplies> quiet) {

@@ -1,5 +1,7 @@
 package io.muster.runtime;
 
+import io.muster.core.message.Command;
+import io.muster.core.claim.RoutineCommits;
 import io.muster.core.GroupEngine;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.message.FeatureLevel;
@@ -83,6 +85,11 @@ final class GroupDecider {
         DecisionContext context = context(ports.clock().monotonicMillis(), memory, ShardTime.NONE);
         return history -> new GroupSnapshot(
                 engine, group.orElseGet(() -> ports.groups().load(groupId).replay(groupId, engine)), context, history);
+    }
+
+    /** See {@link RoutineCommits#answer}. */
+    Optional<RoutineCommits.Result> routine(GroupMailbox mailbox, Command command, long nowMillis) {
+        return RoutineCommits.answer(mailbox.group(), mailbox.memory(), command, changes.featureLevel(), nowMillis);
     }
 
     /** Rises whenever a part of the context changes that all groups share, except the time. */

@@ -46,15 +46,17 @@ final class HeartbeatPacer {
     private final Clock clock;
     private final IntSupplier featureLevel;
     private final IntSupplier members;
+ private final Backlog backlog;
     private double budget = BUDGET;
     private long refilledAtMillis;
 
     /** @param members counts those of the shard */
-    HeartbeatPacer(CoordinatorConfig config, Clock clock, IntSupplier featureLevel, IntSupplier members) {
+    HeartbeatPacer(CoordinatorConfig config, Clock clock, IntSupplier featureLevel, IntSupplier members, Backlog backlog) {
         this.config = config;
         this.clock = clock;
         this.featureLevel = featureLevel;
         this.members = members;
+ this.backlog = backlog;
         this.refilledAtMillis = clock.monotonicMillis();
     }
 
@@ -85,7 +87,7 @@ final class HeartbeatPacer {
 
     /** @param group as the response shows it */
     Response pace(GroupMailbox mailbox, Group group, MemberHeartbeat heartbeat, Response response) {
-        if (!heartbeat.allowsShortInterval(config, featureLevel.getAsInt())) {
+        if (!heartbeat.allowsShortInterval(config, featureLevel.getAsInt()) || backlog.isBehind()) {
             return response;
         }
         long sinceChangeMillis = clock.monotonicMillis() - mailbox.changedAtMillis();

@@ -1,5 +1,7 @@
 package io.muster.runtime;
 
+import io.muster.core.message.CommitCommand;
+import io.muster.core.claim.RoutineCommits;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberRequest.Connection;
@@ -19,8 +21,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The quiet path (ADR 6): answers a keep-alive that equals the member's last one without a decision, in constant time.
- * Confined to the shard's thread.
+ * The quiet path (ADR 6): answers a keep-alive that equals the member's last one without a decision, in constant time, and so the
+ * {@link RoutineCommits} of a group at rest. Confined to the shard's thread.
  */
 final class KeepAlives {
     /** A response that waits for the confirmation of the leadership. */
@@ -73,8 +75,32 @@ final class KeepAlives {
         }
     }
 
-    /** Renews the sender's session and queues its last response for {@link #release}; false if the command needs a decision. */
+    /** Queues the command's response for {@link #release}; false if the command needs a decision. */
     boolean answer(GroupMailbox mailbox, PendingCommand pending) {
+        return pending.command() instanceof CommitCommand ? answerCommit(mailbox, pending) : answerKeepAlive(mailbox, pending);
+    }
+
+    private boolean answerCommit(GroupMailbox mailbox, PendingCommand pending) {
+        long now = clock.monotonicMillis();
+        RoutineCommits.Result result = mailbox.isIdle() && !pending.isObsolete(now)
+                ? decider.routine(mailbox, pending.command(), now).orElse(null)
+                : null;
+        if (result == null) {
+            return false;
+        }
+        mailbox.remember(mailbox.memory().withCommits(result.commits()));
+        timers.apply(mailbox.groupId(), result.timers());
+        counters.replied(pending.command(), result.response());
+        if (pending.command() instanceof CommitCommand.Settled) {
+            pending.answer(result.response()); // nobody reads it
+        } else {
+            unconfirmed.add(new Unconfirmed(pending, result.response()));
+        }
+        return true;
+    }
+
+    /** Renews the sender's session. */
+    private boolean answerKeepAlive(GroupMailbox mailbox, PendingCommand pending) {
         CachedKeepAlive last = pending.command() instanceof MemberHeartbeat heartbeat
                 ? mailbox.lastKeepAlive(heartbeat.memberId())
                 : null;
@@ -90,7 +116,9 @@ final class KeepAlives {
         last.session().recordHeartbeat(pending.arrivedAtMillis());
         Response response = pacer.pace(
                 mailbox, mailbox.group(), last.heartbeat(), last.reply().response());
-        unconfirmed.add(new Unconfirmed(pending, response));
+        counters.add(Count.REUSED_ANSWERS, 1);
+ counters.add(Count.ACCEPTED_HEARTBEATS, 1);
+ unconfirmed.add(new Unconfirmed(pending, response));
         return true;
     }
 
@@ -101,8 +129,6 @@ final class KeepAlives {
         }
         List<Unconfirmed> batch = unconfirmed;
         unconfirmed = new ArrayList<>();
-        counters.add(Count.REUSED_ANSWERS, batch.size());
-        counters.add(Count.ACCEPTED_HEARTBEATS, batch.size());
         CompletableFuture<Void> unused = proposals
                 .confirmLeadership()
                 .thenAccept(leads -> batch.forEach(

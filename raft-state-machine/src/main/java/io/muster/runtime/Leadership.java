@@ -1,5 +1,7 @@
 package io.muster.runtime;
 
+import io.muster.core.message.GroupCommand;
+import io.muster.runtime.budget.QueuedCommands;
 import io.muster.core.GroupEngine;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.claim.ClaimStatus;
@@ -63,6 +65,8 @@ final class Leadership {
     private final GroupDecider decider;
     private final KeepAlives keepAlives;
     private final DecisionRounds rounds;
+ private final ClaimQueue claimQueue;
+ private final Backlog backlog;
 
     /** When the shard was restored from a backup, in milliseconds since 1970; 0 if it never was. */
     private long restoredAtMillis;
@@ -81,8 +85,7 @@ final class Leadership {
             StateBudget budget,
             GroupWatchers watchers,
             FailingGroups failing,
-            GatewayLosses losses,
-            ShardCounters counters) {
+            GatewayLosses losses, ShardCounters counters, QueuedCommands queue) {
         this.config = config;
         this.ports = ports;
         this.budget = budget;
@@ -95,14 +98,16 @@ final class Leadership {
         owned = new OwnedGroupsAnnouncer(inbox.shard(), number, ports.announcements());
         groups = new LoadedGroups(engine, ports, mailboxes, timers, topics, directory, watchers, owned);
         EffectRunner effects = new EffectRunner(failing, ports, term::deliver);
-        DecisionOutcomes outcomes = new DecisionOutcomes(term, mailboxes, groups, timers, effects, failing, counters);
+        claimQueue = new ClaimQueue(term, clock, mailboxes, effects::start);
+        backlog = new Backlog(clock);
+        DecisionOutcomes outcomes = new DecisionOutcomes(term, mailboxes, groups, timers, claimQueue, failing, counters);
         proposals = new Proposals(term, ports.log(), logicalClock, outcomes, counters);
         changes = new ShardChanges(ports.groups(), proposals);
         decider = new GroupDecider(engine, config, ports, topics, changes, logicalClock);
-        HeartbeatPacer pacer = new HeartbeatPacer(config, clock, changes::featureLevel, timers::sessions);
+        HeartbeatPacer pacer = new HeartbeatPacer(config, clock, changes::featureLevel, timers::sessions, backlog);
         keepAlives = new KeepAlives(clock, timers, decider, pacer, proposals, counters);
         rounds = new DecisionRounds(
-                term, clock, mailboxes, groups, decider, budget, proposals, outcomes, keepAlives, pacer, counters);
+                term, clock, mailboxes, groups, decider, budget, proposals, outcomes, keepAlives, pacer, counters, queue, config.maxWaitMillis());
     }
 
     /** Scans the stored groups and proposes the first entry. */
@@ -166,7 +171,11 @@ final class Leadership {
         if (!keepAlives.answer(mailbox, pending)) {
             mailbox.keepUntil(pending.arrivedAtMillis() + config.retention().emptyGroupReleaseMillis());
             mailbox.add(RestoredMembers.translating(pending, restoredAtMillis, ports.clock()));
-            mailboxes.touch(mailbox);
+            if (pending.command() instanceof GroupCommand.Describe) {
+                mailboxes.touchForReading(mailbox);
+            } else {
+                mailboxes.touch(mailbox);
+            }
         }
     }
 
@@ -174,8 +183,20 @@ final class Leadership {
     void decide() {
         assert !term.hasEnded();
         keepAlives.release();
-        groups.fireTimers();
+        groups.fireTimers(putsOffFences());
         rounds.run();
+        claimQueue.advance();
+        backlog.set(Math.min(mailboxes.oldestTouchMillis(), claimQueue.oldestMillis()));
+    }
+
+    /** A fence also renews the claim's session, so it yields only in the first sixth of one. */
+    private boolean putsOffFences() {
+        return (claimQueue.isBusy() || backlog.isBehind()) && groups.leadsForMillis() < config.retention().claimSessionTimeoutMillis() / 6;
+    }
+
+    /** Any thread. */
+    Backlog backlog() {
+        return backlog;
     }
 
     CompletableFuture<Response> raiseFeatureLevel(int level) {

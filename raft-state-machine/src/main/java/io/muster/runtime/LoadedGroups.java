@@ -1,5 +1,6 @@
 package io.muster.runtime;
 
+import io.muster.runtime.timer.TimerId;
 import io.muster.core.GroupEngine;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.state.Group;
@@ -155,12 +156,22 @@ final class LoadedGroups {
         timers.cancelAll(mailbox.groupId());
     }
 
-    /** Turns the timers that are due into commands. */
-    void fireTimers() {
+    long leadsForMillis() {
+        return ports.clock().monotonicMillis() - leadsSinceMillis;
+    }
+
+    /**
+     * Turns the timers that are due into commands.
+     *
+     * @param putsOffFences whether this leader's first fence of a group should wait, if only a timer asks for it
+     */
+    void fireTimers(boolean putsOffFences) {
         for (TimerQueue.Due due : timers.takeDue(this::isBusy)) {
             String groupId = due.id().groupId();
             if (due.id().isWaitDeadline()) {
                 mailboxes.touch(mailboxes.of(groupId));
+            } else if (putsOffFences && isFirstFence(due.id())) {
+                timers.apply(groupId, List.of(new TimerChange.Arm(due.id().key(), ClaimCheckPacer.PAUSE_MILLIS, due.epoch())));
             } else if (due.leftMillis() > 0) {
                 mailboxes.deliver(
                         new InternalCommand.MemberSilent(groupId, due.id().key().subject(), due.leftMillis()));
@@ -169,6 +180,11 @@ final class LoadedGroups {
                         new InternalCommand.TimerFired(groupId, due.id().key(), due.epoch()));
             }
         }
+    }
+
+    private boolean isFirstFence(TimerId timer) {
+        return timer.key().kind() == TimerKey.Kind.CLAIM_HEARTBEAT
+                && mailboxes.find(timer.groupId()).filter(mailbox -> !mailbox.memory().commits().known()).isPresent();
     }
 
     /**

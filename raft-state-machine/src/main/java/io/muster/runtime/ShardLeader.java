@@ -52,6 +52,9 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     static final Response.Refused NOT_LEADER =
             new Response.Refused(GroupError.NOT_COORDINATOR, "This node does not lead the group's shard.");
 
+    /** How long a sender that names no timeout waits: just under the request timeout of an older gateway. */
+    public static final long DEFAULT_TIMEOUT_MILLIS = 8_000;
+
     private final GroupEngine engine;
     private final CoordinatorConfig config;
     private final ShardPorts ports;
@@ -97,10 +100,15 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     }
 
     /** Hands a command to its group; NOT_COORDINATOR if this node does not lead. Never completes exceptionally. */
-    @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
     public CompletableFuture<Response> submit(Command command) {
+        return submit(command, DEFAULT_TIMEOUT_MILLIS);
+    }
+
+    /** @param timeoutMillis for how long the sender waits; after that the command is answered as it stands, or dropped */
+    @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
+    public CompletableFuture<Response> submit(Command command, long timeoutMillis) {
         long now = ports.clock().monotonicMillis();
-        long deadline = now + config.maxWaitMillis();
+        long deadline = now + timeoutMillis;
         String freshId = needsMemberId(command) ? ports.ids().freshId() : "";
         PendingCommand pending = new PendingCommand(command, now, deadline, freshId, new CompletableFuture<>());
         if (queue.refuses(pending)) {
@@ -134,6 +142,16 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
                 leadership.flatMap(current -> current.topics().overdue()),
                 budget.usedBytes(),
                 budget.limitBytes());
+    }
+
+    /** For how long the oldest work has waited for its turn; 0 if this node does not lead. Needs no help from the shard's thread. */
+    public long backlogMillis() {
+        return leadership.map(current -> current.backlog().ageMillis()).orElse(0L);
+    }
+
+    @Override
+    public boolean isBehind() {
+        return leadership.filter(current -> current.backlog().isBehind()).isPresent();
     }
 
     /** Allows for this time between a gateway's polls before a topic's report is overdue. */
@@ -288,7 +306,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
         logicalClock.begin(term);
         ShardTopics topics = new ShardTopics(inbox.shard(), ports.topics(), topicsCreatedAtMillis);
         Leadership next = new Leadership(
-                term, engine, config, ports, inbox, topics, logicalClock, budget, watchers, failing, losses, counters);
+                term, engine, config, ports, inbox, topics, logicalClock, budget, watchers, failing, losses, counters, queue);
         leadership = Optional.of(next);
         next.begin();
         budget.weigh(weigher);

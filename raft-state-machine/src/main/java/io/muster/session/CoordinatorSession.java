@@ -18,8 +18,7 @@ import org.slf4j.LoggerFactory;
  * owned groups and upstream work. Thread-safe and non-blocking.
  */
 public final class CoordinatorSession implements GatewayReports, AutoCloseable {
-    /** How many requests of one gateway may be unanswered. */
-    public static final int MAX_IN_FLIGHT = 4_096;
+    
 
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorSession.class);
     private static final CoordinatorAnswer NOT_LISTED = new CoordinatorAnswer.Decided(
@@ -42,14 +41,18 @@ public final class CoordinatorSession implements GatewayReports, AutoCloseable {
         gateways.add(gateway);
     }
 
-    /** Submits a command. The answer comes once, on any thread, possibly before this returns. */
-    public void submit(Command command, Consumer<CoordinatorAnswer> answer) {
+    /**
+     * Submits a command. The answer comes once, on any thread, possibly before this returns.
+     *
+     * @param timeoutMillis for how long the gateway waits for it
+     */
+    public void submit(Command command, long timeoutMillis, Consumer<CoordinatorAnswer> answer) {
         ShardLeadership leadership = shards.leadership(router.shardOf(command.groupId()));
         if (!leadership.here()) {
             answer.accept(new CoordinatorAnswer.NotLeader(leadership));
             return;
         }
-        var unused = shards.submit(command)
+        var unused = shards.submit(command, timeoutMillis)
                 .whenComplete((response, failure) -> answer.accept(
                         response != null ? new CoordinatorAnswer.Decided(response) : unavailable(failure)));
     }

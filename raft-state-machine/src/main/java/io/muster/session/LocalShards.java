@@ -1,5 +1,6 @@
 package io.muster.session;
 
+import io.muster.capacity.MemoryPlan;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.claim.ClaimMarks;
@@ -22,6 +23,16 @@ public interface LocalShards {
 
     /** Decides on a command if this node leads its shard; completes with the answer. */
     CompletableFuture<Response> submit(Command command);
+
+    /** The same for a sender that waits for so long. */
+    default CompletableFuture<Response> submit(Command command, long timeoutMillis) {
+        return submit(command);
+    }
+
+    /** How many requests of one gateway may be unanswered. */
+    default int maxInFlight() {
+        return MemoryPlan.ofThisJvm(count()).requestsInFlight();
+    }
 
     /** The groups of a shard that this node leads; completes exceptionally if it does not. */
     CompletableFuture<List<GroupSummary>> listGroups(int shard);

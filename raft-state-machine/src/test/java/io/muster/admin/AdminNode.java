@@ -221,6 +221,10 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
     }
 
     private final class Queries implements GroupQueries {
+        @Override
+        public boolean isBehind() {
+            return false;
+        }
         private final int shard;
 
         Queries(int shard) {

@@ -244,6 +244,10 @@ class SampledShardTest {
     /** Runs the shard's thread while the sampler waits for it. */
     private final class RunningLeader implements GroupQueries {
         @Override
+        public boolean isBehind() {
+            return behind;
+        }
+        @Override
         public CompletableFuture<List<Supplier<Optional<LeaderSnapshot>>>> peek(List<String> groupIds) {
             CompletableFuture<List<Supplier<Optional<LeaderSnapshot>>>> peeked =
                     shard.leader().peek(groupIds);

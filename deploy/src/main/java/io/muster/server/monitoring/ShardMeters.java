@@ -137,6 +137,10 @@ public final class ShardMeters {
 
     private void registerHealth() {
         meters.flag("muster.coordinator.stuck", "Whether the shard's thread is stuck", () -> shards.isStuck(shard));
+        meters.seconds(
+                "muster.coordinator.backlog.seconds",
+                "How long the oldest command or claim operation has waited for its turn",
+                shards.leader(shard)::backlogMillis);
         meters.gauge(
                 "muster.coordinator.failing.groups",
                 "Groups with a failed decision in the last minute",

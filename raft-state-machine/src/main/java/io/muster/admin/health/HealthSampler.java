@@ -123,7 +123,7 @@ public final class HealthSampler {
         if (steps.isEmpty() && ticksInRound == BATCHES_PER_INTERVAL) {
             beginRound();
         }
-        if (steps.isEmpty() || inFlight == MAX_BATCHES_IN_FLIGHT) {
+        if (steps.isEmpty() || inFlight == MAX_BATCHES_IN_FLIGHT || isBehind(steps.element().shard())) {
             return;
         }
         Batch batch = new Batch();
@@ -133,6 +133,11 @@ public final class HealthSampler {
             read(steps.remove(), batch);
         }
         send(batch);
+    }
+
+    /** The round goes on where it was once the backlog is gone. A stuck shard does not count as led, and holds nothing up. */
+    private boolean isBehind(int shard) {
+        return leads(shard) && leaders.apply(shard).isBehind();
     }
 
     /** With the sampler off, this only forgets the past of what operators have asked for and is gone. */

@@ -1,5 +1,8 @@
 package io.muster.core.claim;
 
+import io.muster.core.state.CommitLedger;
+import io.muster.core.value.TimerChange;
+import java.util.List;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.LeaderMemory.ClaimProgress.Wanted;
 import io.muster.core.value.TimerKey;
@@ -27,6 +30,11 @@ final class AdmissionTimeouts {
         if (Admissions.isEmpty(draft)) {
             draft.arm(SETTLE, TIMEOUT_MILLIS, 0);
         }
+    }
+
+    /** The same outside a decision. */
+    static List<TimerChange> forNext(CommitLedger ledger) {
+        return ledger.inFlight().isEmpty() ? List.of(new TimerChange.Arm(SETTLE, TIMEOUT_MILLIS, 0)) : List.of();
     }
 
     /** Whether an admission's grace period is over; if not, arms a timer for its end. */

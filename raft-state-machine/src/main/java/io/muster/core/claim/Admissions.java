@@ -1,5 +1,7 @@
 package io.muster.core.claim;
 
+import io.muster.core.state.MemberConnections;
+import java.util.stream.Stream;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.state.CommitLedger;
@@ -18,12 +20,14 @@ final class Admissions {
     private Admissions() {}
 
     static void add(GroupDraft draft, CommitCommand.Admit commit) {
-        Admission admission = new Admission(
+        add(draft, commit.admissionId(), of(commit, draft.clock().nowMillis()));
+    }
+
+    static Admission of(CommitCommand.Admit commit, long nowMillis) {
+        return new Admission(
                 commit.memberId(),
                 commit.isExclusive() ? EXCLUSIVE : commit.connection().id(),
-                draft.clock().nowMillis(),
-                commit.partitions());
-        add(draft, commit.admissionId(), admission);
+                nowMillis, commit.partitions());
     }
 
     static void add(GroupDraft draft, String admissionId, Admission admission) {
@@ -61,17 +65,24 @@ final class Admissions {
                         .anyMatch(admission -> removed.contains(admission.memberId()));
     }
 
-    /** The time of the latest admission that the commit must wait for: its member's on another connection, or any if one is exclusive. */
+    /**
+     * The time of the latest admission that the commit must wait for: its member's of the same partition on another connection, or any if one
+     * is exclusive. The first commit on a new connection waits for all on the last one, which the next leader will not know of.
+     */
     static OptionalLong contestedAt(GroupDraft draft, CommitCommand.Admit commit) {
-        return commit.partitions().stream()
+        Stream<Admission> onLastConnection = MemberConnections.replacedOnRecord(draft, commit).stream()
+                .flatMap(id -> draft.memory().commits().inFlight().values().stream()
+                        .filter(admission -> admission.connectionId().equals(id)
+                                && admission.memberId().equals(commit.memberId())));
+        Stream<Admission> ofPartitions = commit.partitions().stream()
                 .flatMap(partition -> draft.memory().commits().of(partition).stream())
                 .filter(admission -> commit.isExclusive()
                         || admission.connectionId().equals(EXCLUSIVE)
                         || (admission.memberId().equals(commit.memberId())
                                 && !admission
                                         .connectionId()
-                                        .equals(commit.connection().id())))
-                .mapToLong(Admission::admittedAtMillis)
+                                        .equals(commit.connection().id())));
+        return Stream.concat(onLastConnection, ofPartitions).mapToLong(Admission::admittedAtMillis)
                 .max();
     }
 

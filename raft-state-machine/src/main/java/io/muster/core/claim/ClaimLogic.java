@@ -257,6 +257,8 @@ public final class ClaimLogic implements ClaimRules {
             admitUnclaimed(draft, index, arrival, admit);
         } else if (MemberConnections.isSuperseded(draft, admit, arrival.arrivedAtMillis())) {
             draft.reply(index, new Response.CommitRefused(GroupError.CONNECTION_SUPERSEDED, true));
+        } else if (phase == ClaimPhase.INHERITED && RoutineCommits.isRoutine(draft.group(), draft.memory(), admit, draft.context().featureLevel())) {
+            admitHeld(draft, index, arrival, admit);
         } else if (phase.hasIdentity() && needsFenceFirst(draft, admit)) {
             ClaimDraft.want(draft, Wanted.FENCE);
             waitForClaim(draft, index, arrival);
@@ -267,7 +269,7 @@ public final class ClaimLogic implements ClaimRules {
         }
     }
 
-    /** A commit waits while its member has one of the same partition in flight on another connection. */
+    /** A commit waits while its member has one in flight that it could overtake. */
     private static void admitHeld(GroupDraft draft, int index, Arrival arrival, CommitCommand.Admit admit) {
         OptionalLong contested = Admissions.contestedAt(draft, admit);
         if (contested.isEmpty()) {

@@ -101,6 +101,9 @@ public final class FeatureLevel {
     /** The level from which heartbeat intervals are shortened. An older leader would hold a response for longer than such an interval. */
     public static final int SHORT_HEARTBEATS = 9;
 
+    /** The level from which a new leader admits commits on the connections on record before its fence. Older leaders record too little. */
+    public static final int ROUTINE_COMMITS = 10;
+
     /** The highest level that this version reads. */
     public static final int SUPPORTED = 10;
 

@@ -21,6 +21,9 @@ public record CommitLedger(
         PersistentMap<String, Admission> inFlight,
         PersistentMap<TopicPartition, PersistentMap<String, Admission>> byPartition,
         long heapBytes) {
+    /** For each member and each partition of a group. */
+    private static final long USUAL_BYTES = 1024;
+
     private static final int ADMISSION_BYTES = 200;
     private static final int INDEX_BYTES_PER_PARTITION = 90;
 
@@ -67,6 +70,12 @@ public record CommitLedger(
             index = others.isEmpty() ? index.without(partition) : index.with(partition, others);
         }
         return new CommitLedger(known, inFlight.without(id), index, heapBytes - weigh(admission.get()));
+    }
+
+    /** Whether it is small enough for this group to be no reason to refuse a commit. The partitions are counted only if that matters. */
+    public boolean isUsualFor(Group group) {
+        long beyondMembers = heapBytes - USUAL_BYTES * (1 + group.typed().members().size());
+        return beyondMembers <= 0 || beyondMembers <= USUAL_BYTES * group.partitionCount();
     }
 
     private static long weigh(Admission admission) {

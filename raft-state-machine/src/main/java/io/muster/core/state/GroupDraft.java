@@ -1,5 +1,6 @@
 package io.muster.core.state;
 
+import io.muster.core.message.CommitCommand;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.Effect;
@@ -294,6 +295,7 @@ public final class GroupDraft {
         return new Decision(records, replies, timers, effects, List.copyOf(waiting), topicsNeeded, group, memory);
     }
 
+    /** Requests about offsets may have been decided too. */
     private boolean onlyRenewsSessions(List<Arrival> arrivals) {
         return !arrivals.isEmpty()
                 && records.isEmpty()
@@ -301,8 +303,10 @@ public final class GroupDraft {
                 && effects.isEmpty()
                 && arrivals.stream()
                         .allMatch(arrival ->
-                                arrival.command() instanceof MemberHeartbeat heartbeat && heartbeat.isKeepAlive())
-                && timers.stream().allMatch(timer -> timer.key().kind() == TimerKey.Kind.SESSION)
+                                arrival.command() instanceof CommitCommand
+                        || (arrival.command() instanceof MemberHeartbeat heartbeat && heartbeat.isKeepAlive()))
+                && timers.stream().map(timer -> timer.key().kind())
+                        .allMatch(kind -> kind == TimerKey.Kind.SESSION || kind == TimerKey.Kind.CLAIM_SETTLE)
                 && memory.answersKeepAlivesLike(context.memory());
     }
 

@@ -1,5 +1,6 @@
 package io.muster.core.state;
 
+import io.muster.core.message.CommitCommand;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
@@ -85,6 +86,9 @@ public final class MemberConnections {
 
     /** Writes the connection of an accepted request to the log, unless it is there, so that the next leader knows it too. */
     public static void record(GroupDraft draft, MemberRequest request) {
+        if (request instanceof CommitCommand.Admit commit && commit.isExclusive()) {
+            recordOwnCommit(draft);
+        }
         if (!request.connection().isKnown() || draft.context().featureLevel() < FeatureLevel.COMMIT_CONNECTIONS) {
             return;
         }
@@ -96,6 +100,44 @@ public final class MemberConnections {
                     .filter(newest -> newest.id().equals(request.connection().id()))
                     .ifPresent(newest -> record(draft, use, newest));
         }
+    }
+
+    /** Muster's own commits are on no member's connection. The log notes that the group has had one, under the empty member id. */
+    private static void recordOwnCommit(GroupDraft draft) {
+        if (draft.context().featureLevel() >= FeatureLevel.ROUTINE_COMMITS && !hasHadOwnCommit(draft.group())) {
+            draft.emit(new CommonRecord.CommitConnectionSet("", RecordedConnections.NONE));
+        }
+    }
+
+    private static boolean hasHadOwnCommit(Group group) {
+        return group.commitConnections().containsKey("");
+    }
+
+    /** Whether the log shows that whatever this commit could overtake, under any leader, has taken the same connection before it. */
+    public static boolean isOnlyOneOnRecord(Group group, KnownConnections known, CommitCommand.Admit commit) {
+        List<ConnectionUse> uses = RequestUses.of(group.typed(), commit).own();
+        if (uses.isEmpty() || hasHadOwnCommit(group)) {
+            return false;
+        }
+        ConnectionUse use = uses.get(0);
+        String id = commit.connection().id();
+        RecordedConnections recorded = recordedOf(group, commit.memberId());
+        for (String purpose : recorded.byPurpose().keySet()) {
+            if (!purpose.equals(use.purpose()) && new ConnectionUse("", purpose).isForOffsets()) {
+                return false;
+            }
+        }
+        return recorded.find(use.purpose()).filter(each -> each.id().equals(id)).isPresent()
+                && known.newest().find(use).filter(newest -> !newest.id().equals(id)).isEmpty();
+    }
+
+    /** The id of the connection on record, if admitting this commit would replace it. */
+    public static Optional<String> replacedOnRecord(GroupDraft draft, CommitCommand.Admit commit) {
+        return RequestUses.of(draft.group().typed(), commit).own().stream()
+                .findFirst()
+                .flatMap(use -> recordedOf(draft.group(), use.memberId()).find(use.purpose()))
+                .map(RecordedConnection::id)
+                .filter(id -> !id.equals(commit.connection().id()));
     }
 
     /**
@@ -125,7 +167,7 @@ public final class MemberConnections {
     }
 
     private static void record(GroupDraft draft, ConnectionUse use, Newest newest) {
-        RecordedConnections before = recordedOf(draft, use.memberId());
+        RecordedConnections before = recordedOf(draft.group(), use.memberId());
         if (draft.findMember(use.memberId()).isEmpty()
                 || before.find(use.purpose())
                         .filter(recorded -> recorded.id().equals(newest.id()))
@@ -139,8 +181,8 @@ public final class MemberConnections {
         }
     }
 
-    private static RecordedConnections recordedOf(GroupDraft draft, String memberId) {
-        return draft.group().commitConnections().find(memberId).orElse(RecordedConnections.NONE);
+    private static RecordedConnections recordedOf(Group group, String memberId) {
+        return group.commitConnections().find(memberId).orElse(RecordedConnections.NONE);
     }
 
     private boolean markClosed(ConnectionUse use) {
@@ -255,7 +297,7 @@ public final class MemberConnections {
     }
 
     private Optional<RecordedConnection> recorded(ConnectionUse use) {
-        return recordedOf(draft, use.memberId()).find(use.purpose());
+        return recordedOf(draft.group(), use.memberId()).find(use.purpose());
     }
 
     private KnownConnections known() {

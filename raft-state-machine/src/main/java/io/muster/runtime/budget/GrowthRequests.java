@@ -1,5 +1,6 @@
 package io.muster.runtime.budget;
 
+import io.muster.core.state.CommitLedger;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
@@ -26,8 +27,7 @@ import java.util.Set;
  * commits and changes of topics go on.
  */
 final class GrowthRequests {
-    /** Commits in flight are usual up to this much per member and per partition of the group. */
-    private static final long USUAL_COMMIT_BYTES = 1024;
+    
 
     private final Decision decision;
     private final Set<Class<?>> recordTypes = new HashSet<>();
@@ -45,9 +45,8 @@ final class GrowthRequests {
                 newOffsets.add(offsets.memberId());
             }
         }
-        Group group = decision.after();
-        long usual = USUAL_COMMIT_BYTES * (1 + group.typed().members().size() + group.partitionCount());
-        this.unusualCommits = decision.memory().commits().heapBytes() > usual;
+        
+        this.unusualCommits = !decision.memory().commits().isUsualFor(decision.after());
     }
 
     /** @param commands those of the decision */

@@ -1,5 +1,6 @@
 package io.muster.runtime.budget;
 
+import io.muster.core.message.CommitCommand;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
@@ -13,8 +14,8 @@ import java.util.Map;
 
 /**
  * Bounds the heap of the commands that wait for an answer in all shards of a node. Small joins, large joins and other large commands
- * each have a part, and one group gets half of a part. Other small commands are not counted, so members heartbeat and commit however full
- * it is. Any thread.
+ * each have a part, and so have the commits that wait for a claim. One group gets half of a part. Other small commands are not counted, so
+ * running groups heartbeat and commit however full it is. Any thread.
  */
 public final class QueuedCommands {
     private static final long SMALL_BYTES = 4 * 1024;
@@ -22,18 +23,23 @@ public final class QueuedCommands {
     /** Enough for a usual Streams topology. */
     private static final long SMALL_JOIN_BYTES = 16 * 1024;
 
+    /** What a commit that waits is charged at least, with its futures. */
+    private static final long WAITING_COMMIT_BYTES = 1024;
+
     private final Part smallJoins;
     private final Part largeJoins;
     private final Part others;
+ private final Part waitingCommits;
 
     public QueuedCommands(long limitBytes) {
         this.smallJoins = new Part(limitBytes / 4);
         this.largeJoins = new Part(limitBytes / 4);
         this.others = new Part(limitBytes / 2);
+ this.waitingCommits = new Part(limitBytes / 4);
     }
 
     public long usedBytes() {
-        return smallJoins.usedBytes() + largeJoins.usedBytes() + others.usedBytes();
+        return smallJoins.usedBytes() + largeJoins.usedBytes() + others.usedBytes() + waitingCommits.usedBytes();
     }
 
     /** Counts the command until it is answered, or refuses it with an error that clients retry. */
@@ -48,8 +54,17 @@ public final class QueuedCommands {
         if (!joins && bytes <= SMALL_BYTES) {
             return false;
         }
-        Part part = joins ? partOfJoin(bytes) : others;
-        String groupId = command.groupId();
+        return refuses(pending, joins ? partOfJoin(bytes) : others, bytes);
+    }
+
+    /** The same for a command that a decision leaves to wait. Commits that wait can thus never take all of a gateway's requests in flight. */
+    public boolean refusesToLetWait(PendingCommand pending) {
+        return pending.command() instanceof CommitCommand.Admit admit
+                && refuses(pending, waitingCommits, Math.max(WAITING_COMMIT_BYTES, HeapBytes.of(admit)));
+    }
+
+    private static boolean refuses(PendingCommand pending, Part part, long bytes) {
+        String groupId = pending.command().groupId();
         if (!part.take(groupId, bytes)) {
             pending.refuse(
                     GroupError.COORDINATOR_LOAD_IN_PROGRESS,

@@ -31,12 +31,20 @@ final class ArrivalQueue {
 
     private int maxPartSize;
 
+    /** How many of the commands are not about offsets. */
+    private int others;
+
     boolean isEmpty() {
         return commands.isEmpty();
     }
 
+    boolean isOnlyAboutOffsets() {
+        return others == 0;
+    }
+
     void add(PendingCommand command) {
         commands.addLast(command);
+        others += command.isAboutOffsets() ? 0 : 1;
         timerOf(command).ifPresent(timer -> fired.put(timer, command));
     }
 
@@ -45,6 +53,7 @@ final class ArrivalQueue {
         for (int i = taken.size() - 1; i >= 0; i--) {
             PendingCommand command = taken.get(i);
             commands.addFirst(command);
+ others += command.isAboutOffsets() ? 0 : 1;
             timerOf(command).ifPresent(timer -> fired.putIfAbsent(timer, command));
         }
         toSplit += isSplit() ? taken.size() : 0;
@@ -101,6 +110,7 @@ final class ArrivalQueue {
         List<PendingCommand> taken = new ArrayList<>();
         for (int i = 0; i < max; i++) {
             PendingCommand command = commands.removeFirst();
+ others -= command.isAboutOffsets() ? 0 : 1;
             Optional<TimerKey> timer = timerOf(command);
             if (timer.isEmpty() || fired.remove(timer.get(), command)) {
                 taken.add(command);

@@ -1,5 +1,8 @@
 package io.muster.runtime.mailbox;
 
+import io.muster.support.Priority;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.state.Decision;
 import io.muster.core.state.Group;
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class GroupMailbox {
-    /** How long a join may wait for the existence check of its group: just under a gateway's request timeout. */
+    /** How long a join may wait for the existence check of its group. It holds up the later responses of its connection. */
     private static final long EXISTENCE_CHECK_TIMEOUT_MILLIS = 8_000;
 
     /** Invariant: {@code group} is null exactly in NEW, UNLOADED and UNCERTAIN. Decisions are made only in IDLE. */
@@ -78,6 +81,13 @@ public final class GroupMailbox {
 
     private long neededUntilMillis = LeaderMemory.NEVER;
     private long changedAtMillis = LeaderMemory.NEVER;
+    private boolean waitsOnlyForOffsets = true;
+
+    private boolean hasCommitted;
+
+    /** Of the latest heartbeat that needed a decision. */
+    private String tenant = "";
+
     private boolean visitScheduled;
     private ClaimStatus countedClaim = ClaimStatus.NONE;
 
@@ -102,6 +112,23 @@ public final class GroupMailbox {
 
     public ClaimStatus claimStatus() {
         return countedClaim;
+    }
+
+    public Priority priority() {
+        if (group == null) {
+            // After a fail-over an application waits for its commits, whereas no session runs before its group is loaded.
+            return hasCommitted ? Priority.BEGUN : Priority.NEW;
+        }
+        if (!group.typed().isEmpty()) {
+            boolean awaitsFirstFence = !memory.commits().known() && hasWaiting();
+            return group.claim() instanceof Claim.Held && !awaitsFirstFence ? Priority.RUNNING : Priority.BEGUN;
+        }
+        return hasWaiting() || memory.claim().operation().isPresent() ? Priority.BEGUN : Priority.NEW;
+    }
+
+    /** In whose turn the group is served. */
+    public String tenant() {
+        return tenant;
     }
 
     public boolean isLoaded() {
@@ -191,9 +218,9 @@ public final class GroupMailbox {
         }
     }
 
-    /** The member's last keep-alive; null if the group has changed since, or if an earlier command is still unanswered. */
+    /** The member's last keep-alive; null if the group has changed since, or if an earlier command may still change its answer. */
     public @Nullable CachedKeepAlive lastKeepAlive(String memberId) {
-        return keepAlives == null || phase != Phase.IDLE || hasMore() || hasWaiting() ? null : keepAlives.get(memberId);
+        return keepAlives != null && phase == Phase.IDLE && arrived.isOnlyAboutOffsets() && waitsOnlyForOffsets ? keepAlives.get(memberId) : null;
     }
 
     /** The decision's records are applied. */
@@ -249,6 +276,10 @@ public final class GroupMailbox {
 
     public void add(PendingCommand command) {
         arrived.add(command);
+        if (command.command() instanceof MemberHeartbeat heartbeat) {
+            tenant = heartbeat.client().clientHost();
+            }
+        hasCommitted |= command.command() instanceof CommitCommand.Admit;
     }
 
     /** Puts commands back in front of all others, to be decided again. */
@@ -322,12 +353,14 @@ public final class GroupMailbox {
     public List<PendingCommand> takeWaiting() {
         List<PendingCommand> commands = new ArrayList<>(waiting);
         waiting.clear();
+ waitsOnlyForOffsets = true;
         topicsNeeded = Collections.emptySortedSet();
         return commands;
     }
 
     public void leaveWaiting(List<PendingCommand> commands, SortedSet<String> topics) {
         waiting.addAll(commands);
+ waitsOnlyForOffsets &= commands.stream().allMatch(PendingCommand::isAboutOffsets);
         SortedSet<String> needed = new TreeSet<>(topicsNeeded);
         needed.addAll(topics);
         topicsNeeded = needed;
@@ -339,20 +372,23 @@ public final class GroupMailbox {
     }
 
     /**
-     * When the command may wait no longer, monotonic milliseconds. An existence check that is slow and has not failed means load, and a refused join
-     * would add to it: its client searches for the coordinator and joins again.
+     * When the command may wait no longer, monotonic milliseconds. A commit waits for as long as its sender does. An existence check that is
+     * slow and has not failed means load, and a refused join would add to it: its client searches for the coordinator and joins again.
      */
     public long deadlineOf(PendingCommand command) {
-        return awaitsExistenceCheck()
-                ? Math.max(command.deadlineMillis(), command.arrivedAtMillis() + EXISTENCE_CHECK_TIMEOUT_MILLIS)
-                : command.deadlineMillis();
+        if (command.command() instanceof CommitCommand.Admit) {
+            return command.deadlineMillis();
+        }
+        long checkEndsMillis = awaitsExistenceCheck() ? command.arrivedAtMillis() + EXISTENCE_CHECK_TIMEOUT_MILLIS : LeaderMemory.NEVER;
+        return Math.min(command.deadlineMillis(), Math.max(command.waitEndsMillis(), checkEndsMillis));
     }
 
     private boolean awaitsExistenceCheck() {
         return group != null
                 && group.claim() instanceof Claim.None
                 && group.typed().isEmpty()
-                && memory.claim().firstJoin().equals(LeaderMemory.FirstJoin.NONE)
+                && memory.claim().operation().isPresent()
+ && memory.claim().firstJoin().equals(LeaderMemory.FirstJoin.NONE)
                 && memory.claim().failures().count() == 0;
     }
 
@@ -397,7 +433,8 @@ public final class GroupMailbox {
                 && neededUntilMillis <= clock.monotonicMillis();
     }
 
-    private boolean isIdle() {
+    /** Whether the group is loaded, and nothing of it is in flight or unanswered. */
+ public boolean isIdle() {
         return phase == Phase.IDLE && arrived.isEmpty() && waiting.isEmpty();
     }
 

@@ -1,5 +1,8 @@
 package io.muster.runtime.mailbox;
 
+import io.muster.support.FairQueue;
+import io.muster.support.Priority;
+import org.jspecify.annotations.Nullable;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.value.GroupError;
@@ -20,7 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The mailboxes of a shard's groups, and which of them have something to be decided. Confined to the shard's thread. */
 public final class GroupMailboxes {
     private final Map<String, GroupMailbox> byGroup = new LinkedHashMap<>();
-    private final Set<GroupMailbox> touched = new LinkedHashSet<>();
+    private final FairQueue<GroupMailbox> touched = new FairQueue<>();
     private final Map<ClaimStatus, Integer> claims = new ConcurrentHashMap<>();
     private final ThreadOwner owner = new ThreadOwner();
     private final Clock clock;
@@ -78,10 +81,15 @@ public final class GroupMailboxes {
         return claims.getOrDefault(status, 0);
     }
 
-    /** Includes the mailbox in the next round of decisions. */
+    /** Queues the mailbox for a decision, by its priority. */
     public void touch(GroupMailbox mailbox) {
         assert owner.isCurrent();
-        touched.add(mailbox);
+        touched.add(mailbox, mailbox.priority(), mailbox.tenant(), clock.monotonicMillis());
+    }
+
+    /** Queues the mailbox for a reader, who has neither the group's priority nor its tenant's turns. */
+    public void touchForReading(GroupMailbox mailbox) {
+        touched.add(mailbox, Priority.NEW, "", clock.monotonicMillis());
     }
 
     /** Leaves the mailbox out of the next round. */
@@ -98,13 +106,14 @@ public final class GroupMailboxes {
         return !touched.isEmpty();
     }
 
-    /** Takes at most this many touched mailboxes, in the order in which they were touched. */
-    public List<GroupMailbox> takeTouched(int max) {
-        List<GroupMailbox> taken = new ArrayList<>();
-        for (Iterator<GroupMailbox> each = touched.iterator(); each.hasNext() && taken.size() < max; each.remove()) {
-            taken.add(each.next());
-        }
-        return taken;
+    /** Takes the touched mailbox whose turn it is; null if there is none. */
+    public @Nullable GroupMailbox takeTouched() {
+        return touched.poll();
+    }
+
+    /** When the mailbox that has waited longest was touched; {@link Long#MAX_VALUE} if none waits. */
+    public long oldestTouchMillis() {
+        return touched.oldestMillis();
     }
 
     /** Refuses every command that is not decided yet. */

@@ -1,5 +1,7 @@
 package io.muster.runtime.mailbox;
 
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
@@ -12,14 +14,20 @@ import java.util.concurrent.CompletableFuture;
  * A command that is not answered yet.
  *
  * @param arrivedAtMillis monotonic time of its arrival
- * @param deadlineMillis monotonic time from which it may wait no longer
+ * @param deadlineMillis monotonic time from which its sender waits no longer
+ * @param waitEndsMillis when the usual wait for topics or a claim is over; {@link #NOT_WAITING} until a decision has left it to wait
  */
 public record PendingCommand(
         Command command,
         long arrivedAtMillis,
-        long deadlineMillis,
-        String freshId,
-        CompletableFuture<Response> answer) {
+        long deadlineMillis, String freshId, CompletableFuture<Response> answer, long waitEndsMillis) {
+    private static final long NOT_WAITING = Long.MAX_VALUE;
+
+    /** A command that has just arrived. */
+    public PendingCommand(
+            Command command, long arrivedAtMillis, long deadlineMillis, String freshId, CompletableFuture<Response> answer) {
+        this(command, arrivedAtMillis, deadlineMillis, freshId, answer, NOT_WAITING);
+    }
 
     /** Wraps an internal command, whose answer is ignored. */
     public static PendingCommand internal(InternalCommand command, long nowMillis) {
@@ -28,7 +36,31 @@ public record PendingCommand(
 
     /** Another command that gets the same answer. */
     public PendingCommand with(Command next) {
-        return new PendingCommand(next, arrivedAtMillis, deadlineMillis, freshId, answer);
+        return new PendingCommand(next, arrivedAtMillis, deadlineMillis, freshId, answer, waitEndsMillis);
+    }
+
+    /** The same command after a decision has left it to wait for the first time. Its time in the queue does not count. */
+    public PendingCommand waitingUntil(long millis) {
+        return new PendingCommand(command, arrivedAtMillis, deadlineMillis, freshId, answer, millis);
+    }
+
+    public boolean hasWaited() {
+        return waitEndsMillis != NOT_WAITING;
+    }
+
+    /** Whether its sender has given it up before anything was done for it. A heartbeat still renews a session, and a report still counts. */
+    public boolean isObsolete(long nowMillis) {
+        return nowMillis >= deadlineMillis
+                && !hasWaited()
+                && (command instanceof CommitCommand.Admit
+                        || command instanceof CommitCommand.AdmitFetch
+                        || command instanceof GroupCommand.Describe
+                        || (command instanceof MemberHeartbeat heartbeat && heartbeat.joins()));
+    }
+
+    /** Whether it leaves the answer to a reconciled member's keep-alive as it is, so that one may pass it. */
+    boolean isAboutOffsets() {
+        return command instanceof CommitCommand;
     }
 
     public Arrival arrival(boolean mayWait) {

@@ -16,6 +16,9 @@ public interface GroupQueries {
     /** Reads a group, which need not exist, for work on another thread; empty if this node cannot confirm that it leads. */
     CompletableFuture<Optional<LeaderSnapshot>> snapshot(String groupId);
 
+    /** Whether the shard has a backlog, so that optional work should yield (ADR 30). */
+    boolean isBehind();
+
     /** The ids of the groups that are known so far, in order; none if this node does not lead. Costs O(groups) on the caller's thread. */
     List<String> groupIds();
 

@@ -1,5 +1,6 @@
 package io.muster.gateway.connection;
 
+import java.time.Duration;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.GroupCommand;
@@ -48,6 +49,11 @@ public record GatewayServices(
         @Override
         public CompletableFuture<Response> ask(Command command) {
             return coordinator.submit(command, () -> isWanted(command));
+        }
+
+        @Override
+        public CompletableFuture<Response> ask(Command command, Duration left) {
+            return coordinator.submit(command, () -> isWanted(command), left);
         }
 
         /** Cleaning up after a client does no harm, however late. */

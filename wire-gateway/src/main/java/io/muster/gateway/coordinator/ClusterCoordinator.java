@@ -1,5 +1,6 @@
 package io.muster.gateway.coordinator;
 
+import java.time.Duration;
 import io.muster.cluster.KnownNodes;
 import io.muster.cluster.NodeDirectory;
 import io.muster.core.message.ClaimOperation;
@@ -84,8 +85,13 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         this.presences = new PresenceExchange(this::hasAllLeaders, timer::nanoTime);
         this.refusals = new RefusalReports(config.gatewayId(), (step, delayMillis) -> timer.after(delayMillis, step));
         transport.connect(NodeEventListener::new);
-        timer.every(TICK_MILLIS, () -> routing.expire(timer.nanoTime()));
+        timer.every(TICK_MILLIS, this::tick);
         timer.every(GatewayPresence.INTERVAL.toMillis(), this::report);
+    }
+
+    private void tick() {
+        routing.expire(timer.nanoTime());
+        transport.sessions().forEach(NodeSession::flush);
     }
 
     private void report() {
@@ -95,9 +101,16 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
 
     @Override
     public CompletableFuture<Response> submit(Command command, BooleanSupplier wanted) {
+        return submit(command, wanted, config.requestTimeout());
+    }
+
+    @Override
+    public CompletableFuture<Response> submit(Command command, BooleanSupplier wanted, Duration left) {
         CompletableFuture<Response> decided = new CompletableFuture<>();
         long deadlineNanos = timer.nanoTime() + config.requestTimeout().toNanos();
-        Question.Decide question = new Question.Decide(forItsShard(command), wanted, timer::nanoTime);
+        // The leader's answer has the last tenth of the timeout for its way back.
+        long waitNanos = Math.min(left.toNanos(), config.requestTimeout().toNanos() / 10 * 9);
+        Question.Decide question = new Question.Decide(forItsShard(command), wanted, timer::nanoTime, timer.nanoTime() + waitNanos);
         ask(question, deadlineNanos, answer -> {
             Response response = responseOf(answer);
             if (lostItsLeader(response)
@@ -130,7 +143,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
             Response lost,
             long deadlineNanos,
             CompletableFuture<Response> decided) {
-        ask(new Question.Decide(keepAlive.asRepeatedKeepAlive(), wanted, timer::nanoTime), deadlineNanos, answer -> {
+        ask(new Question.Decide(keepAlive.asRepeatedKeepAlive(), wanted, timer::nanoTime, deadlineNanos), deadlineNanos, answer -> {
             Response response = responseOf(answer);
             complete(keepAlive, response instanceof Response.Refused ? lost : response, decided);
         });

@@ -1,5 +1,6 @@
 package io.muster.gateway.coordinator;
 
+import java.time.Duration;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.member.ShardTime;
@@ -26,6 +27,11 @@ public interface Coordinator {
      * @param wanted asked directly before the command is sent, on any thread; if not, the answer is COORDINATOR_NOT_AVAILABLE
      */
     CompletableFuture<Response> submit(Command command, BooleanSupplier wanted);
+
+    /** The same for a client that has only so much time left. The leader lets the command wait no longer. */
+    default CompletableFuture<Response> submit(Command command, BooleanSupplier wanted, Duration left) {
+        return submit(command, wanted);
+    }
 
     /** Whether Muster owns the group, as its shard last announced. No network. */
     boolean owns(String groupId);

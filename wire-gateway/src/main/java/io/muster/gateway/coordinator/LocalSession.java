@@ -16,6 +16,7 @@ final class LocalSession implements NodeSession, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LocalSession.class);
 
     private final String nodeId;
+ private final int maxInFlight;
     private final Listener listener;
     private final CoordinatorSession session;
     private final Scheduler eventThread = new Scheduler("coordinator-events");
@@ -27,7 +28,8 @@ final class LocalSession implements NodeSession, AutoCloseable {
 
     LocalSession(LocalCoordinator node, Events events) {
         this.nodeId = node.node().nodeId();
-        this.listener = events.listenTo(this, task -> eventThread.after(0, task));
+        this.maxInFlight = node.shards().maxInFlight();
+ this.listener = events.listenTo(this, task -> eventThread.after(0, task));
         this.session = new CoordinatorSession(listener, node.gateways(), node.shards());
     }
 
@@ -35,8 +37,8 @@ final class LocalSession implements NodeSession, AutoCloseable {
     void open() {
         eventThread.after(0, () -> {
             session.open();
-            listener.onOpened(CoordinatorSession.MAX_IN_FLIGHT);
-            LOG.atInfo().addKeyValue("nodeId", nodeId).log("connected to the node of this process");
+            listener.onOpened(maxInFlight);
+ LOG.atInfo().addKeyValue("nodeId", nodeId).log("connected to the node of this process");
         });
     }
 
@@ -47,7 +49,7 @@ final class LocalSession implements NodeSession, AutoCloseable {
 
     @Override
     public boolean isReady() {
-        return !ended && unanswered.get() < CoordinatorSession.MAX_IN_FLIGHT;
+        return !ended && unanswered.get() < maxInFlight;
     }
 
     @Override
@@ -63,14 +65,14 @@ final class LocalSession implements NodeSession, AutoCloseable {
         unanswered.incrementAndGet();
         Consumer<CoordinatorAnswer> onAnswer = answer -> onAnswer(request.number(), answer);
         if (request.question() instanceof Question.Decide decide) {
-            session.submit(decide.toSend(), onAnswer);
+            session.submit(decide.toSend(), decide.timeoutMillis(), onAnswer);
         } else {
             session.listGroups(((Question.ListGroups) request.question()).shard(), onAnswer);
         }
     }
 
     private void onAnswer(long number, CoordinatorAnswer answer) {
-        boolean wasFull = unanswered.getAndDecrement() >= CoordinatorSession.MAX_IN_FLIGHT;
+        boolean wasFull = unanswered.getAndDecrement() >= maxInFlight;
         listener.onAnswer(number, answer);
         if (wasFull) {
             listener.onReady();

@@ -49,11 +49,16 @@ record PendingRequest(
          * That a command is decided, if it is still wanted when its turn comes.
          *
          * @param askedNanos when it was submitted
+         * @param waitsUntilNanos until when the leader may let it wait
          */
-        record Decide(Command command, BooleanSupplier wanted, LongSupplier nanoClock, long askedNanos)
-                implements Question {
-            Decide(Command command, BooleanSupplier wanted, LongSupplier nanoClock) {
-                this(command, wanted, nanoClock, nanoClock.getAsLong());
+        record Decide(Command command, BooleanSupplier wanted, LongSupplier nanoClock, long askedNanos, long waitsUntilNanos) implements Question {
+            Decide(Command command, BooleanSupplier wanted, LongSupplier nanoClock, long waitsUntilNanos) {
+                this(command, wanted, nanoClock, nanoClock.getAsLong(), waitsUntilNanos);
+            }
+
+            /** What is left of its time now. */
+            int timeoutMillis() {
+                return (int) Math.max(0, TimeUnit.NANOSECONDS.toMillis(waitsUntilNanos - nanoClock.getAsLong()));
             }
 
             /** The command as it is sent now: a connection must not look younger because its request has waited for a leader. */

@@ -67,6 +67,11 @@ public record Meters(MeterRegistry registry, Tags labels) {
         Gauge.builder(name, value::getAsLong).description(help).tags(labels).register(registry);
     }
 
+    /** A gauge in seconds, of a time that is known in milliseconds. */
+    public void seconds(String name, String help, LongSupplier millis) {
+        Gauge.builder(name, () -> millis.getAsLong() / 1000.0).description(help).tags(labels).register(registry);
+    }
+
     /** A gauge that is 1 or 0. */
     public void flag(String name, String help, BooleanSupplier value) {
         gauge(name, help, () -> value.getAsBoolean() ? 1 : 0);

@@ -63,7 +63,7 @@ class ShardRoutingTest {
     void request_givenUpWhileItWaitsForALeader_isNotSent() {
         // Given
         AtomicBoolean wanted = new AtomicBoolean(true);
-        put(1, new Question.Decide(new GroupCommand.Delete("g"), wanted::get, System::nanoTime));
+        put(1, new Question.Decide(new GroupCommand.Delete("g"), wanted::get, System::nanoTime, 0));
         submit(2, 3, 4);
 
         // When
@@ -299,7 +299,7 @@ class ShardRoutingTest {
             submitting.add(clients.submit(() -> LongStream.range(first, first + each)
                     .forEach(number -> routing.submit(new PendingRequest(
                             number,
-                            new Question.Decide(new GroupCommand.Delete("g"), () -> true, System::nanoTime),
+                            new Question.Decide(new GroupCommand.Delete("g"), () -> true, System::nanoTime, 0),
                             Long.MAX_VALUE / 2,
                             Long.MAX_VALUE / 2,
                             answer -> done.countDown())))));
@@ -318,7 +318,7 @@ class ShardRoutingTest {
 
     private void submit(long... numbers) {
         for (long number : numbers) {
-            put(number, new Question.Decide(new GroupCommand.Delete("g"), () -> true, System::nanoTime));
+            put(number, new Question.Decide(new GroupCommand.Delete("g"), () -> true, System::nanoTime, 0));
         }
     }
 

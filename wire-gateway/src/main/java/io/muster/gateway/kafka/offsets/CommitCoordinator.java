@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.offsets;
 
+import java.time.Duration;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.member.ShardTime;
@@ -10,6 +11,11 @@ import java.util.concurrent.CompletableFuture;
 public interface CommitCoordinator {
     /** The coordinator's answer. Commands about one group are decided in the order of these calls. */
     CompletableFuture<Response> ask(Command command);
+
+    /** The same for a command that may wait at the leader for so long. */
+    default CompletableFuture<Response> ask(Command command, Duration left) {
+        return ask(command);
+    }
 
     /** Whether this command may still be sent. If not, it is refused and must not be tried again. */
     boolean isWanted(Command command);

@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.offsets;
 
+import java.util.function.BooleanSupplier;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.message.Response;
 import io.muster.gateway.kafka.order.ConnectionThread;
@@ -84,8 +85,8 @@ final class ConnectionAdmissions {
     }
 
     /** Asks the coordinator. Each try carries the connection's current age, so that a connection that waits does not look younger. */
-    CompletableFuture<Response> request(CommitAdmission admission, long deadlineNanos) {
-        return coordinator.ask(() -> admission.request().withConnection(connectionNow()), deadlineNanos);
+    CompletableFuture<Response> request(CommitAdmission admission, long deadlineNanos, BooleanSupplier refusedEarly) {
+        return coordinator.ask(() -> admission.request().withConnection(connectionNow()), deadlineNanos, refusedEarly);
     }
 
     /** Ends the shared admissions of this group. */

@@ -83,7 +83,7 @@ final class GroupCommits {
         } else {
             pending.stage = Stage.AWAITING_ADMISSION;
             var unused = admissions
-                    .request(admission, pending.deadlineNanos)
+                    .request(admission, pending.deadlineNanos, pending.refusedEarly)
                     .thenAccept(response -> onAdmission(pending, response));
         }
     }
@@ -236,7 +236,7 @@ final class GroupCommits {
     private void askAgain(PendingCommit pending) {
         pending.stage = Stage.AWAITING_ADMISSION;
         boolean overdue = coordinator.isPast(pending.deadlineNanos);
-        if (overdue && pending.wasOverdue) {
+        if ((overdue && pending.wasOverdue) || pending.refusedEarly.getAsBoolean()) {
             finish(pending, pending.commit().refusal(Errors.COORDINATOR_NOT_AVAILABLE));
         } else {
             pending.wasOverdue = overdue;

@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.offsets;
 
+import java.util.function.BooleanSupplier;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.Response;
@@ -25,6 +26,9 @@ final class RetryingCoordinator {
             new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, "The coordinator could not be asked.");
     private static final Backoff BACKOFF = new Backoff(20, 1_280);
 
+    /** Time for a fail-over or a fence, which even a command past its deadline gets. */
+    private static final long MIN_WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     private final CommitCoordinator coordinator;
     private final ConnectionThread thread;
 
@@ -49,9 +53,10 @@ final class RetryingCoordinator {
      *
      * @param command made anew for each try
      * @param deadlineNanos on the thread's clock
+     * @param refusedEarly whether the client has already got an error, which ends the tries
      */
-    CompletableFuture<Response> ask(Supplier<? extends Command> command, long deadlineNanos) {
-        return ask(command, deadlineNanos, 0);
+    CompletableFuture<Response> ask(Supplier<? extends Command> command, long deadlineNanos, BooleanSupplier refusedEarly) {
+        return ask(new Tries(command, deadlineNanos, refusedEarly), 0);
     }
 
     /** Runs a task after the pause that belongs to so many tries; at once if that is none. */
@@ -70,27 +75,28 @@ final class RetryingCoordinator {
         return response instanceof Response.Refused other && RETRIABLE.contains(other.error());
     }
 
-    private CompletableFuture<Response> ask(Supplier<? extends Command> command, long deadlineNanos, int refusals) {
+    private record Tries(Supplier<? extends Command> command, long deadlineNanos, BooleanSupplier refusedEarly) {}
+
+    private CompletableFuture<Response> ask(Tries tries, int refusals) {
         long nextNanos = thread.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BACKOFF.delayMillis(refusals + 1));
-        Command asked = command.get();
+        Command asked = tries.command().get();
+ long deadlineNanos = tries.deadlineNanos();
         return coordinator
-                .ask(asked)
+                .ask(asked, Duration.ofNanos(Math.max(MIN_WAIT_NANOS, deadlineNanos - thread.nanoTime())))
                 .exceptionally(failure -> UNAVAILABLE)
                 .thenComposeAsync(
                         response -> isRetriable(response)
                                         && nextNanos < deadlineNanos
                                         && !isPast(deadlineNanos)
-                                        && coordinator.isWanted(asked)
-                                ? askLater(command, deadlineNanos, refusals + 1, nextNanos)
+                                        && !tries.refusedEarly().getAsBoolean() && coordinator.isWanted(asked) ? askLater(tries, refusals + 1, nextNanos)
                                 : CompletableFuture.completedFuture(response),
                         thread);
     }
 
-    private CompletableFuture<Response> askLater(
-            Supplier<? extends Command> command, long deadlineNanos, int refusals, long atNanos) {
+    private CompletableFuture<Response> askLater(Tries tries, int refusals, long atNanos) {
         Duration pause = Duration.ofNanos(Math.max(0, atNanos - thread.nanoTime()));
         CompletableFuture<Void> paused = new CompletableFuture<>();
         var unused = thread.schedule(pause, () -> paused.complete(null));
-        return paused.thenCompose(over -> ask(command, deadlineNanos, refusals));
+        return paused.thenCompose(over -> ask(tries, refusals));
     }
 }
