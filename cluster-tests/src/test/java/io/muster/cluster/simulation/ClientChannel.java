@@ -72,7 +72,7 @@ final class ClientChannel {
             // No gateway can tell how long the network has held a request (ADR 20).
             closing.toGateway().dropHeld();
         }
-        if (closing.awaitsResponse() && cluster.deployment() != Deployment.DEFAULTS) {
+        if (closing.awaitsResponse() && !cluster.deployment().hasDefaultTimeouts()) {
             connectNotBefore = time.now() + backOffMillis;
         }
     }

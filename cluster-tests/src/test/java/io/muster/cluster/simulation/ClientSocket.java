@@ -37,7 +37,7 @@ final class ClientSocket {
         this.time = cluster.time();
         this.gateway = gateway;
         this.connectAt = Math.max(notBefore, time.now());
-        this.timesEachRequest = cluster.deployment() == Deployment.DEFAULTS;
+        this.timesEachRequest = cluster.deployment().hasDefaultTimeouts();
         this.onClosing = onClosing;
         this.toGateway = new Pipe(cluster, Links.CLIENTS, gateway.host(), gateway.loop()::onReadable);
         Pipe toClient = new Pipe(cluster, gateway.host(), Links.CLIENTS, Runnable::run);

@@ -11,7 +11,23 @@ enum Deployment {
     ADVERTISED,
 
     /** The same with the default sessions and request timeouts, and with Raft's pre-vote. */
-    DEFAULTS;
+    DEFAULTS,
+    /** The defaults for a crowd of groups that stands for 10,000. So many members get no short heartbeat intervals. */
+    CROWDED;
+
+    boolean hasDefaultTimeouts() {
+        return this == DEFAULTS || this == CROWDED;
+    }
+
+    /** In a crowd, the default of 500 is scaled down with the groups. Otherwise so few that first joins wait for each other. */
+    int joinConnections() {
+        return this == CROWDED ? 8 : 2;
+    }
+
+    /** How many times rarer the work is that reads a whole store: flushes, snapshots and digests. */
+    int storeScanRarity() {
+        return this == CROWDED ? 100 : 1;
+    }
 
     boolean advertises() {
         return this != RANDOM_GATEWAY;
@@ -26,15 +42,15 @@ enum Deployment {
     }
 
     long clientTimeoutMillis() {
-        return this == DEFAULTS ? 30_000 : ClientChannel.TIMEOUT_MILLIS;
+        return hasDefaultTimeouts() ? 30_000 : ClientChannel.TIMEOUT_MILLIS;
     }
 
     int rebalanceTimeoutMillis() {
-        return this == DEFAULTS ? 300_000 : 8_000;
+        return hasDefaultTimeouts() ? 300_000 : 8_000;
     }
 
     /** {@code gateway.retryTimeout}. */
     Duration retryTimeout() {
-        return Duration.ofSeconds(this == DEFAULTS ? 25 : 3);
+        return Duration.ofSeconds(hasDefaultTimeouts() ? 25 : 3);
     }
 }

@@ -21,23 +21,26 @@ final class FlushedStore implements ShardStore {
 
     private final Path directory;
     private final VirtualTime time;
+    private final int rarity;
     private final InMemoryShardStore memory;
     private boolean dirty;
 
-    private FlushedStore(Path directory, VirtualTime time, InMemoryShardStore memory) {
+    private FlushedStore(Path directory, VirtualTime time, int rarity, InMemoryShardStore memory) {
         this.directory = directory;
         this.time = time;
+        this.rarity = rarity;
         this.memory = memory;
     }
 
-    static FlushedStore open(Path directory, VirtualTime time) {
+    /** @param rarity divides the chance of a flush */
+    static FlushedStore open(Path directory, VirtualTime time, int rarity) {
         try {
             Files.createDirectories(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         boolean known = Files.exists(directory.resolve(FILE));
-        return new FlushedStore(directory, time, known ? InMemoryShardStore.open(directory) : new InMemoryShardStore());
+        return new FlushedStore(directory, time, rarity, known ? InMemoryShardStore.open(directory) : new InMemoryShardStore());
     }
 
     private void flush() {
@@ -76,7 +79,7 @@ final class FlushedStore implements ShardStore {
     public void apply(StoreBatch batch, AppliedIndex applied) {
         memory.apply(batch, applied);
         dirty = true;
-        if (time.pick(100) < FLUSHES_PERCENT) {
+        if (time.pick(100 * rarity) < FLUSHES_PERCENT) {
             flush();
         }
     }

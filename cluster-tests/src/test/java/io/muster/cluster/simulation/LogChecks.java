@@ -14,7 +14,7 @@ import java.util.Set;
 /** What must hold of the log: what was applied once stays, every node gives it the same verdicts, and nothing counts twice. */
 final class LogChecks {
     /** Reading a whole store at each entry would take longer than all else. */
-    private static final int DIGEST_EVERY = 10;
+    private static final long DIGEST_EVERY = 10;
 
     private final GroupChecks groups;
     private final Map<Long, Entry> entries = new HashMap<>();
@@ -79,7 +79,7 @@ final class LogChecks {
     }
 
     private void sameStore(ShardProcess process, long index) {
-        if (index % DIGEST_EVERY == 0) {
+        if (index % (DIGEST_EVERY * process.storeScanRarity()) == 0) {
             String digest = process.digest();
             String others = digests.putIfAbsent(index, digest);
             assertThat(others == null || others.equals(digest))

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
@@ -126,8 +127,14 @@ final class OffsetPositions {
 
     /** Processes a while, then commits what is processed. */
     void commit(String memberId, int epoch) {
+        commit(memberId, epoch, stored -> {});
+    }
+
+    /** @param onEnd learns whether the offsets were stored; it is not called for a transaction that begins */
+    void commit(String memberId, int epoch, Consumer<Boolean> onEnd) {
         if (positions.isEmpty()
                 || producer.filter(TransactionalProducer::isBusy).isPresent()) {
+            onEnd.accept(false);
             return;
         }
         positions.replaceAll((partition, position) -> position.plus(1 + time.pick(10)));
@@ -147,7 +154,14 @@ final class OffsetPositions {
                 .setTopics(new ArrayList<>(topics.values()));
         producer.ifPresentOrElse(
                 found -> found.commit(inTransaction(commit)),
-                () -> channel.send(commit, OffsetCommitResponseData.class, response -> {}));
+                () -> channel.send(commit, OffsetCommitResponseData.class, response -> onEnd.accept(
+                        response.filter(OffsetPositions::isStored).isPresent())));
+    }
+
+    private static boolean isStored(OffsetCommitResponseData response) {
+        return response.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .allMatch(partition -> partition.errorCode() == Errors.NONE.code());
     }
 
     private static TxnOffsetCommitRequestData inTransaction(OffsetCommitRequestData commit) {

@@ -38,7 +38,7 @@ import java.util.function.Consumer;
 
 /** A node's process from its start to its end: the product's state machine and leader on the simulated Raft, clocks and disk. */
 final class ShardProcess implements ReplicatedLog, TimerService, RaftPeer.Host {
-    /** The most that the log takes in one entry: so little that what comes together often does not fit. */
+    /** The most that the log takes in one entry: so little that what comes together often does not fit. A crowd has no limit. */
     static final int MAX_ENTRY_BYTES = 3_000;
 
     private static final long SNAPSHOT_THRESHOLD = 40;
@@ -62,12 +62,12 @@ final class ShardProcess implements ReplicatedLog, TimerService, RaftPeer.Host {
         this.cluster = cluster;
         this.time = time;
         this.engine = cluster.engine(node);
-        this.raft = new RaftPeer(node.id(), node.disk(), time, this, cluster.deployment() == Deployment.DEFAULTS);
+        this.raft = new RaftPeer(node.id(), node.disk(), time, this, cluster.deployment().hasDefaultTimeouts());
         this.failover = new SimulatedFailover(this, cluster);
         this.machine = new DrivenStateMachine(
                 node.directory(),
                 node.id(),
-                directory -> FlushedStore.open(directory, time),
+                directory -> FlushedStore.open(directory, time, storeScanRarity()),
                 new DrivenStateMachine.RaftRole() {
                     @Override
                     public boolean isLeaderReady() {
@@ -143,12 +143,17 @@ final class ShardProcess implements ReplicatedLog, TimerService, RaftPeer.Host {
     }
 
     CompletableFuture<Response> submit(Command command) {
+        return submit(command, ShardLeader.DEFAULT_TIMEOUT_MILLIS);
+    }
+
+    CompletableFuture<Response> submit(Command command, long timeoutMillis) {
         CompletableFuture<Response> answer = new CompletableFuture<>();
+        node.speed().onCommand();
         cluster.commandChecks().onCommand(this, command, answer);
         Command submitted = command instanceof MemberRequest request && !cluster.has(Safeguard.CONNECTION_ORDER)
                 ? request.withConnection(MemberRequest.Connection.UNKNOWN)
                 : command;
-        var unused = shard.submit(submitted).thenAccept(answer::complete);
+        var unused = shard.submit(submitted, timeoutMillis).thenAccept(answer::complete);
         return answer;
     }
 
@@ -171,6 +176,10 @@ final class ShardProcess implements ReplicatedLog, TimerService, RaftPeer.Host {
         return group;
     }
 
+    int storeScanRarity() {
+        return cluster.deployment().storeScanRarity();
+    }
+
     String digest() {
         return HexFormat.of().formatHex(machine.store().digest());
     }
@@ -189,7 +198,7 @@ final class ShardProcess implements ReplicatedLog, TimerService, RaftPeer.Host {
     @Override
     public CompletableFuture<ProposalOutcome> propose(LogEntry entry) {
         byte[] bytes = LogEntryCodec.encode(entry);
-        if (bytes.length > MAX_ENTRY_BYTES) {
+        if (bytes.length > MAX_ENTRY_BYTES && cluster.deployment() != Deployment.CROWDED) {
             trace("%s: too large with %d bytes: %s", node, bytes.length, entry);
             cluster.checks().refused(entry);
             return CompletableFuture.completedFuture(new TooLarge(bytes.length, MAX_ENTRY_BYTES));
@@ -278,7 +287,7 @@ final class ShardProcess implements ReplicatedLog, TimerService, RaftPeer.Host {
             long index = machine.applied() + 1;
             apply(index, node.disk().get(index));
         }
-        if (!installing && machine.snapshotIfDue(SNAPSHOT_THRESHOLD)) {
+        if (!installing && machine.snapshotIfDue(SNAPSHOT_THRESHOLD * storeScanRarity())) {
             long kept = time.pick(MAX_KEPT_BEFORE_SNAPSHOT);
             node.disk().purgeBefore(machine.latestSnapshot() + 1 - kept);
         }

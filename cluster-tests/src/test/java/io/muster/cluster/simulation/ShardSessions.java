@@ -109,6 +109,11 @@ final class ShardSessions implements LocalShards, Executor {
     }
 
     @Override
+    public CompletableFuture<Response> submit(Command command, long timeoutMillis) {
+        return process.submit(command, timeoutMillis);
+    }
+
+    @Override
     public ClaimMarks claimMarks(int shard) {
         StoredGroups applied = new StoredGroups(process.machine()::store);
         List<String> known = applied.claimMarks();

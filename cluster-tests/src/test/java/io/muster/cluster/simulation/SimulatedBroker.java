@@ -70,6 +70,10 @@ final class SimulatedBroker {
         return new Node(id, Links.broker(id), 9092);
     }
 
+    int coordinatorOf(String key) {
+        return Math.floorMod(key.hashCode(), brokers);
+    }
+
     BrokerModel model() {
         return model;
     }
@@ -104,7 +108,7 @@ final class SimulatedBroker {
             return Optional.of(new FindCoordinatorResponseData()
                     .setCoordinators(find.coordinatorKeys().stream()
                             .map(key -> FindCoordinatorResponse.prepareCoordinatorResponse(
-                                    Errors.NONE, key, address(Math.floorMod(key.hashCode(), brokers))))
+                                    Errors.NONE, key, address(coordinatorOf(key))))
                             .toList()));
         }
         return request instanceof ApiVersionsRequestData

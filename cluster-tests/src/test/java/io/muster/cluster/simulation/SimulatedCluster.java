@@ -57,8 +57,8 @@ final class SimulatedCluster {
         this.time = time;
         this.safeguards = safeguards;
         this.groupIds = groupIds;
-        this.config = deployment == Deployment.DEFAULTS
-                ? CoordinatorConfig.defaults(SimulatedConfig.CLUSTER_NAME)
+        this.config = deployment.hasDefaultTimeouts()
+                ? SimulatedConfig.defaults(deployment != Deployment.CROWDED)
                 : SimulatedConfig.pick(time);
         this.topics = new SimulatedTopics(time);
         this.checks = new Checks(time, topics, config.consumer().sessionTimeoutMillis());
@@ -148,7 +148,10 @@ final class SimulatedCluster {
 
     /** A gateway's process dies, and another takes its place. */
     void restartGateway() {
-        int id = time.pick(gateways.size());
+        restartGateway(time.pick(gateways.size()));
+    }
+
+    void restartGateway(int id) {
         gateways.set(id, newGateway(id)).kill();
     }
 
@@ -158,7 +161,7 @@ final class SimulatedCluster {
         return new GroupEngine(
                 SlowLogic.of(new ConsumerGroupLogic(claims), node::work),
                 SlowLogic.of(new StreamsGroupLogic(claims), node::work),
-                claims);
+                SlowLogic.of(claims, node.speed()));
     }
 
     // ---- who leads

@@ -23,6 +23,20 @@ final class SimulatedConfig {
 
     private SimulatedConfig() {}
 
+    static CoordinatorConfig defaults(boolean shortHeartbeats) {
+        CoordinatorConfig defaults = CoordinatorConfig.defaults(CLUSTER_NAME);
+        return new CoordinatorConfig(
+                CLUSTER_NAME,
+                defaults.consumer(),
+                defaults.streams(),
+                defaults.onlyStreams(),
+                defaults.retention(),
+                defaults.onlyConsumer(),
+                defaults.maxWaitMillis(),
+                defaults.largeTargetSize(),
+                shortHeartbeats);
+    }
+
     static CoordinatorConfig pick(VirtualTime time) {
         CoordinatorConfig defaults = CoordinatorConfig.defaults(CLUSTER_NAME);
         boolean aside = time.pick(2) == 0;

@@ -43,9 +43,6 @@ final class SimulatedGateway {
     private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
-    /** So few that first joins wait for each other. */
-    private static final int JOIN_CONNECTIONS = 2;
-
     private final String name;
     private final String host;
     private final SimulatedCluster cluster;
@@ -76,7 +73,7 @@ final class SimulatedGateway {
         UpstreamConfig upstream =
                 new UpstreamConfig(List.of(Links.broker(0) + ":9092"), SimulatedConfig.CLUSTER_NAME, Map.of());
         KnownBrokers known = new KnownBrokers(upstream);
-        this.claims = new BrokerClaimExecutor(network, known, upstream.claimName(), JOIN_CONNECTIONS);
+        this.claims = new BrokerClaimExecutor(network, known, upstream.claimName(), cluster.deployment().joinConnections());
         List<CoordinatorClientConfig.NodeAddress> nodes = cluster.nodes().stream()
                 .map(node -> new CoordinatorClientConfig.NodeAddress(String.valueOf(node.id()), "node", 0))
                 .toList();

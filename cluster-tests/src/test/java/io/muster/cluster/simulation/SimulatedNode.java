@@ -19,6 +19,7 @@ final class SimulatedNode {
     private final VirtualTime time;
     private final Path directory;
     private final NodeClock clock;
+    private final ShardSpeed speed;
     private RaftDisk disk = new RaftDisk(true);
     private @Nullable ShardProcess process;
     private @Nullable JoiningNode joining;
@@ -33,6 +34,7 @@ final class SimulatedNode {
         this.time = time;
         this.directory = directory;
         this.clock = new NodeClock(time);
+        this.speed = new ShardSpeed(clock);
     }
 
     int id() {
@@ -41,6 +43,10 @@ final class SimulatedNode {
 
     NodeClock clock() {
         return clock;
+    }
+
+    ShardSpeed speed() {
+        return speed;
     }
 
     RaftDisk disk() {
@@ -97,14 +103,18 @@ final class SimulatedNode {
     }
 
     void kill() {
+        kill(time.chance(75));
+    }
+
+    /** @param resetsConnections a dead process does; a dead machine does not */
+    void kill(boolean resetsConnections) {
         undisturbedSince = time.now();
         Runnable resetStreams =
                 process().map(running -> running.sessions().end()).orElse(() -> {});
         process = null;
         joining = null;
         shardBusyUntil = 0;
-        // A dead process resets its connections; a dead machine does not.
-        if (time.chance(75)) {
+        if (resetsConnections) {
             cluster.nodes().forEach(other -> other.connectionsReset(id));
             resetStreams.run();
         } else {
@@ -176,6 +186,7 @@ final class SimulatedNode {
             }
             clock.begin();
             try {
+                speed.onTask();
                 task.run();
                 cluster.checkMemory(of);
             } finally {

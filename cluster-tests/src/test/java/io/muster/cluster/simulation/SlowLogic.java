@@ -3,26 +3,48 @@ package io.muster.cluster.simulation;
 import io.muster.core.group.GroupLogic;
 import io.muster.core.message.Command;
 import io.muster.core.message.GroupRecord;
+import io.muster.core.state.ClaimRules;
+import io.muster.core.state.GroupDraft;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.util.function.BiConsumer;
 
-/** A group type's logic that takes its time for each arrival. */
+/** The core's rules, made to take their time. */
 final class SlowLogic {
+
     private SlowLogic() {}
 
-    /** @param work called at each arrival, and at the end of each decision */
+    /** @param work called at the end of each decision in which the group's type has a part */
     @SuppressWarnings("unchecked")
     static <C extends Command, R extends GroupRecord> GroupLogic<C, R> of(GroupLogic<C, R> logic, Runnable work) {
-        return (GroupLogic<C, R>) Proxy.newProxyInstance(
-                GroupLogic.class.getClassLoader(), new Class<?>[] {GroupLogic.class}, (proxy, method, arguments) -> {
-                    if (method.getName().equals("conclude")) {
-                        work.run();
-                    }
+        return observed(GroupLogic.class, logic, (method, arguments) -> {
+            if (method.equals("conclude")) {
+                work.run();
+            }
+        });
+    }
+
+    /** The claim's rules have a part in every decision. */
+    static ClaimRules of(ClaimRules claims, ShardSpeed speed) {
+        return observed(ClaimRules.class, claims, (method, arguments) -> {
+            if (method.equals("conclude")) {
+                speed.onDecision(((GroupDraft) arguments[0]).recordCount() > 0);
+            } else if (method.equals("onLoaded")) {
+                speed.onLoad();
+            }
+        });
+    }
+
+    private static <T> T observed(Class<T> type, T target, BiConsumer<String, Object[]> afterCall) {
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     try {
-                        return method.invoke(logic, arguments);
+                        return method.invoke(target, arguments);
                     } catch (InvocationTargetException e) {
                         throw e.getCause();
+                    } finally {
+                        afterCall.accept(method.getName(), arguments);
                     }
-                });
+                }));
     }
 }

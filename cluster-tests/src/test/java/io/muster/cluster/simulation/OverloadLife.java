@@ -1,0 +1,198 @@
+package io.muster.cluster.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.raft.apply.DrivenStateMachine;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * One life of a shard that gets more work than its {@link ShardSpeed} allows. The bystander, an established group, must not feel it. A
+ * missed goal fails the life only at its end, so that one run gives all figures.
+ */
+final class OverloadLife {
+
+    /** The crowd, which stands for 10,000 groups. Each has one member. */
+    static final int GROUPS = 150;
+
+    private static final String BYSTANDER = "bystander";
+    private static final List<String> CROWD_IDS =
+            IntStream.range(0, GROUPS).mapToObj(number -> "group-" + number).toList();
+
+    private static final long START_MILLIS = 3_000;
+    private static final long COMMIT_MILLIS = 5_000;
+    private static final long SLOW_COMMIT_MILLIS = 1_000;
+    private static final long CALM_MILLIS = 6_000;
+    private static final long MAX_RECOVERY_MILLIS = 120_000;
+
+    /** The slowdown at which the groups at rest are just more than the shard can serve. */
+    private static final int SATURATED = 3;
+
+    private final VirtualTime time;
+    private final SimulatedCluster cluster;
+    private final List<TimedConsumer> bystander = new ArrayList<>();
+    private final List<TimedConsumer> crowd = new ArrayList<>();
+    private final List<String> missed = new ArrayList<>();
+
+    private OverloadLife(long seed, Path directory, Set<Safeguard> safeguards) {
+        this.time = new VirtualTime(seed);
+        time.calmDown();
+        // The checks of the leader's memory run after each task, so they get only a sample of the groups.
+        List<String> sample = List.of(BYSTANDER, CROWD_IDS.get(GROUPS - 1));
+        this.cluster = new SimulatedCluster(time, directory, sample, safeguards, Deployment.CROWDED);
+    }
+
+    static void live(long seed, Path root, Set<Safeguard> safeguards, Consumer<OverloadLife> story) {
+        Path directory = root.resolve("seed-" + seed);
+        try {
+            OverloadLife life = new OverloadLife(seed, directory, safeguards);
+            QuietThreads.run(() -> {
+                life.startBystander();
+                story.accept(life);
+            });
+            assertThat(life.missed).as("missed goals").isEmpty();
+        } finally {
+            DrivenStateMachine.wipe(directory);
+        }
+    }
+
+    private void startBystander() {
+        time.run(START_MILLIS);
+        for (int i = 0; i < 3; i++) {
+            bystander.add(new TimedConsumer(BYSTANDER, BYSTANDER + "-" + i, 1_000, cluster));
+            time.after(330L * i, bystander.get(i)::start);
+        }
+        settleAt(1);
+    }
+
+    /** All groups of the crowd start within one commit interval. They stay for the loops and kills that follow. */
+    void burst() {
+        startCrowd();
+        watch("a burst", () -> crowd.stream().allMatch(member -> member.commitsSince(0) > 0), 250, 2_000);
+    }
+
+    private void startCrowd() {
+        for (String groupId : CROWD_IDS) {
+            TimedConsumer member = new TimedConsumer(groupId, groupId + "-member", COMMIT_MILLIS, cluster);
+            time.after(COMMIT_MILLIS * crowd.size() / GROUPS, member::start);
+            crowd.add(member);
+        }
+    }
+
+    void loop(Neighbour neighbour, long millis) {
+        settleAt(1);
+        long end = time.now() + millis;
+        neighbour.start(cluster, CROWD_IDS, millis);
+        watch("a loop of " + Checks.label(neighbour), () -> time.now() >= end, 250, 2_000);
+    }
+
+    /** A gateway dies with the leader, so a third of the members reconnect. The bystander's gateway survives. */
+    void killLeader(int slowdown) {
+        settleAt(slowdown);
+        String surviving = cluster.gateway().advertisedHost(cluster.broker().coordinatorOf(BYSTANDER));
+        SimulatedNode leader = cluster.leader().orElseThrow().node();
+        leader.kill(true);
+        cluster.restartGateway(surviving.equals(Links.gateway(0)) ? 1 : 0);
+        long earliest = time.now() + CALM_MILLIS;
+        watch("a fail-over at 1/" + slowdown + " speed", () -> time.now() > earliest && isCalm(), 3_000, 3_000);
+        leader.start();
+    }
+
+    /** Slows the shard down instead of adding groups, which is the same overload and far less to simulate. */
+    void exceedCapacity() {
+        startCrowd();
+        settleAt(1);
+        long once = work(SATURATED);
+        long twice = work(2 * SATURATED);
+        long tenTimes = work(10 * SATURATED);
+        report(
+                "commits in equal times of work: %d at full load, %d at twice that, %d at ten times"
+                        .formatted(once, twice, tenTimes),
+                Math.min(twice, tenTimes) >= 0.8 * Math.max(once, twice));
+    }
+
+    /** How many commits succeed in what would be a second at full speed, once the queues have filled. */
+    private long work(int slowdown) {
+        slowDown(slowdown);
+        time.run(Math.max(CALM_MILLIS, slowdown * 500L));
+        long since = time.now();
+        time.run(slowdown * 1_000L);
+        return members().mapToLong(member -> member.commitsSince(since)).sum();
+    }
+
+    /** Runs until the overload is over. It must cost no session, and the bystander's commits must keep these bounds. */
+    private void watch(String overload, BooleanSupplier isOver, long maxNinthDecileMillis, long maxMillis) {
+        long since = time.now();
+        boolean over = runUntil(isOver);
+        long[] commits = commitMillis(bystander, since);
+        long ninthDecile = commits[commits.length * 9 / 10];
+        long worst = commits[commits.length - 1];
+        long[] others = commitMillis(crowd, since);
+        long lost = members().filter(TimedConsumer::hasLostSession).count();
+        report(
+                ("%s is %s after %d s: %d sessions lost so far; the bystander's commits take %d ms (nine in ten) and %d ms"
+                                + " (the worst), the crowd's up to %d ms")
+                        .formatted(
+                                overload,
+                                over ? "over" : "not over",
+                                (time.now() - since) / 1_000,
+                                lost,
+                                ninthDecile,
+                                worst,
+                                others[others.length - 1]),
+                over && lost == 0 && ninthDecile <= maxNinthDecileMillis && worst <= maxMillis);
+    }
+
+    private static long[] commitMillis(List<TimedConsumer> members, long since) {
+        return members.stream()
+                .flatMapToLong(member -> member.commitMillisSince(since))
+                .sorted()
+                .toArray();
+    }
+
+    private void report(String figures, boolean meetsGoal) {
+        System.out.println((meetsGoal ? "met: " : "missed: ") + figures);
+        if (!meetsGoal) {
+            missed.add(figures);
+        }
+    }
+
+    /** Waits for the last overload to pass. The groups at rest must fit the shard at this speed. */
+    private void settleAt(int slowdown) {
+        slowDown(slowdown);
+        time.run(CALM_MILLIS);
+        assertThat(runUntil(this::isCalm))
+                .as("all groups commit without a backlog; missed so far: %s", missed)
+                .isTrue();
+    }
+
+    private void slowDown(int factor) {
+        cluster.nodes().forEach(node -> node.speed().limit(factor));
+    }
+
+    /** Whether every member has committed lately, and none has had to wait. */
+    private boolean isCalm() {
+        long since = time.now() - CALM_MILLIS;
+        return members().allMatch(member -> member.commitsSince(since) > 0
+                && member.commitMillisSince(since).allMatch(millis -> millis < SLOW_COMMIT_MILLIS));
+    }
+
+    /** Returns false if that takes too long. */
+    private boolean runUntil(BooleanSupplier done) {
+        long end = time.now() + MAX_RECOVERY_MILLIS;
+        while (!done.getAsBoolean() && time.now() < end) {
+            time.run(1_000);
+        }
+        return done.getAsBoolean();
+    }
+
+    private Stream<TimedConsumer> members() {
+        return Stream.concat(bystander.stream(), crowd.stream());
+    }
+}

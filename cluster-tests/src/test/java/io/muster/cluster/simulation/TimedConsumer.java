@@ -1,0 +1,151 @@
+package io.muster.cluster.simulation;
+
+import io.muster.core.message.CommitCommand;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.protocol.Errors;
+
+/** A healthy consumer at the Java client's pace: it keeps the interval that it is told, acknowledges at once, and commits regularly. */
+final class TimedConsumer {
+
+    private static final String TOPIC = SimulatedTopics.LASTING.get(0);
+    private static final long MIN_BACK_OFF_MILLIS = 100;
+    private static final long MAX_BACK_OFF_MILLIS = 1_000;
+
+    private final String groupId;
+    private final String memberId;
+    private final long commitIntervalMillis;
+    private final SimulatedCluster cluster;
+    private final VirtualTime time;
+    private final ClientChannel channel;
+    private final OffsetPositions offsets;
+
+    /** By the time at which a commit succeeded: how long it took, with the attempts that failed before it. */
+    private final NavigableMap<Long, Long> commits = new TreeMap<>();
+
+    private List<ConsumerGroupHeartbeatResponseData.TopicPartitions> owned = List.of();
+    private OptionalLong commitDueSince = OptionalLong.empty();
+    private long backOffMillis = MIN_BACK_OFF_MILLIS;
+    private int epoch;
+    private boolean committing;
+    private boolean commitsNoMore;
+    private boolean fenced;
+
+    TimedConsumer(String groupId, String memberId, long commitIntervalMillis, SimulatedCluster cluster) {
+        this.groupId = groupId;
+        this.memberId = memberId;
+        this.commitIntervalMillis = commitIntervalMillis;
+        this.cluster = cluster;
+        this.time = cluster.time();
+        this.channel = new ClientChannel(cluster, groupId, 0);
+        this.offsets = new OffsetPositions(groupId, memberId, false, channel, cluster);
+    }
+
+    static ConsumerGroupHeartbeatRequestData join(String groupId, String memberId) {
+        return new ConsumerGroupHeartbeatRequestData()
+                .setGroupId(groupId)
+                .setMemberId(memberId)
+                .setRebalanceTimeoutMs(Deployment.CROWDED.rebalanceTimeoutMillis())
+                .setSubscribedTopicNames(List.of(TOPIC))
+                .setTopicPartitions(new ArrayList<>());
+    }
+
+    void start() {
+        heartbeat(true);
+        time.after(commitIntervalMillis, this::commitNowAndThen);
+    }
+
+    void stopCommitting() {
+        commitsNoMore = true;
+    }
+
+    boolean hasLostSession() {
+        return fenced || cluster.checks().groups().wasRemovedBetween(groupId, memberId, 0, time.now());
+    }
+
+    int commitsSince(long millis) {
+        return commits.tailMap(millis).size();
+    }
+
+    /** How long each commit took that has succeeded since then, and how long the next one has waited so far. */
+    LongStream commitMillisSince(long millis) {
+        return LongStream.concat(
+                commits.tailMap(millis).values().stream().mapToLong(Long::longValue),
+                commitDueSince.stream().map(since -> time.now() - since));
+    }
+
+    private void heartbeat(boolean full) {
+        ConsumerGroupHeartbeatRequestData request = join(groupId, memberId).setMemberEpoch(epoch);
+        if (full) {
+            owned.forEach(topic -> request.topicPartitions()
+                    .add(new ConsumerGroupHeartbeatRequestData.TopicPartitions()
+                            .setTopicId(topic.topicId())
+                            .setPartitions(topic.partitions())));
+        } else {
+            request.setRebalanceTimeoutMs(-1).setSubscribedTopicNames(null).setTopicPartitions(null);
+        }
+        channel.send(request, ConsumerGroupHeartbeatResponseData.class, response -> {
+            Errors error = response.map(found -> Errors.forCode(found.errorCode())).orElse(Errors.NETWORK_EXCEPTION);
+            if (error == Errors.NONE) {
+                onResponse(response.orElseThrow());
+            } else {
+                onError(error);
+            }
+        });
+    }
+
+    private void onResponse(ConsumerGroupHeartbeatResponseData response) {
+        epoch = response.memberEpoch();
+        backOffMillis = MIN_BACK_OFF_MILLIS;
+        if (response.assignment() == null || response.assignment().topicPartitions().equals(owned)) {
+            time.after(response.heartbeatIntervalMs(), () -> heartbeat(false));
+        } else {
+            take(response.assignment().topicPartitions());
+            heartbeat(true);
+        }
+    }
+
+    private void onError(Errors error) {
+        time.trace("%s of %s gets %s", memberId, groupId, error);
+        if (error == Errors.UNKNOWN_MEMBER_ID || error == Errors.FENCED_MEMBER_EPOCH) {
+            fenced = true;
+            epoch = 0;
+            take(List.of());
+        }
+        time.after(backOffMillis, () -> heartbeat(true));
+        backOffMillis = Math.min(MAX_BACK_OFF_MILLIS, 2 * backOffMillis);
+    }
+
+    private void take(List<ConsumerGroupHeartbeatResponseData.TopicPartitions> assignment) {
+        owned = assignment;
+        offsets.hold(assignment.stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .map(number -> new CommitCommand.TopicPartition(TOPIC, number))
+                .collect(Collectors.toSet()));
+    }
+
+    /** Skips its turn while the last commit is unanswered. */
+    private void commitNowAndThen() {
+        time.after(commitIntervalMillis, this::commitNowAndThen);
+        if (committing || commitsNoMore) {
+            return;
+        }
+        long dueSince = commitDueSince.orElse(time.now());
+        commitDueSince = OptionalLong.of(dueSince);
+        committing = true;
+        offsets.commit(memberId, epoch, stored -> {
+            committing = false;
+            if (stored) {
+                commits.put(time.now(), time.now() - dueSince);
+                commitDueSince = OptionalLong.empty();
+            }
+        });
+    }
+}
