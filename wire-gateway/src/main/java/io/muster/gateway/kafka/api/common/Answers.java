@@ -20,7 +20,8 @@ public final class Answers {
     /** The timeout of a permission check; shorter than any session. */
     public static final Duration PERMISSION_TIMEOUT = Duration.ofSeconds(3);
 
-    private static final int ITEMS_PER_TURN = 2_000;
+    /** A small part of the commands that a gateway may have at a coordinator, and few enough names for one request to a broker. */
+    private static final int ITEMS_PER_TURN = 250;
 
     private Answers() {}
 
@@ -65,11 +66,15 @@ public final class Answers {
      */
     public static <I, T> CompletableFuture<List<T>> inTurns(
             List<I> items, Function<I, CompletableFuture<T>> ask, Executor thread) {
+        return inBatches(items, batch -> Futures.all(batch.stream().map(ask).toList()), thread);
+    }
+
+    /** Like {@link #inTurns}, but asks about all items of a turn together. */
+    public static <I, T> CompletableFuture<List<T>> inBatches(
+            List<I> items, Function<List<I>, CompletableFuture<List<T>>> ask, Executor thread) {
         List<T> answers = new ArrayList<>();
         Function<Integer, CompletableFuture<Void>> turn =
-                from -> Futures.all(items.subList(from, Math.min(items.size(), from + ITEMS_PER_TURN)).stream()
-                                .map(ask)
-                                .toList())
+                from -> ask.apply(items.subList(from, Math.min(items.size(), from + ITEMS_PER_TURN)))
                         .thenAccept(answers::addAll);
         CompletableFuture<Void> last = turn.apply(0);
         for (int next = ITEMS_PER_TURN; next < items.size(); next += ITEMS_PER_TURN) {

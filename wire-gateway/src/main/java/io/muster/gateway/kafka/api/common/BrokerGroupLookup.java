@@ -1,13 +1,20 @@
 package io.muster.gateway.kafka.api.common;
 
+import io.muster.core.message.GroupDescription;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
+import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.claim.MusterMembers;
+import io.muster.gateway.kafka.message.ErrorMapper;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
@@ -28,29 +35,62 @@ public final class BrokerGroupLookup {
      */
     public static CompletableFuture<Response> explainNotFound(
             Response response, String groupId, GroupType type, ClientUpstream upstream) {
-        return Answers.isNotFound(response)
-                ? ofAnotherTypeIf(BrokerGroupLookup::exists, response, groupId, type, upstream)
-                : CompletableFuture.completedFuture(response);
+        if (!Answers.isNotFound(response)) {
+            return CompletableFuture.completedFuture(response);
+        }
+        return describe(groupId, upstream)
+                .thenApply(group -> exists(group) ? ofAnotherType(groupId, type) : response)
+                .exceptionally(unreachable -> response);
     }
 
     /**
-     * Replaces the refusal of a coordinator that cannot be asked, if the brokers have the group and Muster has no member in it. Tools
-     * then go on to describe it as a classic group.
+     * Replaces the coordinator's response for each group that turns out to be the brokers'. Tools then go on to describe it as a classic
+     * group. Takes at most one request, and changes nothing if that fails.
+     *
+     * @param responses to describe commands, by group id
+     * @param isOwned whether the gateway knows that a group is Muster's
      */
-    public static CompletableFuture<Response> unlessOnBrokers(
-            Response unavailable, String groupId, GroupType type, ClientUpstream upstream) {
-        return ofAnotherTypeIf(group -> exists(group) && !hasMusterMember(group), unavailable, groupId, type, upstream);
+    public static CompletableFuture<Map<String, Response>> unlessOnBrokers(
+            Map<String, Response> responses, Predicate<String> isOwned, GroupType type, ClientUpstream upstream) {
+        Map<String, Predicate<DescribedGroup>> checks = new LinkedHashMap<>();
+        responses.forEach(
+                (id, response) -> checkFor(response, isOwned.test(id)).ifPresent(check -> checks.put(id, check)));
+        if (checks.isEmpty()) {
+            return CompletableFuture.completedFuture(responses);
+        }
+        return describe(List.copyOf(checks.keySet()), upstream)
+                .thenApply(groups -> {
+                    Map<String, Response> replaced = new LinkedHashMap<>(responses);
+                    for (DescribedGroup group : groups) {
+                        Predicate<DescribedGroup> isTheirs = checks.get(group.groupId());
+                        if (isTheirs != null && isTheirs.test(group)) {
+                            replaced.put(group.groupId(), ofAnotherType(group.groupId(), type));
+                        }
+                    }
+                    return replaced;
+                })
+                .exceptionally(unreachable -> responses);
     }
 
-    /** Replaces the description of an empty group, if clients have started on the brokers since Muster gave up its claim. */
-    public static CompletableFuture<Response> unlessInUse(
-            Response empty, String groupId, GroupType type, ClientUpstream upstream) {
-        return ofAnotherTypeIf(
-                group -> isOfAnotherType(group) || (!group.members().isEmpty() && !hasMusterMember(group)),
-                empty,
-                groupId,
-                type,
-                upstream);
+    /** What shows that a group is the brokers'; empty if the coordinator's response stands in any case. */
+    private static Optional<Predicate<DescribedGroup>> checkFor(Response response, boolean owned) {
+        if (isUnavailable(response) && !owned) {
+            return Optional.of(group -> exists(group) && !hasMusterMember(group));
+        }
+        if (Answers.isNotFound(response)) {
+            return Optional.of(BrokerGroupLookup::exists);
+        }
+        if (response instanceof GroupDescription description && description.state() == GroupState.EMPTY) {
+            // Clients may have started on the brokers since Muster gave up its claim.
+            return Optional.of(
+                    group -> isOfAnotherType(group) || (!group.members().isEmpty() && !hasMusterMember(group)));
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isUnavailable(Response response) {
+        return response instanceof Response.Refused refused
+                && ErrorMapper.errorOf(refused.error()).exception() instanceof RetriableException;
     }
 
     /** Whether the broker says that it has no such group. It does not tell a client that may not describe the group. */
@@ -77,27 +117,20 @@ public final class BrokerGroupLookup {
         });
     }
 
-    private static CompletableFuture<Response> ofAnotherTypeIf(
-            Predicate<DescribedGroup> isTheirs,
-            Response otherwise,
-            String groupId,
-            GroupType type,
-            ClientUpstream upstream) {
-        return describe(groupId, upstream)
-                .thenApply(group -> isTheirs.test(group)
-                        ? new Response.Refused(
-                                GroupError.GROUP_ID_NOT_FOUND,
-                                "Group " + groupId + " is not a " + type.kafkaName() + " group.")
-                        : otherwise)
-                .exceptionally(unreachable -> otherwise);
+    private static Response ofAnotherType(String groupId, GroupType type) {
+        return new Response.Refused(
+                GroupError.GROUP_ID_NOT_FOUND, "Group " + groupId + " is not a " + type.kafkaName() + " group.");
     }
 
     private static CompletableFuture<DescribedGroup> describe(String groupId, ClientUpstream upstream) {
-        DescribeGroupsRequestData request = new DescribeGroupsRequestData().setGroups(List.of(groupId));
+        return describe(List.of(groupId), upstream).thenApply(groups -> groups.get(0));
+    }
+
+    private static CompletableFuture<List<DescribedGroup>> describe(List<String> groupIds, ClientUpstream upstream) {
+        DescribeGroupsRequestData request = new DescribeGroupsRequestData().setGroups(groupIds);
         short version = (short) Math.min(DESCRIBE_GROUPS, upstream.maxVersion(ApiKeys.DESCRIBE_GROUPS));
         return upstream.call(ApiKeys.DESCRIBE_GROUPS, version, request)
-                .thenApply(
-                        answer -> ((DescribeGroupsResponseData) answer).groups().get(0));
+                .thenApply(answer -> ((DescribeGroupsResponseData) answer).groups());
     }
 
     private static boolean exists(DescribedGroup group) {

@@ -4,7 +4,6 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.GroupDescription;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
-import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
@@ -20,14 +19,17 @@ import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import io.muster.gateway.kafka.order.OrderingKey;
 import io.muster.gateway.kafka.permissions.GroupAccess;
+import io.muster.support.Futures;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -106,10 +108,7 @@ abstract class TypedDescribeApi<Q extends ApiMessage, D extends GroupDescription
 
     /** One outcome for each group that is asked about; those that the client may not see come first, as in Kafka. */
     private CompletableFuture<List<Outcome<D>>> describe(List<String> groupIds, ClientSession session) {
-        return session.permissions()
-                .groups(groupIds)
-                .thenCompose(access -> Answers.inTurns(
-                        groupIds, id -> describe(id, access.get(id), session.upstream()), session.thread()))
+        return Answers.inBatches(groupIds, batch -> describeBatch(batch, session), session.thread())
                 .thenCompose(outcomes -> withoutHidden(outcomes, session))
                 .thenApply(TypedDescribeApi::deniedFirst);
     }
@@ -134,39 +133,64 @@ abstract class TypedDescribeApi<Q extends ApiMessage, D extends GroupDescription
         return errorCode != Errors.GROUP_ID_NOT_FOUND.code() && errorCode != Errors.UNSUPPORTED_VERSION.code();
     }
 
-    private CompletableFuture<Outcome<D>> describe(
-            String groupId, @Nullable GroupAccess access, ClientUpstream upstream) {
-        if (access == null || access.isUndecided() || !access.mayDescribe()) {
-            Errors error = access == null ? Errors.COORDINATOR_NOT_AVAILABLE : access.error();
-            return CompletableFuture.completedFuture(Outcome.refused(groupId, error, null));
+    private CompletableFuture<List<Outcome<D>>> describeBatch(List<String> groupIds, ClientSession session) {
+        return session.permissions().groups(groupIds).thenCompose(access -> {
+            List<String> allowed = groupIds.stream()
+                    .distinct()
+                    .filter(id -> isAllowed(access.get(id)))
+                    .toList();
+            return responses(allowed, session.upstream())
+                    .thenApply(responses -> groupIds.stream()
+                            .map(id -> outcome(id, responses.get(id), access.get(id)))
+                            .toList());
+        });
+    }
+
+    private static boolean isAllowed(@Nullable GroupAccess access) {
+        return access != null && !access.isUndecided() && access.mayDescribe();
+    }
+
+    /** A command for a shard without a leader would wait for one. A group of the brokers does not need that, so the broker is asked first. */
+    private CompletableFuture<Map<String, Response>> responses(List<String> groupIds, ClientUpstream upstream) {
+        Map<String, Response> leaderless = new LinkedHashMap<>();
+        groupIds.stream().filter(id -> !coordinator.hasLeader(id)).forEach(id -> leaderless.put(id, NO_LEADER));
+        return unlessOnBrokers(leaderless, upstream).thenCompose(early -> {
+            List<String> rest = groupIds.stream()
+                    .filter(id -> !Answers.isNotFound(early.getOrDefault(id, NO_LEADER)))
+                    .toList();
+            return askCoordinator(rest)
+                    .thenCompose(own -> unlessOnBrokers(own, upstream))
+                    .thenApply(late -> {
+                        Map<String, Response> all = new HashMap<>(early);
+                        all.putAll(late);
+                        return all;
+                    });
+        });
+    }
+
+    private CompletableFuture<Map<String, Response>> askCoordinator(List<String> groupIds) {
+        return Futures.all(groupIds.stream()
+                        .map(id -> coordinator.submit(new GroupCommand.Describe(id, type)))
+                        .toList())
+                .thenApply(responses -> {
+                    Map<String, Response> byId = new LinkedHashMap<>();
+                    for (int i = 0; i < groupIds.size(); i++) {
+                        byId.put(groupIds.get(i), responses.get(i));
+                    }
+                    return byId;
+                });
+    }
+
+    private CompletableFuture<Map<String, Response>> unlessOnBrokers(
+            Map<String, Response> responses, ClientUpstream upstream) {
+        return BrokerGroupLookup.unlessOnBrokers(responses, coordinator::owns, type, upstream);
+    }
+
+    /** @param response null if the client is not allowed to describe the group */
+    private Outcome<D> outcome(String groupId, @Nullable Response response, @Nullable GroupAccess access) {
+        if (access == null || response == null) {
+            return Outcome.refused(groupId, access == null ? Errors.COORDINATOR_NOT_AVAILABLE : access.error(), null);
         }
-        // A request for a shard without a leader would wait for one, which a group of the brokers does not need.
-        CompletableFuture<Response> own = coordinator.owns(groupId) || coordinator.hasLeader(groupId)
-                ? ask(groupId, upstream)
-                : BrokerGroupLookup.unlessOnBrokers(NO_LEADER, groupId, type, upstream)
-                        .thenCompose(response -> Answers.isNotFound(response)
-                                ? CompletableFuture.completedFuture(response)
-                                : ask(groupId, upstream));
-        return own.thenApply(response -> outcome(groupId, response, access));
-    }
-
-    private CompletableFuture<Response> ask(String groupId, ClientUpstream upstream) {
-        return coordinator
-                .submit(new GroupCommand.Describe(groupId, type))
-                .thenCompose(response -> isUnavailable(response) && !coordinator.owns(groupId)
-                        ? BrokerGroupLookup.unlessOnBrokers(response, groupId, type, upstream)
-                        : BrokerGroupLookup.explainNotFound(response, groupId, type, upstream))
-                .thenCompose(response -> response instanceof GroupDescription group && group.state() == GroupState.EMPTY
-                        ? BrokerGroupLookup.unlessInUse(response, groupId, type, upstream)
-                        : CompletableFuture.completedFuture(response));
-    }
-
-    private static boolean isUnavailable(Response response) {
-        return response instanceof Response.Refused refused
-                && ErrorMapper.errorOf(refused.error()).exception() instanceof RetriableException;
-    }
-
-    private Outcome<D> outcome(String groupId, Response response, GroupAccess access) {
         if (descriptions.isInstance(response)) {
             return new Outcome<>(groupId, Errors.NONE, null, descriptions.cast(response), access.operations());
         }

@@ -25,7 +25,7 @@ class AnswersTest {
                 Runnable::run);
 
         // Then
-        assertThat(asked).hasSize(2_000);
+        assertThat(asked).hasSize(250);
         items.forEach(item -> asked.get(item).complete(item));
         assertThat(all).isCompletedWithValue(items);
     }
