@@ -11,11 +11,15 @@ import io.muster.cluster.kafka.Benchmark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -55,6 +59,27 @@ public final class BenchmarkCommand implements Callable<Integer> {
             description = "Some of: ${COMPLETION-CANDIDATES}.")
     List<String> only = new ArrayList<>();
 
+    @Option(
+            names = "--skip",
+            paramLabel = "REGEX",
+            description = "Leaves out the rows of fleet, new-groups, failover and neighbours in whose name it is found. A name reads"
+                    + " 'new-groups warm: three brokers', so 'broker' leaves only Muster's rows, and 'Muster' only Kafka's.")
+    @Nullable
+    Pattern skip;
+
+    @Option(
+            names = "--limit",
+            paramLabel = "SECONDS",
+            description = "How long a row of new-groups, failover or neighbours waits for the servers. Default: ${DEFAULT-VALUE}.")
+    int limitSeconds = 120;
+
+    @Option(
+            names = "--beside",
+            paramLabel = "DIRECTORY",
+            description = "The absolute path of another distribution, as build-release.sh prints it. The fail-over measures it too.")
+    @Nullable
+    Path beside;
+
     @Option(names = "--help", usageHelp = true, description = "Shows this help.")
     boolean help;
 
@@ -87,11 +112,15 @@ public final class BenchmarkCommand implements Callable<Integer> {
             System.err.println("--only takes some of " + names() + ", not " + only);
             return ExitCode.USAGE;
         }
+        if (beside != null && !Files.isExecutable(beside.resolve("bin/muster"))) {
+            System.err.println("--beside takes a directory with bin/muster, not " + beside.toAbsolutePath());
+            return ExitCode.USAGE;
+        }
         Effort sizes = smoke ? Effort.SMOKE : brief ? Effort.SHORT : Effort.FULL;
         Effort effort = rounds > 0 ? sizes.withRounds(rounds) : sizes;
         Files.createDirectories(TABLES.getParent());
         StringBuilder sections = new StringBuilder();
-        try (Testbed testbed = new Testbed(progress)) {
+        try (Testbed testbed = new Testbed(progress, beside)) {
             for (BenchmarkScenario scenario : BenchmarkScenario.all()) {
                 if (only.isEmpty() || only.contains(scenario.name())) {
                     sections.append("\n### " + scenario.title() + "\n\n" + run(scenario, testbed, effort));
@@ -105,27 +134,26 @@ public final class BenchmarkCommand implements Callable<Integer> {
 
     private String run(BenchmarkScenario scenario, Testbed testbed, Effort effort) {
         progress.say(scenario.name() + ": setting up");
-        String section;
-        try (ScenarioRun run = new ScenarioRun(scenario.name(), testbed, effort, progress)) {
+        Duration limit = Duration.ofSeconds(limitSeconds);
+        Predicate<String> isSkipped = skip == null ? row -> false : skip.asPredicate();
+        ScenarioRun run = new ScenarioRun(scenario.name(), testbed, effort, progress, isSkipped, limit);
+        try (run) {
             ResultTable table = scenario.measure(run);
             testbed.endScenario();
-            section = table.markdown();
             if (scenario.hasChart()) {
                 Files.writeString(
                         TABLES.resolveSibling(scenario.name() + ".svg"),
                         table.chart().svg());
             }
+            return table.markdown(limit);
         } catch (Exception | AssertionError e) {
             failed = true;
             LOG.error("{} failed", scenario.name(), e);
             progress.say(scenario.name() + " FAILED: " + e + " (see cluster-tests/target/benchmark/benchmark.log)");
             testbed.reset();
-            return "**Failed:** " + e + "\n";
+            return "**Failed:** " + e + "\n"
+                    + run.partialTable().map(table -> "\n" + table.markdown(limit)).orElse("");
         }
-        if (scenario.leavesGroups()) {
-            testbed.reset();
-        }
-        return section;
     }
 
     private String heading(Effort effort) throws IOException {

@@ -23,12 +23,16 @@ final class ClusterClient {
     /** The default {@code retry.backoff.ms} of Kafka's clients. */
     static final Duration RETRY_BACKOFF = Duration.ofMillis(100);
 
+    /** Their default {@code request.timeout.ms}. */
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
+
     private static final int MAX_GROUPS_PER_LOOKUP = 500;
 
     /** One of the connections to a coordinator. */
-    private record Slot(Node coordinator, int number) {}
+    private record Slot(String host, int port, int number) {}
 
     private final EventLoop loop;
+    private final String software;
     private final List<InetSocketAddress> bootstrapServers;
     private final Map<Short, Short> maxVersions = new HashMap<>();
     private final Map<Slot, LoadConnection> connections = new HashMap<>();
@@ -37,12 +41,27 @@ final class ClusterClient {
     private int bootstrapAttempts;
     private boolean lookingUp;
 
-    /** @param bootstrapServers {@code host:port}, separated by commas; the first is used for as long as it answers */
-    ClusterClient(EventLoop loop, String bootstrapServers) {
+    /**
+     * @param bootstrapServers {@code host:port}, separated by commas; the first is used for as long as it answers
+     * @param likeJava whether it names itself as the Java client does, and has that client's request timeout
+     */
+    ClusterClient(EventLoop loop, String bootstrapServers, boolean likeJava) {
         this.loop = loop;
+        this.software = likeJava ? "apache-kafka-java" : EncodedRequest.CLIENT_ID;
         this.bootstrapServers = Arrays.stream(bootstrapServers.split(","))
                 .map(server -> new InetSocketAddress(Utils.getHost(server), Utils.getPort(server)))
                 .toList();
+        if (likeJava) {
+            expireRequests();
+        }
+    }
+
+    private void expireRequests() {
+        List.copyOf(connections.values()).forEach(connection -> connection.expire(REQUEST_TIMEOUT));
+        if (bootstrap != null) {
+            bootstrap.expire(REQUEST_TIMEOUT);
+        }
+        loop.schedule(Duration.ofSeconds(1), this::expireRequests);
     }
 
     /** Begins to connect, if need be. */
@@ -57,7 +76,7 @@ final class ClusterClient {
 
     /** An open connection, which replaces one that has ended. */
     LoadConnection connection(Node coordinator, int number) {
-        Slot slot = new Slot(coordinator, number);
+        Slot slot = new Slot(coordinator.host(), coordinator.port(), number);
         LoadConnection connection = connections.get(slot);
         if (connection == null || !connection.isOpen()) {
             connection = open(new InetSocketAddress(coordinator.host(), coordinator.port()));
@@ -111,7 +130,7 @@ final class ClusterClient {
     }
 
     private LoadConnection open(InetSocketAddress address) {
-        return new LoadConnection(loop, address, this::onVersions);
+        return new LoadConnection(loop, address, software, this::onVersions);
     }
 
     private void onVersions(ApiVersionsResponseData response) {

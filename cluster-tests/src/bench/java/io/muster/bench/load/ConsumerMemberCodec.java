@@ -58,6 +58,6 @@ record ConsumerMemberCodec(boolean byPattern) implements MemberCodec {
                         .flatMap(topic -> topic.partitions().stream())
                         .sorted()
                         .toList();
-        return new Response(Errors.forCode(data.errorCode()), data.memberEpoch(), assigned);
+        return new Response(Errors.forCode(data.errorCode()), data.memberEpoch(), assigned, data.heartbeatIntervalMs());
     }
 }

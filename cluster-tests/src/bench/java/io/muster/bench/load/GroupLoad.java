@@ -32,15 +32,30 @@ public final class GroupLoad implements AutoCloseable {
     private final MemberCodec codec;
     private final LoadTopic topic;
     private final Duration interval;
+    private final boolean likeJava;
     private final HeartbeatTimers timers;
     private final List<LoadGroup> groups = new ArrayList<>();
 
     /** @param interval from the answer to a member's heartbeat until its next one */
     public GroupLoad(MemberCodec codec, LoadTopic topic, Duration interval) {
+        this(codec, topic, interval, false);
+    }
+
+    private GroupLoad(MemberCodec codec, LoadTopic topic, Duration interval, boolean likeJava) {
+        this.likeJava = likeJava;
         this.codec = codec;
         this.topic = topic;
         this.interval = interval;
         this.timers = new HeartbeatTimers(loop, interval);
+    }
+
+    /** For a {@link Crowd}, which decides by itself when the members send. */
+    static GroupLoad ofJavaConsumers(LoadTopic topic) {
+        return new GroupLoad(MemberCodec.CONSUMER, topic, Duration.ZERO, true);
+    }
+
+    EventLoop loop() {
+        return loop;
     }
 
     /**
@@ -49,7 +64,7 @@ public final class GroupLoad implements AutoCloseable {
      * @param connections how many the members share, over all coordinators
      */
     public List<LoadGroup> addGroups(String bootstrap, int count, int membersEach, int connections) {
-        ClusterClient client = new ClusterClient(loop, bootstrap);
+        ClusterClient client = new ClusterClient(loop, bootstrap, likeJava);
         await("an answer from " + bootstrap, client::isBootstrapped);
         List<LoadGroup> added =
                 Stream.generate(() -> new LoadGroup(client, topic)).limit(count).toList();
@@ -179,6 +194,11 @@ public final class GroupLoad implements AutoCloseable {
             throw new IllegalStateException(
                     "timed out waiting for " + what + "; failed heartbeats: " + timers.errors());
         }
+    }
+
+    /** Lets the members act until the condition holds, or for this long. */
+    public void runUntil(BooleanSupplier condition, Duration limit) {
+        loop.runUntil(condition, limit);
     }
 
     /** Closes the connections without leaving, for servers that end too. */

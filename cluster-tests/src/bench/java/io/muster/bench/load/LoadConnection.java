@@ -23,7 +23,7 @@ final class LoadConnection {
     private static final short API_VERSIONS_VERSION = 3;
     private static final int BUFFER_BYTES = 8 * 1024;
 
-    private record Call(EncodedRequest request, Consumer<Readable> onResponse, Runnable onDisconnect) {}
+    private record Call(EncodedRequest request, Consumer<Readable> onResponse, Runnable onDisconnect, long startNanos) {}
 
     private final EventLoop loop;
     private final SocketChannel channel;
@@ -35,7 +35,7 @@ final class LoadConnection {
     private int requests;
     private int responses;
 
-    LoadConnection(EventLoop loop, InetSocketAddress address, Consumer<ApiVersionsResponseData> onVersions) {
+    LoadConnection(EventLoop loop, InetSocketAddress address, String software, Consumer<ApiVersionsResponseData> onVersions) {
         this.loop = loop;
         try {
             channel = SocketChannel.open().setOption(StandardSocketOptions.TCP_NODELAY, true);
@@ -45,7 +45,7 @@ final class LoadConnection {
             throw new UncheckedIOException(e);
         }
         ApiVersionsRequestData request = new ApiVersionsRequestData()
-                .setClientSoftwareName(EncodedRequest.CLIENT_ID)
+                .setClientSoftwareName(software)
                 .setClientSoftwareVersion("1");
         write(new Call(
                 new EncodedRequest(request, API_VERSIONS_VERSION),
@@ -54,7 +54,8 @@ final class LoadConnection {
                     heldBack.forEach(this::write);
                     heldBack.clear();
                 },
-                () -> {}));
+                () -> {},
+                System.nanoTime()));
         try {
             channel.connect(address);
         } catch (IOException refused) {
@@ -72,11 +73,18 @@ final class LoadConnection {
 
     /** On an open connection, exactly one of the two callbacks runs later. */
     void send(EncodedRequest request, Consumer<Readable> onResponse, Runnable onDisconnect) {
-        Call call = new Call(request, onResponse, onDisconnect);
+        Call call = new Call(request, onResponse, onDisconnect, System.nanoTime());
         if (isReady()) {
             write(call);
         } else {
             heldBack.add(call);
+        }
+    }
+
+    /** Ends the connection if its oldest request has waited this long. */
+    void expire(Duration timeout) {
+        if (!inFlight.isEmpty() && System.nanoTime() - inFlight.element().startNanos() > timeout.toNanos()) {
+            disconnect();
         }
     }
 

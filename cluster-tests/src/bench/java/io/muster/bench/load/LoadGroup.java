@@ -40,6 +40,11 @@ public final class LoadGroup {
         return Objects.requireNonNull(coordinator, "the coordinator is not known");
     }
 
+    /** A new group of the same clients and topic. */
+    LoadGroup another() {
+        return new LoadGroup(client, topic);
+    }
+
     String id() {
         return id;
     }

@@ -4,10 +4,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
+import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
+import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +35,7 @@ public final class LoadMember {
     /** The heartbeat that changes nothing, encoded for the present epoch. */
     private @Nullable EncodedRequest keepAlive;
 
+    private int intervalMillis;
     private long offset;
     private long lastAnswerNanos;
     private long longestGapNanos;
@@ -104,6 +111,56 @@ public final class LoadMember {
                 onEnd);
     }
 
+    void fetchOffsets(Consumer<Errors> onEnd) {
+        short version = group.version(ApiKeys.OFFSET_FETCH);
+        OffsetFetchRequestTopics topic = new OffsetFetchRequestTopics()
+                .setName(group.topic().name())
+                .setTopicId(group.topic().id())
+                .setPartitionIndexes(owned);
+        OffsetFetchRequestData request = new OffsetFetchRequestData()
+                .setRequireStable(true)
+                .setGroups(List.of(new OffsetFetchRequestGroup()
+                        .setGroupId(group.id())
+                        .setMemberId(id)
+                        .setMemberEpoch(epoch)
+                        .setTopics(List.of(topic))));
+        group.send(
+                connection,
+                new EncodedRequest(request, version),
+                body -> Errors.forCode(
+                        new OffsetFetchResponseData(body, version).groups().get(0).errorCode()),
+                onEnd);
+    }
+
+    /** Describes consumer groups on its connection. Ends with the first error of any. */
+    void describe(List<String> groupIds, Consumer<Errors> onEnd) {
+        short version = group.version(ApiKeys.CONSUMER_GROUP_DESCRIBE);
+        group.send(
+                connection,
+                new EncodedRequest(new ConsumerGroupDescribeRequestData().setGroupIds(groupIds), version),
+                body -> new ConsumerGroupDescribeResponseData(body, version)
+                        .groups().stream()
+                                .map(described -> Errors.forCode(described.errorCode()))
+                                .filter(error -> error != Errors.NONE)
+                                .findFirst()
+                                .orElse(Errors.NONE),
+                onEnd);
+    }
+
+    /** The first member of another group, on the same connection. */
+    LoadMember inNewGroup() {
+        return new LoadMember(group.another(), codec, connection);
+    }
+
+    LoadGroup group() {
+        return group;
+    }
+
+    /** The heartbeat interval that it was last told. */
+    Duration interval() {
+        return Duration.ofMillis(intervalMillis);
+    }
+
     int epoch() {
         return epoch;
     }
@@ -151,6 +208,7 @@ public final class LoadMember {
             long now = System.nanoTime();
             longestGapNanos = Math.max(longestGapNanos, now - lastAnswerNanos);
             lastAnswerNanos = now;
+            intervalMillis = response.intervalMillis();
             List<Integer> assigned = response.assigned();
             moveTo(response.epoch(), assigned == null ? owned : assigned);
         } else if (error == Errors.FENCED_MEMBER_EPOCH || error == Errors.UNKNOWN_MEMBER_ID) {

@@ -27,7 +27,7 @@ public interface MemberCodec {
             @Nullable List<Integer> owned) {}
 
     /** @param assigned the member's partitions in ascending order; null if they are unchanged */
-    record Response(Errors error, int epoch, @Nullable List<Integer> assigned) {}
+    record Response(Errors error, int epoch, @Nullable List<Integer> assigned, int intervalMillis) {}
 
     /** The type of group, as the tables name it. */
     String name();

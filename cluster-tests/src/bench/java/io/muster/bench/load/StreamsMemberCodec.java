@@ -59,6 +59,6 @@ final class StreamsMemberCodec implements MemberCodec {
                         .flatMap(tasks -> tasks.partitions().stream())
                         .sorted()
                         .toList();
-        return new Response(Errors.forCode(data.errorCode()), data.memberEpoch(), assigned);
+        return new Response(Errors.forCode(data.errorCode()), data.memberEpoch(), assigned, data.heartbeatIntervalMs());
     }
 }

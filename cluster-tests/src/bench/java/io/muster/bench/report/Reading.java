@@ -3,7 +3,10 @@ package io.muster.bench.report;
 import java.util.Arrays;
 import java.util.List;
 
-/** One round's values for one row, in the order of the table's figures. NaN stands for a figure that the row does not have. */
+/**
+ * One round's values for one row, in the order of the table's figures. NaN stands for a figure that the row does not have, and infinity for
+ * a wait that reached its limit.
+ */
 public record Reading(String row, List<Double> values) {
     public Reading {
         values = List.copyOf(values);

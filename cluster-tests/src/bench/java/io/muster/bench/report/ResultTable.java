@@ -2,6 +2,7 @@ package io.muster.bench.report;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -38,7 +39,8 @@ public final class ResultTable {
                 .add(reading);
     }
 
-    public String markdown() {
+    /** @param limit of the waits whose figure is infinite */
+    public String markdown(Duration limit) {
         List<String> headings = new ArrayList<>(List.of(""));
         for (Figure figure : figures) {
             headings.add(figure.heading());
@@ -46,7 +48,7 @@ public final class ResultTable {
         }
         return conditions + "\n\n" + line(headings)
                 + "|" + String.join("|", Collections.nCopies(headings.size(), "---")) + "|\n"
-                + readings.keySet().stream().map(row -> line(cells(row))).collect(Collectors.joining());
+                + readings.keySet().stream().map(row -> line(cells(row, limit))).collect(Collectors.joining());
     }
 
     /** The medians of the figures that have a baseline. */
@@ -72,7 +74,7 @@ public final class ResultTable {
     /** Three significant digits, with separators of thousands; nothing for NaN. */
     public static String format(double value) {
         if (!Double.isFinite(value)) {
-            return "";
+            return Double.isNaN(value) ? "" : "∞";
         }
         BigDecimal rounded = BigDecimal.valueOf(value).round(THREE_DIGITS);
         return rounded.doubleValue() >= 1000
@@ -85,16 +87,18 @@ public final class ResultTable {
         return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
     }
 
-    private List<String> cells(Row row) {
+    private List<String> cells(Row row, Duration limit) {
         List<String> cells = new ArrayList<>();
         cells.add(label(row));
         for (int i = 0; i < figures.size(); i++) {
             List<String> baselines = figures.get(i).baselines();
             double median = median(values(row, i));
-            cells.add(format(median) + (baselines.isEmpty() ? "" : range(row, i)));
+            String value = Double.isInfinite(median) ? "not within " + limit.toSeconds() + " s" : format(median);
+            cells.add(value + (baselines.isEmpty() ? "" : range(row, i)));
             for (String baseline : baselines) {
                 Row peer = new Row(row.section(), baseline);
-                double ratio = readings.containsKey(peer) ? median / median(values(peer, i)) : Double.NaN;
+                double base = readings.containsKey(peer) ? median(values(peer, i)) : Double.NaN;
+                double ratio = Double.isFinite(base) ? median / base : Double.NaN;
                 cells.add(Double.isFinite(ratio) ? String.format(Locale.ROOT, "%.2f", ratio) : "");
             }
         }
@@ -102,7 +106,7 @@ public final class ResultTable {
     }
 
     private String range(Row row, int figure) {
-        var all = values(row, figure).filter(Double::isFinite).summaryStatistics();
+        var all = values(row, figure).filter(value -> !Double.isNaN(value)).summaryStatistics();
         return all.getCount() < 2 ? "" : " (" + format(all.getMin()) + "–" + format(all.getMax()) + ")";
     }
 

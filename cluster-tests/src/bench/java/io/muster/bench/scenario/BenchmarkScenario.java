@@ -5,7 +5,7 @@ import java.util.List;
 
 /** One table of docs/performance.md. */
 public interface BenchmarkScenario {
-    /** In the order in which they run. The fail-over leaves servers dead, so only scenarios with their own follow it. */
+    /** In the order in which they run. The fail-over leaves servers dead, so those that follow it restart them or have their own. */
     static List<BenchmarkScenario> all() {
         return List.of(
                 new HandOverScenario(),
@@ -20,6 +20,7 @@ public interface BenchmarkScenario {
                 new FirstCommitScenario(),
                 new NewGroupsScenario(),
                 new FailoverScenario(),
+                new NeighboursScenario(),
                 new SamplingScenario(),
                 new PatternsScenario());
     }
@@ -28,11 +29,6 @@ public interface BenchmarkScenario {
     String name();
 
     String title();
-
-    /** Whether its groups would weigh on later scenarios, which then get new servers. */
-    default boolean leavesGroups() {
-        return false;
-    }
 
     /** Whether the figures that it compares are also drawn, as {@code NAME.svg} beside the tables. */
     default boolean hasChart() {

@@ -6,7 +6,7 @@ import java.time.Duration;
  * How long and how large a run is.
  *
  * @param warmUpFactor multiplies the number of discarded rounds that a scenario asks for
- * @param failovers rounds of the fail-over, each of which has to restart servers
+ * @param failovers rounds of the scenarios that have to restart servers for each
  * @param roundTime how long a round measures a rate
  * @param largeGroup members and partitions of the group that rebalances
  * @param alwaysThreeBrokers whether three brokers also take part where one broker is the baseline
@@ -30,9 +30,14 @@ public record Effort(
                 next, warmUpFactor, Math.min(next, failovers), roundTime, largeGroup, newGroups, alwaysThreeBrokers);
     }
 
-    /** The groups of a large shard: those whose lag is sampled, or whose leader is killed. */
+    /** The groups of a large shard: those whose lag is sampled. */
     int manyGroups() {
         return 10 * largeGroup;
+    }
+
+    /** How long a noisy neighbour goes on. */
+    Duration loopTime() {
+        return Duration.ofSeconds(Math.min(10, roundTime.toMillis() / 100));
     }
 
     /** The topics that patterns are matched against. */

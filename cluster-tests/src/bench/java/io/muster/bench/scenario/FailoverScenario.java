@@ -1,5 +1,6 @@
 package io.muster.bench.scenario;
 
+import io.muster.bench.clients.Bystander;
 import io.muster.bench.load.GroupLoad;
 import io.muster.bench.load.LoadGroup;
 import io.muster.bench.load.LoadMember;
@@ -8,14 +9,16 @@ import io.muster.bench.load.MemberCodec;
 import io.muster.bench.report.Figure;
 import io.muster.bench.report.Reading;
 import io.muster.bench.report.ResultTable;
+import io.muster.bench.scenario.ScenarioRun.Turn;
 import io.muster.bench.servers.Contender;
 import io.muster.bench.servers.MeasuredKafka;
 import io.muster.bench.servers.MeasuredMuster;
 import io.muster.bench.servers.Testbed;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.DoubleStream;
 
 /** How long members go without an answer when their coordinator's process ends. */
@@ -31,11 +34,6 @@ final class FailoverScenario implements BenchmarkScenario {
     /** Members are watched for so long after the process has ended, lest an answer that was on its way counts as the recovery. */
     private static final Duration AFTERMATH = Duration.ofSeconds(1);
 
-    /** The other groups of a large shard send their heartbeats at the default interval. */
-    private static final Duration CROWD_INTERVAL = Duration.ofSeconds(5);
-
-    private static final int CROWD_CONNECTIONS = 96;
-
     @Override
     public String name() {
         return "failover";
@@ -49,89 +47,78 @@ final class FailoverScenario implements BenchmarkScenario {
     @Override
     public ResultTable measure(ScenarioRun run) throws Exception {
         int rounds = run.effort().failovers();
-        int manyGroups = run.effort().manyGroups();
+        Testbed testbed = run.testbed();
         ResultTable table = new ResultTable(
                 ("%d groups of %d consumers send a heartbeat every %d ms. The figure is the longest gap between two "
-                                + "answers to a member that loses its coordinator. In the last rows, other groups of one consumer "
-                                + "fill the shard, and send a heartbeat every %d s. Rounds: %d.")
-                        .formatted(GROUPS, MEMBERS, INTERVAL.toMillis(), CROWD_INTERVAL.toSeconds(), rounds),
-                Figure.of("median member, ms", Contender.THREE_BROKERS),
-                Figure.of("worst member, ms"),
-                Figure.of("fenced"));
-        Testbed testbed = run.testbed();
-        LoadTopic onThree = testbed.threeBrokers().createTopic(PARTITIONS);
-        LoadTopic onOne = testbed.oneBroker().createTopic(PARTITIONS);
-        for (boolean orderly : List.of(false, true)) {
-            run.interleave(
-                    table,
-                    orderly ? "SIGTERM" : "kill -9",
-                    rounds,
-                    List.of(() -> endBroker(testbed, onThree, orderly), () -> endLeader(testbed, onOne, orderly)));
+                                + "answers to a member that loses its coordinator.%s Rounds: %d.")
+                        .formatted(GROUPS, MEMBERS, INTERVAL.toMillis(), Bystander.CONDITIONS, rounds),
+                Bystander.figuresAfter(
+                        testbed.hasOtherMuster()
+                                ? Figure.of("median member, ms", Contender.THREE_BROKERS, Contender.OTHER_MUSTER)
+                                : Figure.of("median member, ms", Contender.THREE_BROKERS),
+                        Figure.of("worst member, ms"),
+                        Figure.of("fenced")));
+        if (testbed.hasOtherMuster()) {
+            testbed.reset(); // neither may be warmer than the other
         }
-        testbed.muster().recover();
-        GroupLoad crowd = new GroupLoad(MemberCodec.CONSUMER, onOne, CROWD_INTERVAL);
-        try {
-            crowd.addGroups(testbed.muster().atFollower().bootstrap(), manyGroups - GROUPS, 1, CROWD_CONNECTIONS);
-            crowd.start();
-            crowd.commitOnce();
-            run.interleave(
-                    table,
-                    "kill -9, " + ResultTable.format(manyGroups) + " groups",
-                    rounds,
-                    List.of(() -> killLeaderOf(crowd, testbed, onOne)));
-        } finally {
-            crowd.abandon();
+        for (boolean orderly : List.of(false, true)) {
+            String section = orderly ? "SIGTERM" : "kill -9";
+            List<Turn> turns = new ArrayList<>();
+            if (run.wants(section, Contender.THREE_BROKERS)) {
+                turns.add(() -> endBroker(run, orderly));
+            }
+            if (run.wants(section, Contender.MUSTER)) {
+                MeasuredMuster muster = testbed.muster();
+                turns.add(() -> endLeader(run, muster, orderly));
+            }
+            if (testbed.hasOtherMuster() && run.wants(section, Contender.OTHER_MUSTER)) {
+                MeasuredMuster other = testbed.otherMuster();
+                turns.add(() -> endLeader(run, other, orderly));
+            }
+            run.interleave(table, section, rounds, turns);
         }
         return table;
     }
 
-    /** The crowd has a thread of its own meanwhile. */
-    private static List<Reading> killLeaderOf(GroupLoad crowd, Testbed testbed, LoadTopic topic)
-            throws InterruptedException {
-        AtomicBoolean over = new AtomicBoolean();
-        CompletableFuture<Void> heartbeats = CompletableFuture.runAsync(
-                () -> crowd.await("the end of the round", over::get), task -> new Thread(task, "crowd").start());
-        try {
-            return endLeader(testbed, topic, false);
-        } finally {
-            over.set(true);
-            heartbeats.join();
-        }
-    }
-
-    private static List<Reading> endBroker(Testbed testbed, LoadTopic topic, boolean orderly)
-            throws InterruptedException {
-        MeasuredKafka kafka = testbed.threeBrokers();
+    private static List<Reading> endBroker(ScenarioRun run, boolean orderly)
+            throws ExecutionException, InterruptedException {
+        MeasuredKafka kafka = run.testbed().threeBrokers();
         kafka.recover();
-        testbed.settle(SETTLE_LIMIT);
-        try (GroupLoad load = new GroupLoad(MemberCodec.CONSUMER, topic, INTERVAL)) {
+        LoadTopic topic = kafka.createTopic(PARTITIONS);
+        run.testbed().settle(SETTLE_LIMIT);
+        try (Bystander bystander = Bystander.start(kafka.contender(), kafka.createTopic(Bystander.MEMBERS));
+                GroupLoad load = new GroupLoad(MemberCodec.CONSUMER, topic, INTERVAL)) {
+            int victim = kafka.coordinatorOf(bystander.groupId());
             List<LoadGroup> groups = addGroups(load, kafka.contender(), GROUPS);
             load.start();
             load.commitOnce();
-            int victim = groups.get(0).coordinator().id();
             List<LoadGroup> affected = groups.stream()
                     .filter(group -> group.coordinator().id() == victim)
                     .toList();
-            watch(load, kafka.brokerEnd(victim, orderly));
-            return List.of(gaps(Contender.THREE_BROKERS, affected));
+            long end = watch(run, load, bystander, kafka.brokerEnd(victim, orderly));
+            return List.of(bystander.reading(Contender.THREE_BROKERS, gaps(affected, end)));
         }
     }
 
     /** Half of the groups lose their gateway with the leader. */
-    private static List<Reading> endLeader(Testbed testbed, LoadTopic topic, boolean orderly)
-            throws InterruptedException {
-        MeasuredMuster muster = testbed.muster();
+    private static List<Reading> endLeader(ScenarioRun run, MeasuredMuster muster, boolean orderly)
+            throws ExecutionException, InterruptedException {
+        MeasuredKafka kafka = run.testbed().oneBroker();
         muster.recover();
-        testbed.settle(SETTLE_LIMIT);
+        LoadTopic topic = kafka.createTopic(PARTITIONS);
+        run.testbed().settle(SETTLE_LIMIT);
         Contender leader = muster.atLeader();
         Contender follower = muster.atFollower();
-        try (GroupLoad load = new GroupLoad(MemberCodec.CONSUMER, topic, INTERVAL)) {
+        try (Bystander bystander = Bystander.start(follower, kafka.createTopic(Bystander.MEMBERS));
+                GroupLoad load = new GroupLoad(MemberCodec.CONSUMER, topic, INTERVAL)) {
             List<LoadGroup> atLeader = addGroups(load, leader, GROUPS / 2);
             List<LoadGroup> atFollower = addGroups(load, follower, GROUPS / 2);
             load.start();
             load.commitOnce();
-            watch(load, muster.leaderEnd(orderly));
-            return List.of(gaps(leader.name(), atLeader), gaps(follower.name(), atFollower));
+            long end = watch(run, load, bystander, muster.leaderEnd(orderly));
+            return List.of(
+                    Bystander.noReading(leader.name(), gaps(atLeader, end)),
+                    bystander.reading(follower.name(), gaps(atFollower, end)));
         }
     }
 
@@ -139,26 +126,34 @@ final class FailoverScenario implements BenchmarkScenario {
         return load.addGroups(contender.bootstrap(), count, MEMBERS, GroupLoad.CONNECTION_PER_MEMBER);
     }
 
-    private static void watch(GroupLoad load, Runnable end) {
+    /** Returns the {@link System#nanoTime} after which an answer counts as the recovery. */
+    private static long watch(ScenarioRun run, GroupLoad load, Bystander bystander, Runnable end) {
         List<LoadMember> members = load.members();
         members.forEach(LoadMember::resetObservations);
+        bystander.startClock();
         CompletableFuture<Void> ended = CompletableFuture.runAsync(end);
         load.await("the end of the process", ended::isDone);
         ended.join();
         long until = System.nanoTime() + AFTERMATH.toNanos();
-        load.await("an answer to each member", () -> members.stream().allMatch(each -> each.wasAnsweredAfter(until)));
+        load.runUntil(
+                () -> members.stream().allMatch(each -> each.wasAnsweredAfter(until))
+                        && bystander.hasCommittedAfter(until),
+                run.limit());
+        return until;
     }
 
-    private static Reading gaps(String row, List<LoadGroup> groups) {
+    private static double[] gaps(List<LoadGroup> groups, long endNanos) {
         List<LoadMember> members =
                 groups.stream().flatMap(group -> group.members().stream()).toList();
         double[] gaps = members.stream()
-                .mapToDouble(member -> ScenarioRun.millis(member.longestGap()))
+                .mapToDouble(member -> member.wasAnsweredAfter(endNanos)
+                        ? ScenarioRun.millis(member.longestGap())
+                        : Double.POSITIVE_INFINITY)
                 .toArray();
-        return Reading.of(
-                row,
-                ResultTable.median(DoubleStream.of(gaps)),
-                DoubleStream.of(gaps).max().orElseThrow(),
-                (double) members.stream().filter(LoadMember::wasFenced).count());
+        return new double[] {
+            ResultTable.median(DoubleStream.of(gaps)),
+            DoubleStream.of(gaps).max().orElseThrow(),
+            (double) members.stream().filter(LoadMember::wasFenced).count()
+        };
     }
 }

@@ -1,5 +1,6 @@
 package io.muster.bench.scenario;
 
+import io.muster.bench.clients.Bystander;
 import io.muster.bench.load.GroupLoad;
 import io.muster.bench.load.LoadTopic;
 import io.muster.bench.load.MemberCodec;
@@ -8,6 +9,7 @@ import io.muster.bench.report.Reading;
 import io.muster.bench.report.ResultTable;
 import io.muster.bench.scenario.ScenarioRun.Turn;
 import io.muster.bench.servers.Contender;
+import io.muster.bench.servers.MeasuredKafka;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,11 +39,11 @@ final class FleetScenario implements BenchmarkScenario {
         int few = run.effort().largeGroup();
         ResultTable table = new ResultTable(
                 ("Simulated consumers in groups of %d have a connection each, and commit every 5 s. They send a heartbeat every 5 s, but every second"
-                                + " to a Muster with 1,000 members. A round lasts %d s.")
-                        .formatted(MEMBERS_PER_GROUP, WINDOW.toSeconds()),
-                Figure.of("all CPU, ms per s", Contender.ONE_BROKER),
+                                + " to a Muster with 1,000 members. A round lasts %d s.%s")
+                        .formatted(MEMBERS_PER_GROUP, WINDOW.toSeconds(), Bystander.CONDITIONS),
+                Bystander.figuresAfter(Figure.of("all CPU, ms per s", Contender.ONE_BROKER),
                 Figure.of("Muster's"),
-                Figure.of("the broker's"));
+                Figure.of("the broker's")));
         compare(run, table, 3 * few, DEFAULT_INTERVAL, 2);
         compare(run, table, few, RESTING_INTERVAL, 0);
         return table;
@@ -49,26 +51,42 @@ final class FleetScenario implements BenchmarkScenario {
 
     private static void compare(ScenarioRun run, ResultTable table, int members, Duration musterInterval, int warmUps)
             throws Exception {
-        LoadTopic topic = run.testbed().oneBroker().createTopic(2 * MEMBERS_PER_GROUP);
-        Contender broker = run.testbed().oneBroker().contender();
+        String section = ResultTable.format(members);
+        MeasuredKafka kafka = run.testbed().oneBroker();
+        LoadTopic topic = kafka.createTopic(2 * MEMBERS_PER_GROUP);
+        Contender broker = kafka.contender();
         List<Turn> turns = new ArrayList<>();
-        for (Contender contender : List.of(broker, run.testbed().muster().atLeader())) {
-            GroupLoad load = run.keep(new GroupLoad(
-                    MemberCodec.CONSUMER, topic, contender.equals(broker) ? DEFAULT_INTERVAL : musterInterval));
-            load.addGroups(
-                    contender.bootstrap(),
-                    members / MEMBERS_PER_GROUP,
-                    MEMBERS_PER_GROUP,
-                    GroupLoad.CONNECTION_PER_MEMBER);
-            turns.add(() -> List.of(atRest(load, contender, broker)));
+        List<Bystander> bystanders = new ArrayList<>();
+        try {
+            for (String row : List.of(Contender.ONE_BROKER, Contender.MUSTER)) {
+                if (!run.wants(section, row)) {
+                    continue;
+                }
+                boolean direct = row.equals(Contender.ONE_BROKER);
+                Contender contender = direct ? broker : run.testbed().muster().atLeader();
+                Bystander bystander = Bystander.start(
+                        direct ? broker : run.testbed().muster().atFollower(), kafka.createTopic(Bystander.MEMBERS));
+                bystanders.add(bystander);
+                GroupLoad load =
+                        run.keep(new GroupLoad(MemberCodec.CONSUMER, topic, direct ? DEFAULT_INTERVAL : musterInterval));
+                load.addGroups(
+                        contender.bootstrap(),
+                        members / MEMBERS_PER_GROUP,
+                        MEMBERS_PER_GROUP,
+                        GroupLoad.CONNECTION_PER_MEMBER);
+                turns.add(() -> List.of(atRest(load, contender, broker, bystander)));
+            }
+            run.stabilizeKeptGroups();
+            run.compare(table, section, warmUps, turns);
+        } finally {
+            bystanders.forEach(Bystander::close);
         }
-        run.stabilizeKeptGroups();
-        run.compare(table, ResultTable.format(members), warmUps, turns);
     }
 
-    private static Reading atRest(GroupLoad load, Contender contender, Contender broker) {
+    private static Reading atRest(GroupLoad load, Contender contender, Contender broker, Bystander bystander) {
         // The members were silent during the other turn, so Muster stores that they are back.
         load.consumeFor(DEFAULT_INTERVAL, DEFAULT_INTERVAL);
+        bystander.startClock();
         long startNanos = System.nanoTime();
         Duration contenderBefore = contender.cpuTime();
         Duration brokerBefore = broker.cpuTime();
@@ -76,7 +94,7 @@ final class FleetScenario implements BenchmarkScenario {
         double seconds = (System.nanoTime() - startNanos) / 1e9;
         double musterRate = ScenarioRun.proxyCpuMillis(contender, contenderBefore) / seconds;
         double brokerRate = ScenarioRun.millis(broker.cpuTime().minus(brokerBefore)) / seconds;
-        return Reading.of(
+        return bystander.reading(
                 contender.name(),
                 Double.isNaN(musterRate) ? brokerRate : musterRate + brokerRate,
                 musterRate,

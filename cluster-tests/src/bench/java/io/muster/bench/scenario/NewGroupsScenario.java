@@ -1,26 +1,33 @@
 package io.muster.bench.scenario;
 
-import io.muster.bench.load.GroupLoad;
-import io.muster.bench.load.LoadMember;
+import io.muster.bench.clients.Bystander;
+import io.muster.bench.load.Crowd;
 import io.muster.bench.load.LoadTopic;
-import io.muster.bench.load.MemberCodec;
 import io.muster.bench.report.Figure;
-import io.muster.bench.report.Reading;
 import io.muster.bench.report.ResultTable;
-import io.muster.bench.scenario.ScenarioRun.CoordinatorUnderTest;
-import io.muster.bench.scenario.ScenarioRun.Turn;
+import io.muster.bench.servers.BusyProcesses;
 import io.muster.bench.servers.Contender;
+import io.muster.bench.servers.MeasuredKafka;
+import io.muster.bench.servers.MeasuredMuster;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 
-/** A burst, as when many applications start together. */
+/** A burst, as when many applications start together, and then a fail-over while they all commit. */
 final class NewGroupsScenario implements BenchmarkScenario {
-    /** Enough that a commit and a heartbeat of each member stay below {@code gateway.maxRequestsInFlight}. */
+    /** Enough that a heartbeat, an offset fetch and a commit of each member stay below {@code gateway.maxRequestsInFlight}. */
     private static final int CONNECTIONS = 192;
 
-    /** The joins are spread over one heartbeat interval, which is chosen so that they come at this rate. */
-    private static final int JOINS_PER_SECOND = 5_000;
+    private static final String COLD = "just started";
+    private static final String WARM = "warm";
+    private static final String KILL = "then kill -9";
+    private static final String BUSY_KILL = "then kill -9, half of the CPU taken";
+
+    /** For the servers to finish with the groups that have left. */
+    private static final Duration SETTLE_LIMIT = Duration.ofSeconds(15);
 
     @Override
     public String name() {
@@ -33,42 +40,153 @@ final class NewGroupsScenario implements BenchmarkScenario {
     }
 
     @Override
-    public boolean leavesGroups() {
-        return true;
-    }
-
-    @Override
     public ResultTable measure(ScenarioRun run) throws Exception {
-        int groups = run.effort().newGroups();
+        int rounds = run.effort().failovers();
         ResultTable table = new ResultTable(
-                "%s groups of one consumer start together on %d connections."
-                        .formatted(ResultTable.format(groups), CONNECTIONS),
-                Figure.of("all are stable, ms", Contender.ONE_BROKER, Contender.THREE_BROKERS),
-                Figure.of("all have committed, ms", Contender.THREE_BROKERS),
-                Figure.of("lost sessions"));
+                ("%s groups of one consumer start within 5 s on %d connections, spread over the gateways. They send when the Java"
+                                + " consumer would, and commit every 5 s. The warm round's groups then lose the bystander's"
+                                + " coordinator. It is calm once no request fails or takes more than 1 s.%s Rounds: %d.")
+                        .formatted(
+                                ResultTable.format(run.effort().newGroups()),
+                                CONNECTIONS,
+                                Bystander.CONDITIONS,
+                                rounds),
+                Bystander.figuresAfter(
+                        Figure.of("all are stable, s"),
+                        Figure.of("all have committed, s", Contender.THREE_BROKERS),
+                        Figure.of("calm after, s"),
+                        Figure.of("lost sessions"),
+                        Figure.of("CPU taken, %")));
+        List<String> order = new ArrayList<>(List.of(Contender.ONE_BROKER, Contender.THREE_BROKERS, Contender.MUSTER));
         run.testbed().reset();
-        List<Turn> turns = new ArrayList<>();
-        for (CoordinatorUnderTest coordinator : run.allCoordinators()) {
-            LoadTopic topic = coordinator.kafka().createTopic(1);
-            turns.add(() -> List.of(start(coordinator.contender(), topic, groups)));
+        for (int round = 0; round < rounds; round++) {
+            for (String row : order) {
+                if (Stream.of(COLD, WARM, KILL, BUSY_KILL).anyMatch(section -> wants(run, section, row))) {
+                    try (Sequence sequence = new Sequence(run, table, row)) {
+                        sequence.measure();
+                    }
+                    run.testbed().reset();
+                }
+            }
+            Collections.rotate(order, -1);
         }
-        run.interleave(table, "just started", 1, turns);
-        run.compare(table, "warm", 0, turns);
         return table;
     }
 
-    private static Reading start(Contender contender, LoadTopic topic, int groups) {
-        Duration interval = Duration.ofSeconds(groups).dividedBy(JOINS_PER_SECOND);
-        try (GroupLoad load = new GroupLoad(MemberCodec.CONSUMER, topic, interval)) {
-            load.addGroups(contender.bootstrap(), groups, 1, CONNECTIONS);
-            Duration untilStable = load.start();
-            Duration untilCommitted = untilStable.plus(load.commitOnce()); // includes Muster's claims
-            int lost = load.members().stream()
-                    .filter(LoadMember::wasFenced)
-                    .toList()
-                    .size();
-            return Reading.of(
-                    contender.name(), ScenarioRun.millis(untilStable), ScenarioRun.millis(untilCommitted), lost);
+    /** One broker cannot fail over. */
+    private static boolean wants(ScenarioRun run, String section, String row) {
+        return run.wants(section, row) && !(row.equals(Contender.ONE_BROKER) && section.startsWith(KILL));
+    }
+
+    /** All rows of one contender, on new servers that have the machine to themselves. */
+    private static final class Sequence implements AutoCloseable {
+        private final ScenarioRun run;
+        private final ResultTable table;
+        private final String row;
+        private final MeasuredKafka kafka;
+        private final LoadTopic topic;
+        private final LoadTopic bystanderTopic;
+        private Bystander bystander;
+
+        Sequence(ScenarioRun run, ResultTable table, String row) throws ExecutionException, InterruptedException {
+            this.run = run;
+            this.table = table;
+            this.row = row;
+            this.kafka = row.equals(Contender.THREE_BROKERS)
+                    ? run.testbed().threeBrokers()
+                    : run.testbed().oneBroker();
+            this.topic = kafka.createTopic(1);
+            this.bystanderTopic = kafka.createTopic(Bystander.MEMBERS);
+            this.bystander = Bystander.start(contender(), bystanderTopic);
+        }
+
+        void measure() throws ExecutionException, InterruptedException {
+            List<String> kills = Stream.of(KILL, BUSY_KILL)
+                    .filter(section -> wants(run, section, row))
+                    .toList();
+            if (wants(run, COLD, row)) {
+                try (Crowd crowd = newCrowd()) {
+                    burst(COLD, crowd);
+                    if (kills.isEmpty() && !wants(run, WARM, row)) {
+                        return;
+                    }
+                    crowd.leave();
+                }
+                run.testbed().settle(SETTLE_LIMIT);
+                recover();
+            }
+            try (Crowd crowd = newCrowd()) {
+                burst(WARM, crowd);
+                for (String section : kills) {
+                    crowd.during(this::recover);
+                    if (!section.equals(kills.get(0))) {
+                        crowd.startClock();
+                        crowd.secondsUntilCommitted();
+                    }
+                    kill(section, crowd);
+                }
+            }
+        }
+
+        @Override
+        public void close() {
+            bystander.close();
+        }
+
+        private Crowd newCrowd() {
+            return new Crowd(contender().bootstrap(), topic, run.effort().newGroups(), CONNECTIONS, run.limit());
+        }
+
+        private void burst(String section, Crowd crowd) {
+            bystander.startClock();
+            crowd.start();
+            double stable = crowd.secondsUntilStable();
+            double committed = crowd.secondsUntilCommitted();
+            double calm = crowd.secondsUntilCalm();
+            run.report(
+                    table,
+                    section,
+                    bystander.reading(row, stable, committed, calm, crowd.takeLostSessions(), Double.NaN));
+        }
+
+        private void kill(String section, Crowd crowd) throws ExecutionException, InterruptedException {
+            Runnable end = isMuster()
+                    ? run.testbed().muster().leaderEnd(false)
+                    : kafka.brokerEnd(kafka.coordinatorOf(bystander.groupId()), false);
+            try (BusyProcesses busy = new BusyProcesses(section.equals(BUSY_KILL))) {
+                bystander.startClock();
+                crowd.during(end);
+                crowd.startClock();
+                double committed = crowd.secondsUntilCommitted();
+                double calm = crowd.secondsUntilCalm();
+                run.report(
+                        table,
+                        section,
+                        bystander.reading(
+                                row, Double.NaN, committed, calm, crowd.takeLostSessions(), busy.percentTaken()));
+            }
+        }
+
+        /** Starts the server that was killed. A bystander whose gateway now leads is replaced. */
+        private void recover() {
+            if (!isMuster()) {
+                kafka.recover();
+                return;
+            }
+            MeasuredMuster muster = run.testbed().muster();
+            muster.recover();
+            if (bystander.isAt(muster.atLeader())) {
+                bystander.close();
+                bystander = Bystander.start(muster.atFollower(), bystanderTopic);
+            }
+        }
+
+        private Contender contender() {
+            return isMuster() ? run.testbed().muster().atFollower() : kafka.contender();
+        }
+
+        private boolean isMuster() {
+            return row.equals(Contender.MUSTER);
         }
     }
 }

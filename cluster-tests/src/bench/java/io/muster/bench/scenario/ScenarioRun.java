@@ -15,9 +15,12 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** What a scenario works with: the servers, the sizes, and the rounds in which contenders take turns. */
 public final class ScenarioRun implements AutoCloseable {
@@ -34,9 +37,21 @@ public final class ScenarioRun implements AutoCloseable {
     private final Testbed testbed;
     private final Effort effort;
     private final ProgressLog progress;
+    private final Predicate<String> isSkipped;
+    private final Duration limit;
     private final Deque<GroupLoad> loads = new ArrayDeque<>();
+    private @Nullable ResultTable partialTable;
 
-    public ScenarioRun(String name, Testbed testbed, Effort effort, ProgressLog progress) {
+    /** @param isSkipped takes a row as {@code scenario section: contender} */
+    public ScenarioRun(
+            String name,
+            Testbed testbed,
+            Effort effort,
+            ProgressLog progress,
+            Predicate<String> isSkipped,
+            Duration limit) {
+        this.isSkipped = isSkipped;
+        this.limit = limit;
         this.name = name;
         this.testbed = testbed;
         this.effort = effort;
@@ -51,12 +66,31 @@ public final class ScenarioRun implements AutoCloseable {
         return effort;
     }
 
-    /** One broker and Muster, and three brokers if the run has the time. */
-    List<CoordinatorUnderTest> coordinators() {
-        return effort.alwaysThreeBrokers() ? allCoordinators() : List.of(oneBroker(), muster());
+    /** How long a row waits for the servers to cope with its load. */
+    Duration limit() {
+        return limit;
     }
 
-    List<CoordinatorUnderTest> allCoordinators() {
+    boolean wants(String section, String row) {
+        return !isSkipped.test(name + " " + section + ": " + row);
+    }
+
+    /** Adds a reading that was taken outside the rounds of this class. */
+    void report(ResultTable table, String section, Reading reading) {
+        add(table, section, reading);
+        progress.say(name + " " + section + ": " + reading);
+    }
+
+    /** The rows so far, for a scenario that has failed. */
+    public Optional<ResultTable> partialTable() {
+        return Optional.ofNullable(partialTable);
+    }
+
+    /** One broker and Muster, and three brokers if the run has the time. */
+    List<CoordinatorUnderTest> coordinators() {
+        if (!effort.alwaysThreeBrokers()) {
+            return List.of(oneBroker(), muster());
+        }
         return List.of(
                 oneBroker(),
                 new CoordinatorUnderTest(testbed.threeBrokers().contender(), testbed.threeBrokers()),
@@ -104,7 +138,7 @@ public final class ScenarioRun implements AutoCloseable {
             for (Turn turn : order) {
                 testbed.settle(effort.roundTime().dividedBy(2));
                 List<Reading> readings = turn.take();
-                readings.forEach(reading -> table.add(section, reading));
+                readings.forEach(reading -> add(table, section, reading));
                 say(section, "round " + round + "/" + rounds, readings);
             }
             Collections.rotate(order, -1);
@@ -155,6 +189,11 @@ public final class ScenarioRun implements AutoCloseable {
 
     private CoordinatorUnderTest muster() {
         return new CoordinatorUnderTest(testbed.muster().atLeader(), testbed.oneBroker());
+    }
+
+    private void add(ResultTable table, String section, Reading reading) {
+        table.add(section, reading);
+        partialTable = table;
     }
 
     private void say(String section, String round, List<Reading> readings) {

@@ -15,6 +15,8 @@ import java.util.Map;
 public record Contender(String name, String bootstrap, List<ProcessHandle> processes, Map<String, Object> security) {
     public static final String ONE_BROKER = "one broker";
     public static final String THREE_BROKERS = "three brokers";
+    public static final String MUSTER = "Muster";
+    public static final String OTHER_MUSTER = "other Muster";
     public static final String CLASSIC = "one broker, classic cooperative";
     public static final String BARE_RELAY = "bare relay";
 
@@ -29,6 +31,10 @@ public record Contender(String name, String bootstrap, List<ProcessHandle> proce
 
     public Contender named(String row) {
         return new Contender(row, bootstrap, processes, security);
+    }
+
+    public String firstServer() {
+        return bootstrap.split(",")[0];
     }
 
     /** The properties of one of Kafka's clients, with those that lead it here. */

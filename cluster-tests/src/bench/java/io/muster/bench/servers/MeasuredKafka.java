@@ -59,6 +59,11 @@ public final class MeasuredKafka implements AutoCloseable {
         };
     }
 
+    /** The id of the broker that coordinates a consumer group. */
+    public int coordinatorOf(String groupId) throws ExecutionException, InterruptedException {
+        return admin.describeConsumerGroups(List.of(groupId)).all().get().values().iterator().next().coordinator().id();
+    }
+
     private ProcessHandle process(int id) {
         return ProcessHandle.of(brokers.pid(id))
                 .orElseThrow(() -> new IllegalStateException("broker " + id + " has ended"));

@@ -6,29 +6,31 @@ import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntUnaryOperator;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Three nodes with one shard. A client stays with the gateway that it bootstraps from, so a scenario chooses the way to the leader. */
 public final class MeasuredMuster implements AutoCloseable {
+    private final String name;
     private final MusterCluster cluster;
     private final List<MusterNode> addedGateways = new ArrayList<>();
     private MusterNode leader;
 
-    MeasuredMuster(MeasuredKafka kafka) {
-        cluster = MusterCluster.startPinned(kafka.brokers(), "", IntUnaryOperator.identity());
+    MeasuredMuster(String name, MeasuredKafka kafka, Consumer<MusterNode> prepare) {
+        this.name = name;
+        cluster = MusterCluster.startPinned(kafka.brokers(), prepare);
         leader = cluster.awaitLeader(cluster.nodes());
     }
 
     /** Clients use the gateway in the leader's process. */
     public Contender atLeader() {
-        return contender("Muster", leader);
+        return contender(name, leader);
     }
 
     /** Clients use another gateway, so each heartbeat travels between two processes. */
     public Contender atFollower() {
-        return contender("Muster, via follower", cluster.others(leader).get(0));
+        return contender(name + ", via follower", cluster.others(leader).get(0));
     }
 
     /** Runs an admin command in this process, and fails if it does. */
@@ -92,12 +94,12 @@ public final class MeasuredMuster implements AutoCloseable {
         cluster.close();
     }
 
-    private Contender contender(String name, MusterNode gateway) {
+    private Contender contender(String row, MusterNode gateway) {
         String bootstrap = Stream.concat(Stream.of(gateway), cluster.others(gateway).stream())
                 .map(node -> node.host() + ":" + node.gatewayPort())
                 .collect(Collectors.joining(","));
         return new Contender(
-                name,
+                row,
                 bootstrap,
                 cluster.nodes().stream().map(MeasuredMuster::process).toList());
     }

@@ -4,12 +4,14 @@ import io.muster.bench.report.ProgressLog;
 import io.muster.cluster.kafka.ChildProcess;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
+import io.muster.cluster.nodes.PreviousRelease;
 import io.muster.testing.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,7 @@ public final class Testbed implements AutoCloseable {
     private static final Path RELAY_LOG = Path.of("target", "benchmark", "relay.log");
 
     private final ProgressLog progress;
+    private final @Nullable Path otherDistribution;
     private final int relayPort = TestPorts.findOne();
 
     /** The broker's second listener. It advertises the relay's port, so that clients that come through the relay stay with it. */
@@ -32,9 +35,11 @@ public final class Testbed implements AutoCloseable {
     private @Nullable MeasuredKafka oneBroker;
     private @Nullable MeasuredKafka threeBrokers;
     private @Nullable MeasuredMuster muster;
+    private @Nullable MeasuredMuster otherMuster;
     private @Nullable ChildProcess relay;
 
-    public Testbed(ProgressLog progress) {
+    public Testbed(ProgressLog progress, @Nullable Path otherDistribution) {
+        this.otherDistribution = otherDistribution;
         this.progress = progress;
     }
 
@@ -81,9 +86,24 @@ public final class Testbed implements AutoCloseable {
         if (muster == null) {
             MeasuredKafka kafka = oneBroker();
             progress.say("starting three Muster nodes");
-            muster = new MeasuredMuster(kafka);
+            muster = new MeasuredMuster(Contender.MUSTER, kafka, node -> {});
         }
         return muster;
+    }
+
+    public boolean hasOtherMuster() {
+        return otherDistribution != null;
+    }
+
+    /** Three nodes of another distribution, in front of the same broker. They end with the scenario. */
+    public MeasuredMuster otherMuster() {
+        if (otherMuster == null) {
+            PreviousRelease release = new PreviousRelease(Objects.requireNonNull(otherDistribution));
+            MeasuredKafka kafka = oneBroker();
+            progress.say("starting three nodes of " + release.home());
+            otherMuster = new MeasuredMuster(Contender.OTHER_MUSTER, kafka, node -> node.install(release));
+        }
+        return otherMuster;
     }
 
     public Contender bareRelay() throws IOException {
@@ -120,6 +140,7 @@ public final class Testbed implements AutoCloseable {
 
     /** Checks that a scenario has measured what it meant to, and deletes its topics. */
     public void endScenario() throws ExecutionException, InterruptedException {
+        closeOtherMuster();
         if (muster != null) {
             muster.checkLeader();
             muster.closeAddedGateways();
@@ -131,6 +152,7 @@ public final class Testbed implements AutoCloseable {
 
     /** Kills all servers. A later scenario gets new ones. */
     public void reset() {
+        closeOtherMuster();
         if (relay != null) {
             relay.close();
         }
@@ -147,6 +169,13 @@ public final class Testbed implements AutoCloseable {
     @Override
     public void close() {
         reset();
+    }
+
+    private void closeOtherMuster() {
+        if (otherMuster != null) {
+            otherMuster.close();
+        }
+        otherMuster = null;
     }
 
     private List<MeasuredKafka> kafkaClusters() {

@@ -80,6 +80,15 @@ public final class MusterCluster implements AutoCloseable {
         return start(MusterLayout.of(NODES, upstream, extra, rpcProxies).pinned(), upstream);
     }
 
+    /** Starts three nodes whose clients stay with the gateway that they bootstrap from, each after it has been prepared. */
+    public static MusterCluster startPinned(KafkaBrokers upstream, Consumer<MusterNode> prepare) {
+        MusterLayout layout =
+                MusterLayout.of(NODES, upstream, "", IntUnaryOperator.identity()).pinned();
+        MusterCluster cluster = new MusterCluster(layout, upstream.count());
+        cluster.nodes.forEach(prepare);
+        return start(cluster);
+    }
+
     /** Starts three nodes with several shards. */
     public static MusterCluster startSharded(KafkaBrokers upstream, int shards) {
         return start(

@@ -139,7 +139,7 @@ public final class MusterNode implements AutoCloseable {
                         id(),
                         place.log(),
                         List.of(
-                                Benchmark.launcher(),
+                                release == null ? Benchmark.launcher() : release.launcher(),
                                 "server",
                                 "--config",
                                 place.config().toString()))

@@ -40,9 +40,14 @@ public record PreviousRelease(Path home) {
         }
     }
 
+    /** Its {@code bin/muster}. */
+    String launcher() {
+        return home.resolve("bin/muster").toString();
+    }
+
     /** Runs its own {@code muster} command, which must succeed; the arguments are separated by blanks. */
     public String muster(String arguments) throws IOException {
-        Stream<String> launcher = Stream.of(home.resolve("bin/muster").toString());
+        Stream<String> launcher = Stream.of(launcher());
         return run(
                 home, Stream.concat(launcher, Stream.of(arguments.split(" "))).toArray(String[]::new));
     }
