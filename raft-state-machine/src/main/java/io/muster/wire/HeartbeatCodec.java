@@ -24,7 +24,8 @@ final class HeartbeatCodec {
                 .setClient(ValueCodec.encode(heartbeat.client()))
                 .setRepeated(heartbeat.repeated())
                 .setMinIntervalMillis(heartbeat.delivery().minIntervalMillis())
-                .setApiVersion(heartbeat.apiVersion());
+                .setApiVersion(heartbeat.apiVersion())
+                .setPrincipal(heartbeat.sender().principal());
         Optional.ofNullable(heartbeat.instanceId()).ifPresent(message::setInstanceId);
         Optional.ofNullable(heartbeat.rackId()).ifPresent(message::setRackId);
         if (heartbeat.subscribedTopicNames() != null) {
@@ -48,7 +49,8 @@ final class HeartbeatCodec {
                         message.hasRackId() ? message.getRackId() : null,
                         message.getRebalanceTimeoutMillis(),
                         ValueCodec.decode(message.getClient()),
-                        message.getApiVersion()),
+                        message.getApiVersion(),
+                        message.getPrincipal()),
                 message.hasSubscribedTopicNames()
                         ? message.getSubscribedTopicNames().getValuesList()
                         : null,
@@ -68,7 +70,8 @@ final class HeartbeatCodec {
                 .setClient(ValueCodec.encode(heartbeat.client()))
                 .setRepeated(heartbeat.repeated())
                 .setMinIntervalMillis(heartbeat.delivery().minIntervalMillis())
-                .setApiVersion(heartbeat.apiVersion());
+                .setApiVersion(heartbeat.apiVersion())
+                .setPrincipal(heartbeat.sender().principal());
         Optional.ofNullable(heartbeat.instanceId()).ifPresent(message::setInstanceId);
         Optional.ofNullable(heartbeat.rackId()).ifPresent(message::setRackId);
         Optional.ofNullable(heartbeat.process().processId()).ifPresent(message::setProcessId);
@@ -110,7 +113,8 @@ final class HeartbeatCodec {
                         message.hasRackId() ? message.getRackId() : null,
                         message.getRebalanceTimeoutMillis(),
                         ValueCodec.decode(message.getClient()),
-                        message.getApiVersion()),
+                        message.getApiVersion(),
+                        message.getPrincipal()),
                 message.getEndpointInformationEpoch(),
                 message.hasTopology() ? TopologyCodec.decode(message.getTopology()) : null,
                 decodeTasks(message),

@@ -72,6 +72,7 @@ class ClientCertificatesTest extends SecuredGatewayFixture {
             assertThat(verdict(alice)).isEqualTo(Errors.NONE);
             assertThat(verdict(bob)).isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED);
             assertClosed(() -> scramHandshake(bob));
+            assertThat(groups.tenants).containsExactly("User:CN=" + ALICE);
         }
     }
 

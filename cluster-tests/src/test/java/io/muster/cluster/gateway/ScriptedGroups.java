@@ -3,6 +3,7 @@ package io.muster.cluster.gateway;
 import io.muster.core.message.BrokerQuestion;
 import io.muster.core.message.Command;
 import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.value.GroupError;
@@ -28,10 +29,14 @@ final class ScriptedGroups implements Coordinator {
     static final String OWNED = "owned";
 
     final Set<String> touched = new ConcurrentSkipListSet<>();
+    final Set<String> tenants = new ConcurrentSkipListSet<>();
     private final ObservedGroups observed = new ObservedGroups(System::nanoTime);
 
     @Override
     public CompletableFuture<Response> submit(Command command) {
+        if (command instanceof MemberHeartbeat any) {
+            tenants.add(any.tenant());
+        }
         if (command instanceof StreamsHeartbeat heartbeat) {
             return CompletableFuture.completedFuture(askingForATopic(heartbeat.memberId()));
         }

@@ -60,6 +60,7 @@ abstract class SecuredGatewayFixture {
     Path directory;
 
     final int port = TestPorts.findOne();
+    final ScriptedGroups groups = new ScriptedGroups();
     Gateway gateway;
 
     @AfterEach
@@ -84,7 +85,7 @@ abstract class SecuredGatewayFixture {
                         .withTls(Optional.of(tls))
                         .withPermissionRefresh(Duration.ofHours(1)),
                 new BrokerClient(upstream),
-                new ScriptedGroups(),
+                groups,
                 CoordinatorConfig.defaults("test"),
                 Optional.empty());
         gateway.start().get(LIMIT.toSeconds(), TimeUnit.SECONDS);

@@ -15,6 +15,7 @@ import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.config.UpstreamConfig.SharedRight;
 import io.muster.support.Futures;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
@@ -33,6 +36,7 @@ import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,6 +56,25 @@ class SecuredGatewayTest extends SecuredGatewayFixture {
             assertThat(groupsOf(alice)).contains(ScriptedGroups.OWNED);
             assertThat(groupsOf(bob)).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PLAIN", "SCRAM-SHA-512", "OAUTHBEARER"})
+    void saslClient_isCountedByItsPrincipal(String mechanism) throws Exception {
+        start(Listener.SASL, Optional.empty());
+        Map<String, Object> properties = client(SecuredKafka.withSasl(kafka.authority.trusting(), mechanism, ALICE));
+        properties.putAll(Map.of("group.id", ScriptedGroups.OWNED, "group.protocol", "consumer"));
+        KafkaConsumer<String, String> alice =
+                new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer());
+
+        try {
+            alice.subscribe(List.of("orders"));
+            await().until(() -> alice.poll(Duration.ofMillis(20)).isEmpty() && !groups.tenants.isEmpty());
+        } finally {
+            alice.close(CloseOptions.timeout(Duration.ZERO));
+        }
+
+        assertThat(groups.tenants).containsExactly("User:" + ALICE);
     }
 
     @Test

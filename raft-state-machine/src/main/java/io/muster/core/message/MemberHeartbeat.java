@@ -23,6 +23,7 @@ public sealed interface MemberHeartbeat extends MemberRequest permits ConsumerHe
      * @param memberEpoch 0 joins, -1 leaves, -2 leaves for a while (static members)
      * @param rebalanceTimeoutMillis milliseconds, -1 if unchanged
      * @param apiVersion version of the request, 0 or 1
+     * @param principal as in {@code User:alice}; empty if the gateway knows none
      */
     record Sender(
             String groupId,
@@ -32,10 +33,24 @@ public sealed interface MemberHeartbeat extends MemberRequest permits ConsumerHe
             @Nullable String rackId,
             int rebalanceTimeoutMillis,
             ClientInfo client,
-            int apiVersion) {
+            int apiVersion,
+            String principal) {
+        /** A sender without a principal. */
+        public Sender(
+                String groupId,
+                String memberId,
+                int memberEpoch,
+                @Nullable String instanceId,
+                @Nullable String rackId,
+                int rebalanceTimeoutMillis,
+                ClientInfo client,
+                int apiVersion) {
+            this(groupId, memberId, memberEpoch, instanceId, rackId, rebalanceTimeoutMillis, client, apiVersion, "");
+        }
+
         /** The same sender without its rack and rebalance timeout. */
         public Sender unchanged() {
-            return new Sender(groupId, memberId, memberEpoch, instanceId, null, -1, client, apiVersion);
+            return new Sender(groupId, memberId, memberEpoch, instanceId, null, -1, client, apiVersion, principal);
         }
 
         /** Whether the rack and the rebalance timeout are omitted. */
@@ -45,7 +60,16 @@ public sealed interface MemberHeartbeat extends MemberRequest permits ConsumerHe
 
         /** The same sender under another member id. */
         public Sender withMemberId(String id) {
-            return new Sender(groupId, id, memberEpoch, instanceId, rackId, rebalanceTimeoutMillis, client, apiVersion);
+            return new Sender(
+                    groupId,
+                    id,
+                    memberEpoch,
+                    instanceId,
+                    rackId,
+                    rebalanceTimeoutMillis,
+                    client,
+                    apiVersion,
+                    principal);
         }
     }
 
@@ -132,6 +156,11 @@ public sealed interface MemberHeartbeat extends MemberRequest permits ConsumerHe
 
     default ClientInfo client() {
         return sender().client();
+    }
+
+    /** The sender's principal, or its address if the gateway knows none. Allocates nothing. */
+    default String tenant() {
+        return sender().principal().isEmpty() ? client().clientHost() : sender().principal();
     }
 
     default int apiVersion() {

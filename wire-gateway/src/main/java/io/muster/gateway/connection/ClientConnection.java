@@ -76,6 +76,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private final ReadGate gate;
     private final RequestOrder order;
     private final SaslState sasl;
+    private final String certified;
     private final SaslHandshakeQueue handshakes = new SaslHandshakeQueue();
     private final SilentBrokerWatch silence;
     private final UnreadReplies unreadReplies;
@@ -126,6 +127,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         this.gate = ReadGate.of(channel);
         this.order = new RequestOrder(thread, services.timeouts().heartbeat(), this::finishIfDone);
         this.sasl = new SaslState(!services.upstream().anonymous(), upstream, permissions);
+        this.certified = Principals.ofCertificate(channel);
         this.silence = new SilentBrokerWatch(
                 channel.eventLoop(),
                 brokerId,
@@ -189,6 +191,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     public ClientInfo client(KafkaRequest request) {
         String clientId = request.clientId();
         return new ClientInfo(clientId == null ? "" : clientId, closer.host());
+    }
+
+    @Override
+    public String principal() {
+        return sasl.principal().isEmpty() ? certified : sasl.principal();
     }
 
     @Override

@@ -10,13 +10,16 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks a client's SASL exchange with its broker. The broker authenticates; this class only knows which frames may come next. Confined
@@ -37,6 +40,9 @@ final class SaslState {
     private Exchange exchange = Exchange.NONE;
     private boolean authenticated;
     private long authenticatedNanos;
+
+    /** Whom the connection's first token names; null before it. A broker disconnects after a failed login, and after a change of principal. */
+    private @Nullable String named;
 
     /** The lifetime of the session; 0 if it has no end. */
     private long sessionNanos;
@@ -62,9 +68,22 @@ final class SaslState {
     boolean isToken(ByteBuf frame) {
         if (exchange == Exchange.FIRST_TOKEN) {
             exchange = Exchange.TOKENS;
+            int size = frame.readableBytes() - KafkaFrames.LENGTH_BYTES;
+            onToken(frame.toString(frame.readerIndex() + KafkaFrames.LENGTH_BYTES, size, StandardCharsets.UTF_8));
             return true;
         }
         return exchange == Exchange.TOKENS && !isRequest(frame);
+    }
+
+    private void onToken(String token) {
+        if (named == null) {
+            named = authenticated ? "" : Principals.ofFirstToken(token);
+        }
+    }
+
+    /** The principal that the broker has accepted; empty if there is none, or the mechanism does not show it. */
+    String principal() {
+        return authenticated && named != null ? named : "";
     }
 
     /** Whether no exchange is under way, so that the next frame is a request. */
@@ -112,10 +131,19 @@ final class SaslState {
             exchange = request.version() == 0 ? Exchange.FIRST_TOKEN : Exchange.REQUESTS;
             permissions.clearCache();
         } else if (request.api() == ApiKeys.SASL_AUTHENTICATE) {
+            onToken(tokenOf(request));
             // A request that the broker never saw may have ended the exchange here, but not there.
             upstream.beginExchange();
             exchange = Exchange.REQUESTS;
             permissions.clearCache();
+        }
+    }
+
+    private static String tokenOf(KafkaRequest request) {
+        try {
+            return new String(request.body(SaslAuthenticateRequestData.class).authBytes(), StandardCharsets.UTF_8);
+        } catch (MalformedRequestException leftToTheBroker) {
+            return "";
         }
     }
 

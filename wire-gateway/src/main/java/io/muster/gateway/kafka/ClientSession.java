@@ -19,6 +19,11 @@ public interface ClientSession {
     /** Who sent the request. */
     ClientInfo client(KafkaRequest request);
 
+    /** As in {@code User:alice}, once the broker or the TLS handshake has accepted it; otherwise empty. */
+    default String principal() {
+        return "";
+    }
+
     /** The library that the client has named, if any. */
     ClientSoftware software();
 

@@ -27,8 +27,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
@@ -39,6 +42,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SaslStateTest {
@@ -78,6 +83,55 @@ class SaslStateTest {
                 .isInstanceOf(MalformedRequestException.class);
         asked.onBrokerResponse(new SaslAuthenticateResponseData());
         assertThatCode(() -> asked.onRequest(ApiKeys.CONSUMER_GROUP_HEARTBEAT)).doesNotThrowAnyException();
+    }
+
+    static Stream<Arguments> firstTokens() {
+        String jwt = "auth=Bearer e30."
+                + Base64.getUrlEncoder()
+                        .withoutPadding()
+                        .encodeToString("{\"sub\": \"alice\"}".getBytes(StandardCharsets.UTF_8))
+                + ".signature\1";
+        return Stream.of(
+                Arguments.of("\0alice\0secret", "User:alice"),
+                Arguments.of("alice\0alice\0secret", "User:alice"),
+                Arguments.of("n,,n=bob,r=x\0alice\0secret", ""),
+                Arguments.of("n,,n=a=2Cb=3D,r=nonce", "User:a,b="),
+                Arguments.of("n,,n=token-id,r=nonce,tokenauth=true", ""),
+                Arguments.of("n,,\1" + jwt + "\1", "User:alice"),
+                Arguments.of("n,,\1" + jwt + "auth=Bearer other\1\1", ""),
+                Arguments.of("n,,\1auth=Bearer opaque\1\1", ""),
+                Arguments.of("n,,\1auth=Bearer a.b.c\1\1", ""),
+                Arguments.of("\0" + "x".repeat(1_000) + "\0secret", "User:" + "x".repeat(250)));
+    }
+
+    @ParameterizedTest(name = "{index}")
+    @MethodSource("firstTokens")
+    void principal_isThatOfTheFirstToken_onceTheBrokerHasAcceptedIt(String first, String principal)
+            throws MalformedRequestException {
+        // Given
+        SaslState asked = new SaslState(true, upstream, permissions);
+        for (String text : List.of(first, "\0other\0secret")) {
+            asked.onForward(handshake(0));
+            assertThat(asked.isToken(token(text))).isTrue();
+        }
+        asked.onBrokerResponse(token("r=fyko,s=QSXC,i=4096"));
+        assertThat(asked.principal()).isEmpty();
+
+        // When
+        asked.onBrokerResponse(token(""));
+
+        // Then
+        assertThat(asked.principal()).isEqualTo(principal);
+    }
+
+    @Test
+    void principal_isUnknown_ifTheBrokerAsksForNoLogin() throws MalformedRequestException {
+        SaslState open = new SaslState(false, upstream, permissions);
+        open.onForward(handshake(0));
+
+        assertThat(open.isToken(token("\0alice\0secret"))).isTrue();
+
+        assertThat(open.principal()).isEmpty();
     }
 
     @Test

@@ -55,7 +55,8 @@ final class ConsumerGroupHeartbeatApi implements Api {
         ConsumerGroupHeartbeatRequestData asked = request.body(ConsumerGroupHeartbeatRequestData.class);
         Delivery delivery =
                 session.member().deliveries().next(session.software(), asked.memberEpoch(), request.deadlineNanos());
-        ConsumerHeartbeat command = command(asked, session.client(request), request.version(), delivery);
+        ConsumerHeartbeat command =
+                command(asked, session.client(request), session.principal(), request.version(), delivery);
         return pipeline.route(new Received(command, session), session, request.deadlineNanos());
     }
 
@@ -105,7 +106,11 @@ final class ConsumerGroupHeartbeatApi implements Api {
     }
 
     private static ConsumerHeartbeat command(
-            ConsumerGroupHeartbeatRequestData data, ClientInfo client, short version, Delivery delivery) {
+            ConsumerGroupHeartbeatRequestData data,
+            ClientInfo client,
+            String principal,
+            short version,
+            Delivery delivery) {
         return new ConsumerHeartbeat(
                 new Sender(
                         data.groupId(),
@@ -115,7 +120,8 @@ final class ConsumerGroupHeartbeatApi implements Api {
                         data.rackId(),
                         data.rebalanceTimeoutMs(),
                         client,
-                        version),
+                        version,
+                        principal),
                 data.subscribedTopicNames(),
                 data.subscribedTopicRegex(),
                 data.serverAssignor(),

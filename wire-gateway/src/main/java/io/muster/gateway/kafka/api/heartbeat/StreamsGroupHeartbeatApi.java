@@ -52,8 +52,8 @@ final class StreamsGroupHeartbeatApi implements Api {
         }
         Delivery delivery =
                 session.member().deliveries().next(session.software(), asked.memberEpoch(), request.deadlineNanos());
-        StreamsHeartbeat command =
-                StreamsRequests.heartbeat(asked, session.client(request), request.version(), delivery);
+        StreamsHeartbeat command = StreamsRequests.heartbeat(
+                asked, session.client(request), session.principal(), request.version(), delivery);
         Optional<Response.Refused> excess = StreamsLimits.refusal(command);
         if (excess.isPresent()) {
             return Route.Answer.of(StreamsResponses.heartbeat(excess.get(), request.version()));

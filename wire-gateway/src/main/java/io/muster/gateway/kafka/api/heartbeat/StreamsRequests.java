@@ -35,7 +35,11 @@ final class StreamsRequests {
     private StreamsRequests() {}
 
     static StreamsHeartbeat heartbeat(
-            StreamsGroupHeartbeatRequestData data, ClientInfo client, short version, Delivery delivery) {
+            StreamsGroupHeartbeatRequestData data,
+            ClientInfo client,
+            String principal,
+            short version,
+            Delivery delivery) {
         StreamsGroupHeartbeatRequestData.Topology topology = data.topology();
         StreamsGroupHeartbeatRequestData.Endpoint endpoint = data.userEndpoint();
         List<KeyValue> tags = data.clientTags();
@@ -49,7 +53,8 @@ final class StreamsRequests {
                         data.rackId(),
                         data.rebalanceTimeoutMs(),
                         client,
-                        version),
+                        version,
+                        principal),
                 data.endpointInformationEpoch(),
                 topology == null ? null : topology(topology),
                 new OwnedTasks(
