@@ -14,6 +14,7 @@ import io.muster.rpc.proto.AdminWire.Refusal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -62,6 +63,21 @@ final class RefusalFindings {
             entry(
                     "UNSTABLE_OFFSET_COMMIT",
                     "A transaction with offsets of this group is open. If this lasts, look for a producer that hangs."));
+
+    private static final String FULL_SHARD = "(SHARD_STATE_BYTES)";
+
+    /** Advice by the limit that a refusal's message names. It replaces that of the error. */
+    private static final List<Map.Entry<String, String>> LIMITS = List.of(
+            entry(
+                    FULL_SHARD,
+                    "The shard is out of memory, and clients retry. muster tenants list shows who holds it. Delete or limit that tenant's groups, or raise MUSTER_HEAP on all nodes."),
+            entry(
+                    "(GROUP_STATE_BYTES)",
+                    "The group needs more memory than one group may have. Raise MUSTER_HEAP on all nodes."),
+            entry(
+                    "(QUEUED_REQUEST_BYTES)",
+                    "Clients retry these. The requests that wait for the coordinator have filled their share of its memory."),
+            entry("(TENANT_LIMIT)", "muster tenants list shows the limit, and muster tenants unlimit lifts it."));
 
     private static final String SAME_INSTANCE =
             "Two processes use the same group.instance.id, or one vanished without closing its connection and its session has not ended yet. Give each its own id.";
@@ -113,13 +129,25 @@ final class RefusalFindings {
                 .filter(refusal -> refusal.getClientsCount() > 0)
                 .filter(refusal -> refusal.getLastAtMillis() >= nowMillis - WINDOW_MILLIS
                         || (hasNoMembers(explanation) && hasStoppedClient(refusal, explanation)))
-                .filter(refusal -> !ROUTINE.containsKey(refusal.getError()) || refusal.getCount() >= FREQUENT)
+                .filter(refusal -> !isRoutine(refusal) || refusal.getCount() >= FREQUENT)
                 .filter(refusal -> !isOvertaken(refusal, explanation))
                 .filter(refusal -> !(fenceIsNamed && FlappingCauses.isFence(refusal)))
                 .map(refusal -> finding(refusal, explanation))
                 .sorted(Comparator.comparing(finding -> finding.getSeverity() != Finding.Severity.SEVERITY_PROBLEM))
                 .limit(GroupFacts.MAX_NAMED)
                 .toList();
+    }
+
+    private static boolean isRoutine(Refusal refusal) {
+        return ROUTINE.containsKey(refusal.getError())
+                && !refusal.getClients(0).getMessage().contains(FULL_SHARD);
+    }
+
+    private static Optional<String> adviceOnLimit(Refusal refusal) {
+        return LIMITS.stream()
+                .filter(limit -> refusal.getClients(0).getMessage().contains(limit.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst();
     }
 
     static boolean hasNoMembers(GroupExplanation explanation) {
@@ -171,10 +199,11 @@ final class RefusalFindings {
                         : " Clients of this group got it " + Phrases.times(refusal.getCount()) + " in "
                                 + Durations.text(nowMillis - refusal.getFirstAtMillis()) + ".");
         String start = last.getClientId().isEmpty() ? "" : "Client ";
-        String routine = ROUTINE.get(refusal.getError());
-        Finding.Builder finding = routine == null
-                ? FindingKind.REFUSED.warning(start + text).setAdvice(ADVICE.getOrDefault(refusal.getError(), ""))
-                : FindingKind.REFUSED.info(start + text).setAdvice(routine);
+        boolean routine = isRoutine(refusal);
+        Finding.Builder finding =
+                routine ? FindingKind.REFUSED.info(start + text) : FindingKind.REFUSED.warning(start + text);
+        finding.setAdvice(
+                adviceOnLimit(refusal).orElse((routine ? ROUTINE : ADVICE).getOrDefault(refusal.getError(), "")));
         if (hasStoppedClient(refusal, explanation)) {
             finding.setSeverity(Finding.Severity.SEVERITY_PROBLEM)
                     .setText(finding.getText() + " A client stops on this error, and no member has joined since.");

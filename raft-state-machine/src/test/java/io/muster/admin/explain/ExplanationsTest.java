@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -151,6 +152,23 @@ final class ExplanationsTest {
         assertThat(explanation.getFindingsList())
                 .extracting(Finding::getText)
                 .containsExactly("Client c at 10.0.0.1 got GROUP_AUTHORIZATION_FAILED for OffsetCommit 2 s ago.");
+    }
+
+    @Test
+    void refusal_forMemoryOrATenantsLimit_isReportedAtOnce_andDoesNotBlameTheBrokers() {
+        Map.of("COORDINATOR_NOT_AVAILABLE", "(SHARD_STATE_BYTES)", "GROUP_MAX_SIZE_REACHED", "(TENANT_LIMIT)")
+                .forEach((error, limit) -> {
+                    AdminWire.Refusal.Builder refusal = refusal(error, 2_000).toBuilder();
+                    refusal.getClientsBuilder(0).setMessage("No room " + limit + ".");
+
+                    GroupExplanation explanation = Explanations.withRefusals(PLAIN, List.of(refusal.build()));
+
+                    assertThat(kinds(explanation)).containsExactly("REFUSED SEVERITY_WARNING");
+                    assertThat(explanation.getFindings(0).getText()).contains(limit);
+                    assertThat(explanation.getFindings(0).getAdvice())
+                            .contains("muster tenants list")
+                            .doesNotContain("brokers");
+                });
     }
 
     @Test
