@@ -51,6 +51,13 @@ public record CommonRecordCodec(StoreBatch writes) implements RecordWriter, Comm
     }
 
     @Override
+    public StoreBatch on(CommonRecord.TenantSet set) {
+        return put(
+                Section.TENANT.key(),
+                record().setTenantSet(Records.TenantSet.newBuilder().setTenant(set.tenant())));
+    }
+
+    @Override
     public StoreBatch on(CommonRecord.TopicBasisSet set) {
         return put(
                 Section.TOPIC_BASIS.key(),

@@ -71,6 +71,7 @@ public final class GroupRecordCodec {
             case CONFIGS_SET ->
                 new CommonRecord.ConfigsSet(
                         ValueCodec.decodeEntries(message.getConfigsSet().getConfigsList()));
+            case TENANT_SET -> new CommonRecord.TenantSet(message.getTenantSet().getTenant());
             case TOPIC_BASIS_SET -> CommonRecordCodec.decode(message.getTopicBasisSet());
             case COMMIT_CONNECTION_SET ->
                 new CommonRecord.CommitConnectionSet(

@@ -25,6 +25,9 @@ final class Keys {
     /** The key of the directory of nodes. */
     static final byte[] NODES = {'s', 'n'};
 
+    /** The prefix of the limits of tenants, which the tenant's name follows. */
+    static final byte[] TENANT_LIMITS = {'s', 't'};
+
     private Keys() {}
 
     /** The prefix of one group; no group's prefix is a prefix of another's. */

@@ -36,6 +36,10 @@ public final class LogEntryCodec {
             message.setNodes(NodeDirectoryCodec.encode(change.nodes()))
                     .setFeatureLevel(Math.max(message.getFeatureLevel(), FeatureLevel.NODE_DIRECTORY));
         }
+        if (change.tenantLimit() != null) {
+            message.setTenantLimit(StoredRecords.encode(change.tenantLimit()))
+                    .setFeatureLevel(Math.max(message.getFeatureLevel(), FeatureLevel.TENANTS));
+        }
         entry.batches().forEach(batch -> message.addBatches(encode(batch, entry.token())));
         return message.build().toByteArray();
     }
@@ -163,7 +167,8 @@ public final class LogEntryCodec {
                         message.getRaisedLevel(),
                         message.getClaimMark(),
                         message.hasIdentity() ? ValueCodec.decode(message.getIdentity()) : null,
-                        message.hasNodes() ? NodeDirectoryCodec.decode(message.getNodes()) : NodeDirectory.NONE));
+                        message.hasNodes() ? NodeDirectoryCodec.decode(message.getNodes()) : NodeDirectory.NONE,
+                        message.hasTenantLimit() ? StoredRecords.decode(message.getTenantLimit()) : null));
     }
 
     private static WrittenBatch decode(Records.Batch message) {

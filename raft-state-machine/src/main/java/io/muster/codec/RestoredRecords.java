@@ -70,7 +70,7 @@ public final class RestoredRecords {
     public void add(byte[] key, byte[] value, StoreBatch batch) {
         if (Keys.startsWith(key, Keys.GROUPS)) {
             addOfGroup(key, value, batch);
-        } else if (Arrays.equals(key, Keys.FEATURE_LEVEL)) {
+        } else if (Arrays.equals(key, Keys.FEATURE_LEVEL) || Keys.startsWith(key, Keys.TENANT_LIMITS)) {
             batch.put(key, value);
         } else if (Arrays.equals(key, Keys.CLAIM_MARKS)) {
             marks = StoredRecords.decodeClaimMarks(value);
@@ -116,8 +116,16 @@ public final class RestoredRecords {
     /** Has no default, so that a new section does not compile until it is placed. */
     private static boolean outlastsMembers(Section section) {
         return switch (section) {
-            case CONFIGS, HISTORY, TOKEN, CLAIM, TOPIC_BASIS, GROUP, TOPOLOGY, TOPOLOGY_DESCRIPTION, TOPOLOGY_VERSION ->
-                true;
+            case CONFIGS,
+                    HISTORY,
+                    TOKEN,
+                    CLAIM,
+                    TOPIC_BASIS,
+                    TENANT,
+                    GROUP,
+                    TOPOLOGY,
+                    TOPOLOGY_DESCRIPTION,
+                    TOPOLOGY_VERSION -> true;
             case PATTERN,
                     FORMER_PROCESS,
                     MIGRATION,

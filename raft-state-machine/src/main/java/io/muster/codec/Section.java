@@ -15,6 +15,7 @@ enum Section {
     TOKEN(20, 1),
     CLAIM(20, 2),
     TOPIC_BASIS(20, 3),
+    TENANT(20, 4),
     GROUP(20, 10),
     TOPOLOGY(20, 11),
     TOPOLOGY_DESCRIPTION(20, 12),

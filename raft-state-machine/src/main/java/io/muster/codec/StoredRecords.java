@@ -9,9 +9,11 @@ import io.muster.core.message.FeatureLevel;
 import io.muster.core.value.claim.Claim;
 import io.muster.core.value.history.HistoryEntry;
 import io.muster.runtime.log.AppliedGroups.StoredGroup;
+import io.muster.runtime.log.TenantLimit;
 import io.muster.runtime.log.Token;
 import io.muster.storage.ShardStore;
 import io.muster.storage.StoreBatch;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -109,6 +111,37 @@ public final class StoredRecords {
     static List<String> decodeClaimMarks(byte[] bytes) {
         return List.copyOf(ValueCodec.parse(Records.StoredClaimMarks.parser(), bytes, "claim marks")
                 .getMarksList());
+    }
+
+    /** Replaces the limit of a tenant. */
+    public static void setTenantLimit(StoreBatch batch, TenantLimit limit) {
+        byte[] key = Keys.join(Keys.TENANT_LIMITS, limit.tenant().getBytes(StandardCharsets.UTF_8));
+        if (limit.isUnlimited()) {
+            batch.delete(key);
+        } else {
+            batch.put(key, encode(limit).toByteArray());
+        }
+    }
+
+    /** The limits that operators have set. */
+    public static List<TenantLimit> tenantLimits(ShardStore store) {
+        List<TenantLimit> limits = new ArrayList<>();
+        store.scan(
+                Keys.TENANT_LIMITS,
+                (key, value) -> limits.add(decode(ValueCodec.parse(Records.TenantLimit.parser(), value, "a limit"))));
+        return limits;
+    }
+
+    static Records.TenantLimit encode(TenantLimit limit) {
+        return Records.TenantLimit.newBuilder()
+                .setTenant(limit.tenant())
+                .setMaxGroups(limit.maxGroups())
+                .setMaxMembers(limit.maxMembers())
+                .build();
+    }
+
+    static TenantLimit decode(Records.TenantLimit message) {
+        return new TenantLimit(message.getTenant(), message.getMaxGroups(), message.getMaxMembers());
     }
 
     /** A group's records in replay order. Of a long history only what decisions need is read, see {@link io.muster.core.state.HistoryTail}. */

@@ -76,6 +76,7 @@ public final class GroupEngine {
         claims.conclude(draft, arrivals);
         draft.endRebalanceIfStable();
         MemberConnections.recordAnswered(draft, arrivals);
+        GroupTenant.keep(draft, arrivals);
         accept(draft, arrivals, true, accepted);
         return draft.decision(arrivals);
     }

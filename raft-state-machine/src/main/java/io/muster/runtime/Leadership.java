@@ -14,6 +14,7 @@ import io.muster.core.value.claim.ClaimLineage;
 import io.muster.core.value.history.HistoryEntry;
 import io.muster.runtime.budget.StateBudget;
 import io.muster.runtime.log.ShardChange;
+import io.muster.runtime.log.TenantLimit;
 import io.muster.runtime.mailbox.GroupMailbox;
 import io.muster.runtime.mailbox.GroupMailboxes;
 import io.muster.runtime.mailbox.GroupWatchers;
@@ -96,7 +97,7 @@ final class Leadership {
         timers = new GroupTimers(clock, ports.timers(), losses, inbox::wakeUp);
         directory = new GroupDirectory(ports.groups(), engine::evolve);
         owned = new OwnedGroupsAnnouncer(inbox.shard(), number, ports.announcements());
-        groups = new LoadedGroups(engine, ports, mailboxes, timers, topics, directory, watchers, owned);
+        groups = new LoadedGroups(engine, ports, mailboxes, timers, topics, directory, watchers, owned, budget);
         EffectRunner effects = new EffectRunner(failing, ports, term::deliver);
         claimQueue = new ClaimQueue(term, clock, mailboxes, effects::start);
         backlog = new Backlog(clock);
@@ -113,6 +114,7 @@ final class Leadership {
     /** Scans the stored groups and proposes the first entry. */
     void begin() {
         ShardSweeper sweeper = new ShardSweeper(term, config, ports, mailboxes);
+        budget.begin(changes::featureLevel, mailboxes::visit);
         sweeper.scan(directory::scan, storedIds -> {
             SortedSet<String> groupIds = owned.start(storedIds, mailboxes.all());
             budget.scanned(groupIds);
@@ -130,6 +132,7 @@ final class Leadership {
             String freshId = ports.ids().freshId();
             ClaimLineage lineage = ClaimLineage.latest(ports.groups().claimMarks(), freshId);
             restoredAtMillis = lineage.restoredAtMillis();
+            budget.setLimits(ports.groups().tenantLimits());
             ShardChange change = new ShardChange(
                     ports.groups().isNew() ? FeatureLevel.SUPPORTED : 0,
                     lineage.mark(freshId),
@@ -201,6 +204,15 @@ final class Leadership {
 
     CompletableFuture<Response> raiseFeatureLevel(int level) {
         return changes.raise(level);
+    }
+
+    CompletableFuture<Response> limitTenant(TenantLimit limit) {
+        return changes.limit(limit).thenApply(response -> {
+            if (!term.hasEnded()) {
+                budget.setLimits(ports.groups().tenantLimits());
+            }
+            return response;
+        });
     }
 
     /** A list is made and delivered in the background: it must not hold up the heartbeats. */

@@ -8,6 +8,7 @@ import io.muster.core.state.LeaderMemory;
 import io.muster.core.value.TimerChange;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.claim.Claim;
+import io.muster.runtime.budget.StateBudget;
 import io.muster.runtime.log.AppliedGroups;
 import io.muster.runtime.log.Token;
 import io.muster.runtime.mailbox.GroupMailbox;
@@ -27,6 +28,9 @@ import java.util.List;
  * the shard's thread.
  */
 final class LoadedGroups {
+    /** How long an empty group keeps its claim once the shard needs its room. A claim that cannot leave yet is tried again as often. */
+    private static final long EARLY_RELEASE_MILLIS = 1_000;
+
     private final GroupEngine engine;
     private final ShardPorts ports;
     private final GroupMailboxes mailboxes;
@@ -35,6 +39,7 @@ final class LoadedGroups {
     private final GroupDirectory directory;
     private final GroupWatchers watchers;
     private final OwnedGroupsAnnouncer owned;
+    private final StateBudget budget;
     private final ClaimCheckPacer claimChecks = new ClaimCheckPacer();
     private final long leadsSinceMillis;
 
@@ -46,7 +51,8 @@ final class LoadedGroups {
             ShardTopics topics,
             GroupDirectory directory,
             GroupWatchers watchers,
-            OwnedGroupsAnnouncer owned) {
+            OwnedGroupsAnnouncer owned,
+            StateBudget budget) {
         this.engine = engine;
         this.ports = ports;
         this.mailboxes = mailboxes;
@@ -55,6 +61,7 @@ final class LoadedGroups {
         this.directory = directory;
         this.watchers = watchers;
         this.owned = owned;
+        this.budget = budget;
         this.leadsSinceMillis = ports.clock().monotonicMillis();
     }
 
@@ -141,12 +148,26 @@ final class LoadedGroups {
     void settle(GroupMailbox mailbox) {
         topics.noteInterest(mailbox);
         timers.setWaitDeadline(mailbox.groupId(), mailbox.firstDeadline());
+        if (budget.wantsEvicted(mailbox.groupId())) {
+            stopKeeping(mailbox);
+        }
         if (mailbox.isIdleAndAbsent()) {
             mailboxes.remove(mailbox);
             timers.cancelAll(mailbox.groupId());
         } else if (mailbox.isEvictable(ports.clock())) {
             directory.keepOnlySummary(mailbox.group());
             mailboxes.remove(mailbox);
+            budget.evicted(mailbox.groupId());
+        }
+    }
+
+    /** An empty group can be evicted only once its claim has left, so that happens early, unless a join waits. */
+    private void stopKeeping(GroupMailbox mailbox) {
+        mailbox.keepUntil(LeaderMemory.NEVER);
+        if (mailbox.memory().awaitsOnlyRelease()
+                && mailbox.group().claim() instanceof Claim.Held
+                && !mailbox.hasWaiting()) {
+            timers.apply(mailbox.groupId(), List.of(new TimerChange.Arm(TimerKey.RELEASE, EARLY_RELEASE_MILLIS, 0)));
         }
     }
 

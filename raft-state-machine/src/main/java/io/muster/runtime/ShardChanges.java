@@ -5,6 +5,7 @@ import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.runtime.log.AppliedGroups;
 import io.muster.runtime.log.ShardChange;
+import io.muster.runtime.log.TenantLimit;
 import java.util.concurrent.CompletableFuture;
 
 /** Proposes changes to the shard's own metadata, and caches its feature level. Confined to the shard's thread. */
@@ -56,5 +57,19 @@ final class ShardChanges {
                 .thenApply(applied -> featureLevel() >= level
                         ? new Response.Done()
                         : new Response.Refused(GroupError.NOT_COORDINATOR, NOT_RAISED));
+    }
+
+    /** Replaces a tenant's limit, or answers with a refusal. */
+    CompletableFuture<Response> limit(TenantLimit limit) {
+        if (featureLevel() < FeatureLevel.TENANTS) {
+            return CompletableFuture.completedFuture(new Response.Refused(
+                    GroupError.UNSUPPORTED_VERSION,
+                    "A limit needs feature level " + FeatureLevel.TENANTS
+                            + "; finish the upgrade and run `muster cluster raise-level`"));
+        }
+        return propose(ShardChange.limit(limit))
+                .thenApply(applied -> applied
+                        ? new Response.Done()
+                        : new Response.Refused(GroupError.NOT_COORDINATOR, "The limit may not be set; try again."));
     }
 }

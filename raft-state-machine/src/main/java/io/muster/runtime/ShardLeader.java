@@ -16,6 +16,7 @@ import io.muster.runtime.budget.ShardMemory;
 import io.muster.runtime.budget.StateBudget;
 import io.muster.runtime.budget.StoreWeigher;
 import io.muster.runtime.log.LeadershipListener;
+import io.muster.runtime.log.TenantLimit;
 import io.muster.runtime.mailbox.GroupWatchers;
 import io.muster.runtime.mailbox.PendingCommand;
 import io.muster.runtime.mailbox.PendingReplies;
@@ -30,6 +31,7 @@ import io.muster.runtime.query.GroupSummary;
 import io.muster.runtime.query.LeaderSnapshot;
 import io.muster.runtime.query.ShardCounters;
 import io.muster.runtime.query.ShardHealth;
+import io.muster.runtime.query.TenantUsage;
 import io.muster.runtime.timer.GatewayLosses;
 import io.muster.runtime.timer.StuckThreadDetector;
 import io.muster.runtime.topic.ShardTopics;
@@ -261,6 +263,17 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
                 .thenCompose(raised -> raised.orElseGet(() -> CompletableFuture.completedFuture(NOT_LEADER)));
     }
 
+    @Override
+    public CompletableFuture<Response> limitTenant(TenantLimit limit) {
+        return CompletableFuture.supplyAsync(() -> active().map(current -> current.limitTenant(limit)), inbox::put)
+                .thenCompose(set -> set.orElseGet(() -> CompletableFuture.completedFuture(NOT_LEADER)));
+    }
+
+    @Override
+    public List<TenantUsage> tenants() {
+        return budget.tenants();
+    }
+
     /** Counts the groups that this leadership has read. Costs O(groups + members), all of it on the caller's thread. */
     public GroupCounts groupCounts() {
         return leadership.map(Leadership::groupCounts).orElseGet(() -> new GroupCounts(new ClaimCounts(0, 0, 0)));
@@ -340,7 +353,8 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
             return;
         }
         try {
-            if (!newGroups.refuses(pending, current.mailboxes()) && !budget.refusesNewGroup(pending)) {
+            budget.count(pending.command());
+            if (!newGroups.refuses(pending, current.mailboxes()) && !budget.refusesJoin(pending)) {
                 current.accept(pending);
             }
         } catch (RuntimeException | StackOverflowError e) {

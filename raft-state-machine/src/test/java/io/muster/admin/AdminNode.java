@@ -23,6 +23,7 @@ import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.client.AdminPeers.Peer;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
+import io.muster.runtime.log.TenantLimit;
 import io.muster.runtime.query.ClaimCounts;
 import io.muster.runtime.query.GroupObservation;
 import io.muster.runtime.query.GroupQueries;
@@ -30,6 +31,7 @@ import io.muster.runtime.query.GroupSelection;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.runtime.query.LeaderSnapshot;
 import io.muster.runtime.query.ShardHealth;
+import io.muster.runtime.query.TenantUsage;
 import io.muster.session.BrokerOffsets;
 import io.muster.session.BrokerTopicSettings;
 import io.muster.session.ConnectedGateways;
@@ -61,6 +63,7 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
     final Map<String, Integer> epochs = new ConcurrentSkipListMap<>();
     final List<Runnable> watchers = new CopyOnWriteArrayList<>();
     final List<String> submitted = new CopyOnWriteArrayList<>();
+    final List<List<TenantUsage>> tenants = List.of(new CopyOnWriteArrayList<>(), new CopyOnWriteArrayList<>());
     final AtomicLong backedUpMegabytes = new AtomicLong();
     volatile String leaderId;
     volatile boolean givesSnapshots = true;
@@ -229,6 +232,17 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
 
         Queries(int shard) {
             this.shard = shard;
+        }
+
+        @Override
+        public List<TenantUsage> tenants() {
+            return List.copyOf(tenants.get(shard));
+        }
+
+        @Override
+        public CompletableFuture<Response> limitTenant(TenantLimit limit) {
+            tenants.get(shard).add(new TenantUsage(limit, 0, 0, 0, 0, "", ""));
+            return CompletableFuture.completedFuture(new Response.Done());
         }
 
         /** Ignores the filters, as an older node does. */

@@ -45,6 +45,7 @@ import io.muster.core.value.topology.TopologyVersion;
 import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.log.LogEntry;
 import io.muster.runtime.log.ShardChange;
+import io.muster.runtime.log.TenantLimit;
 import io.muster.runtime.log.Token;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -265,7 +266,17 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
 
     private static StoredSamples level10() {
         List<GroupRecord> records = new ArrayList<>();
-        return new StoredSamples(10, records, List.of());
+        records.add(new CommonRecord.TenantSet("User:alice"));
+        return new StoredSamples(
+                10,
+                records,
+                List.of(
+                        new LogEntry(
+                                7,
+                                300,
+                                List.of(),
+                                ShardChange.limit(new TenantLimit("User:alice", 5, TenantLimit.ANY))),
+                        new LogEntry(7, 300, List.of(), ShardChange.limit(TenantLimit.unlimited("User:alice")))));
     }
 
     private static List<GroupRecord> seeks() {

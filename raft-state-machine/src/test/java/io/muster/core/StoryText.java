@@ -164,6 +164,8 @@ public final class StoryText {
             Seek seek = set.seek();
             return "seek " + seek.request().id() + ": " + seek.stage()
                     + (seek.request().force() ? ", forced" : "");
+        } else if (record instanceof CommonRecord.TenantSet set) {
+            return "tenant: " + set.tenant();
         } else if (record instanceof CommonRecord.ParkedSet set) {
             return "parked: " + set.memberId() + " " + set.parked().byKey();
         } else if (record instanceof CommonRecord.VacancySet set) {

@@ -59,6 +59,16 @@ final class GroupWeightHeapTest {
     }
 
     @Test
+    void evictedGroups() {
+        join(2_000, 1, (group, member) -> subscribe(group, member, 0, names("t", 1)));
+        keepAlives.clear();
+        shard.run(3_600_000);
+        assertThat(shard.isEvicted("order-processing-1000000")).isTrue();
+
+        assertChargeFollowsHeap();
+    }
+
+    @Test
     void manyShortTopicNames() {
         shard.partitions(1);
         join(10, 1, (group, member) -> subscribe(group, member, 0, names(group.substring(20), 1_000)));

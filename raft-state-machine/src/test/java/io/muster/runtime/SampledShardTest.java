@@ -13,6 +13,7 @@ import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.ObservedGroup;
+import io.muster.core.message.Response;
 import io.muster.core.migration.ClassicConversion;
 import io.muster.core.value.classic.ClassicProfile;
 import io.muster.core.value.classic.ClassicSubscription;
@@ -20,11 +21,13 @@ import io.muster.core.value.member.ClientInfo;
 import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.rpc.proto.AdminWire.GroupType;
 import io.muster.rpc.proto.AdminWire.MigrationCheck.Verdict;
+import io.muster.runtime.log.TenantLimit;
 import io.muster.runtime.query.GroupObservation;
 import io.muster.runtime.query.GroupQueries;
 import io.muster.runtime.query.GroupSelection;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.runtime.query.LeaderSnapshot;
+import io.muster.runtime.query.TenantUsage;
 import io.muster.session.BatchedOffsets;
 import io.muster.session.BrokerClassicGroups;
 import io.muster.session.BrokerOffsets.Position;
@@ -247,6 +250,17 @@ class SampledShardTest {
         public boolean isBehind() {
             return behind;
         }
+
+        @Override
+        public List<TenantUsage> tenants() {
+            throw new AssertionError("is not sampled");
+        }
+
+        @Override
+        public CompletableFuture<Response> limitTenant(TenantLimit limit) {
+            throw new AssertionError("would change the shard");
+        }
+
         @Override
         public CompletableFuture<List<Supplier<Optional<LeaderSnapshot>>>> peek(List<String> groupIds) {
             CompletableFuture<List<Supplier<Optional<LeaderSnapshot>>>> peeked =

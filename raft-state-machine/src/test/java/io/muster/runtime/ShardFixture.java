@@ -31,6 +31,7 @@ import io.muster.runtime.log.ProposalOutcome;
 import io.muster.runtime.log.ProposalOutcome.Applied;
 import io.muster.runtime.log.ProposalOutcome.Unknown;
 import io.muster.runtime.log.ReplicatedLog;
+import io.muster.runtime.log.TenantLimit;
 import io.muster.runtime.log.Token;
 import io.muster.runtime.mailbox.GroupMailbox;
 import io.muster.runtime.port.Clock;
@@ -333,6 +334,13 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
         store.apply(batch, new AppliedIndex(term, index++));
     }
 
+    /** Makes the shard one that an earlier release has founded. */
+    public void setFeatureLevel(int level) {
+        StoreBatch batch = new StoreBatch();
+        StoredRecords.setFeatureLevel(batch, level);
+        store.apply(batch, new AppliedIndex(term, index++));
+    }
+
     /** Takes over what a restore makes of another shard's store. */
     public void restoreFrom(ShardFixture backedUp) {
         RestoredRecords records = new RestoredRecords(Instant.ofEpochMilli(backedUp.now), Instant.ofEpochMilli(now));
@@ -383,6 +391,11 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
     @Override
     public List<String> claimMarks() {
         return stored.claimMarks();
+    }
+
+    @Override
+    public List<TenantLimit> tenantLimits() {
+        return stored.tenantLimits();
     }
 
     @Override

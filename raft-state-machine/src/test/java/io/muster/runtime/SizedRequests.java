@@ -88,7 +88,7 @@ final class SizedRequests {
     }
 
     private static Sender sender(String groupId, String memberId, int epoch) {
-        ClientInfo client = new ClientInfo("consumer-" + groupId + "-1", "/10.100.100." + (100 + memberId.length()));
+        ClientInfo client = new ClientInfo("consumer-" + groupId + "-1", "/127.0.0.1");
         return new Sender(groupId, memberId, epoch, null, null, 30_000, client, 1);
     }
 }

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable sorted map with structural sharing (an AVL tree): a change costs O(log n). Holds the per-member state of large groups. */
@@ -88,6 +89,19 @@ public final class PersistentMap<K extends Comparable<? super K>, V> {
             node = fits ? node.right : node.left;
         }
         return Optional.ofNullable(floor);
+    }
+
+    /** The value with the least key among those that pass the test. */
+    public Optional<V> firstValue(Predicate<V> test) {
+        return firstValue(root, test);
+    }
+
+    private Optional<V> firstValue(@Nullable Node<K, V> node, Predicate<V> test) {
+        if (node == null) {
+            return Optional.empty();
+        }
+        Optional<V> left = firstValue(node.left, test);
+        return left.isPresent() ? left : test.test(node.value) ? Optional.of(node.value) : firstValue(node.right, test);
     }
 
     /** The keys in their order. */

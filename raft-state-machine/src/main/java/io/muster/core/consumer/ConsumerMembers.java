@@ -72,6 +72,11 @@ record ConsumerMembers(
     }
 
     @Override
+    public Optional<ConsumerMember> first() {
+        return index.first().map(ConsumerMembers::member);
+    }
+
+    @Override
     public List<ConsumerMember> all() {
         return index.all().stream().map(ConsumerMembers::member).toList();
     }

@@ -65,6 +65,10 @@ public record MemberIndex<P extends MemberProfile, C extends CurrentAssignment, 
         return parts.values().stream().filter(Parts::isMember).toList();
     }
 
+    public Optional<Parts<P, C, T>> first() {
+        return size == 0 ? Optional.empty() : parts.firstValue(Parts::isMember);
+    }
+
     public Optional<P> profile(String memberId) {
         return parts.find(memberId).map(Parts::profile);
     }

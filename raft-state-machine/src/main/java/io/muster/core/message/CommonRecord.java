@@ -26,6 +26,8 @@ public sealed interface CommonRecord extends GroupRecord {
 
         T on(ConfigsSet record);
 
+        T on(TenantSet record);
+
         T on(TopicBasisSet record);
 
         T on(CommitConnectionSet record);
@@ -103,6 +105,14 @@ public sealed interface CommonRecord extends GroupRecord {
             configs = Collections.unmodifiableSortedMap(new TreeMap<>(configs));
         }
 
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Names the principal or address that the group is counted for, where its other records do not show it. */
+    record TenantSet(String tenant) implements CommonRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

@@ -104,6 +104,9 @@ public final class FeatureLevel {
     /** The level from which a new leader admits commits on the connections on record before its fence. Older leaders record too little. */
     public static final int ROUTINE_COMMITS = 10;
 
+    /** The level from which a group can store its tenant, and a shard the limits of tenants. */
+    public static final int TENANTS = 10;
+
     /** The highest level that this version reads. */
     public static final int SUPPORTED = 10;
 
@@ -126,6 +129,9 @@ public final class FeatureLevel {
         }
         if (record instanceof CommonRecord.SessionRemainderSet) {
             return SESSION_REMAINDERS;
+        }
+        if (record instanceof CommonRecord.TenantSet) {
+            return TENANTS;
         }
         if (record instanceof CommonRecord.OfFreeze) {
             return FREEZES;

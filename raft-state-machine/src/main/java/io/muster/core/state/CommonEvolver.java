@@ -32,6 +32,11 @@ public record CommonEvolver(Group group) implements CommonRecord.Handler<Group> 
     }
 
     @Override
+    public Group on(CommonRecord.TenantSet set) {
+        return group.withTenant(set.tenant());
+    }
+
+    @Override
     public Group on(CommonRecord.TopicBasisSet set) {
         return group.withTopicBasis(set.topics());
     }

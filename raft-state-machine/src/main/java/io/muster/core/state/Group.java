@@ -5,6 +5,7 @@ import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberProfile;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.claim.Claim;
+import io.muster.core.value.member.ClientInfo;
 import io.muster.core.value.member.RecordedConnections;
 import io.muster.core.value.steering.Constraints;
 import io.muster.core.value.steering.FreezeState;
@@ -23,6 +24,7 @@ import java.util.SortedMap;
  * @param topicBasis the topics, by name, from which the target of the current group epoch is computed
  * @param commitConnections by member id, its newest connections, for commits and for its other requests
  * @param sessionRemainders by member id, the milliseconds that are left of its session; only for members that have gone silent
+ * @param storedTenant empty unless a record names the {@linkplain #tenant tenant}
  */
 public record Group(
         String id,
@@ -33,7 +35,8 @@ public record Group(
         SortedMap<String, TopicInfo> topicBasis,
         PersistentMap<String, RecordedConnections> commitConnections,
         PersistentMap<String, Integer> sessionRemainders,
-        Controls controls) {
+        Controls controls,
+        String storedTenant) {
     /** What operators have told the group to do. */
     public record Controls(FreezeState freeze, Constraints constraints, Optional<Seek> seek) {
         private static final Controls NONE = new Controls(FreezeState.THAWED, Constraints.NONE, Optional.empty());
@@ -50,7 +53,8 @@ public record Group(
                 Collections.emptySortedMap(),
                 PersistentMap.empty(),
                 PersistentMap.empty(),
-                Controls.NONE);
+                Controls.NONE,
+                "");
     }
 
     public FreezeState freeze() {
@@ -87,6 +91,22 @@ public record Group(
                 && !typed.migration().isUnderWay();
     }
 
+    /**
+     * The principal or address whose member started the group; empty if that is not known. Unless a record names it, it is the address of
+     * the first member, or of the last one to leave. Costs O(log members).
+     */
+    public String tenant() {
+        if (!storedTenant.isEmpty()) {
+            return storedTenant;
+        }
+        return typed.members()
+                .first()
+                .map(member -> member.profile().client())
+                .or(() -> history.last().flatMap(entry -> entry.stored().who().client()))
+                .map(ClientInfo::clientHost)
+                .orElse("");
+    }
+
     /** The partitions of all topics of the basis. Costs O(topics). */
     public long partitionCount() {
         return topicBasis.values().stream().mapToLong(TopicInfo::partitions).sum();
@@ -103,35 +123,84 @@ public record Group(
                 sender.rackId(),
                 sender.rebalanceTimeoutMillis(),
                 sender.client().equals(known.client()) ? known.client() : sender.client(),
-                sender.apiVersion());
+                sender.apiVersion(),
+                sender.principal().equals(storedTenant) ? storedTenant : sender.principal());
     }
 
     public Group withTyped(TypedGroup next) {
-        return new Group(id, next, claim, history, configs, topicBasis, commitConnections, sessionRemainders, controls);
+        return new Group(
+                id,
+                next,
+                claim,
+                history,
+                configs,
+                topicBasis,
+                commitConnections,
+                sessionRemainders,
+                controls,
+                storedTenant);
     }
 
     public Group withClaim(Claim next) {
-        return new Group(id, typed, next, history, configs, topicBasis, commitConnections, sessionRemainders, controls);
+        return new Group(
+                id,
+                typed,
+                next,
+                history,
+                configs,
+                topicBasis,
+                commitConnections,
+                sessionRemainders,
+                controls,
+                storedTenant);
     }
 
     public Group withHistory(HistoryTail next) {
-        return new Group(id, typed, claim, next, configs, topicBasis, commitConnections, sessionRemainders, controls);
+        return new Group(
+                id,
+                typed,
+                claim,
+                next,
+                configs,
+                topicBasis,
+                commitConnections,
+                sessionRemainders,
+                controls,
+                storedTenant);
     }
 
     public Group withConfigs(SortedMap<String, String> next) {
-        return new Group(id, typed, claim, history, next, topicBasis, commitConnections, sessionRemainders, controls);
+        return new Group(
+                id,
+                typed,
+                claim,
+                history,
+                next,
+                topicBasis,
+                commitConnections,
+                sessionRemainders,
+                controls,
+                storedTenant);
     }
 
     public Group withTopicBasis(SortedMap<String, TopicInfo> next) {
-        return new Group(id, typed, claim, history, configs, next, commitConnections, sessionRemainders, controls);
+        return new Group(
+                id, typed, claim, history, configs, next, commitConnections, sessionRemainders, controls, storedTenant);
     }
 
     public Group withCommitConnections(PersistentMap<String, RecordedConnections> next) {
-        return new Group(id, typed, claim, history, configs, topicBasis, next, sessionRemainders, controls);
+        return new Group(
+                id, typed, claim, history, configs, topicBasis, next, sessionRemainders, controls, storedTenant);
     }
 
     public Group withSessionRemainders(PersistentMap<String, Integer> next) {
-        return new Group(id, typed, claim, history, configs, topicBasis, commitConnections, next, controls);
+        return new Group(
+                id, typed, claim, history, configs, topicBasis, commitConnections, next, controls, storedTenant);
+    }
+
+    Group withTenant(String next) {
+        return new Group(
+                id, typed, claim, history, configs, topicBasis, commitConnections, sessionRemainders, controls, next);
     }
 
     Group withFreeze(FreezeState next) {
@@ -147,6 +216,16 @@ public record Group(
     }
 
     private Group withControls(Controls next) {
-        return new Group(id, typed, claim, history, configs, topicBasis, commitConnections, sessionRemainders, next);
+        return new Group(
+                id,
+                typed,
+                claim,
+                history,
+                configs,
+                topicBasis,
+                commitConnections,
+                sessionRemainders,
+                next,
+                storedTenant);
     }
 }

@@ -26,6 +26,9 @@ public interface GroupMembers<M extends GroupMember> {
     /** All members, ordered by id. */
     List<M> all();
 
+    /** The first of {@link #all}, without visiting the others. */
+    Optional<M> first();
+
     default boolean isEmpty() {
         return size() == 0;
     }

@@ -41,6 +41,7 @@ public record GroupWeight(long members, long shared) {
 
     // The constants are fitted to the heap that GroupWeightHeapTest measures.
     private static final int GROUP = 1_100;
+    private static final int EVICTED_GROUP = 600;
     private static final int LIVE_GROUP = 600;
 
     /** The connections of a usual member's heartbeats and commits, as the leader and the log know them. */
@@ -72,6 +73,11 @@ public record GroupWeight(long members, long shared) {
             members += weighOnly(member.records(), List.of()) + weighProducers(group, member.id());
         }
         return new GroupWeight(members, weighShared(group));
+    }
+
+    /** What a leader keeps of a group that has left its memory: the id, the entry in the list, the timer and the account. */
+    public static long ofEvicted(String groupId) {
+        return EVICTED_GROUP + 2 * HeapBytes.of(groupId);
     }
 
     /** What only this leader holds of the group: commits in flight, and more connections than its members are charged for. */
@@ -193,6 +199,7 @@ public record GroupWeight(long members, long shared) {
         TypedGroup typed = group.typed();
         long bytes = GROUP
                 + 2 * HeapBytes.of(group.id())
+                + (group.storedTenant().isEmpty() ? 0 : HeapBytes.of(group.storedTenant()))
                 + HeapBytes.ofPairs(group.configs())
                 + weigh(group.freeze())
                 + weigh(group.constraints())

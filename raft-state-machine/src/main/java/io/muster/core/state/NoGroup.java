@@ -27,6 +27,11 @@ public record NoGroup() implements TypedGroup {
         }
 
         @Override
+        public Optional<GroupMember> first() {
+            return Optional.empty();
+        }
+
+        @Override
         public List<GroupMember> all() {
             return List.of();
         }

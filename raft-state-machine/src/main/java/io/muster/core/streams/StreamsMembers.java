@@ -60,6 +60,11 @@ record StreamsMembers(
     }
 
     @Override
+    public Optional<StreamsMember> first() {
+        return index.first().map(this::member);
+    }
+
+    @Override
     public List<StreamsMember> all() {
         return index.all().stream().map(this::member).toList();
     }

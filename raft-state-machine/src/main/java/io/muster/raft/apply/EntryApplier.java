@@ -96,6 +96,9 @@ public final class EntryApplier {
         if (change.identity() != null && StoredRecords.identity(store).isEmpty()) {
             StoredRecords.setIdentity(changes, change.identity());
         }
+        if (change.tenantLimit() != null) {
+            StoredRecords.setTenantLimit(changes, change.tenantLimit());
+        }
         if (!change.claimMark().isEmpty()) {
             StoredRecords.addClaimMark(store, changes, change.claimMark());
         }

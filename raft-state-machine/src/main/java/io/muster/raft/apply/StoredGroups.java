@@ -6,6 +6,7 @@ import io.muster.codec.StoredRecords;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.value.history.HistoryEntry;
 import io.muster.runtime.log.AppliedGroups;
+import io.muster.runtime.log.TenantLimit;
 import io.muster.runtime.log.Token;
 import io.muster.storage.ShardStore;
 import java.util.List;
@@ -47,6 +48,11 @@ public final class StoredGroups implements AppliedGroups {
     @Override
     public List<String> claimMarks() {
         return StoredRecords.claimMarks(store.get());
+    }
+
+    @Override
+    public List<TenantLimit> tenantLimits() {
+        return StoredRecords.tenantLimits(store.get());
     }
 
     @Override

@@ -2,8 +2,10 @@ package io.muster.runtime.budget;
 
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
+import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.MemberRequest;
 import io.muster.core.message.StreamsCommand;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.Decision;
@@ -13,10 +15,13 @@ import io.muster.core.state.HeapBytes;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.claim.Claim;
 import io.muster.runtime.budget.StateAccounts.Verdict;
+import io.muster.runtime.log.TenantLimit;
 import io.muster.runtime.mailbox.GroupMailbox;
 import io.muster.runtime.mailbox.PendingCommand;
 import io.muster.runtime.mailbox.PendingReplies;
 import io.muster.runtime.port.Clock;
+import io.muster.runtime.query.GroupQueries;
+import io.muster.runtime.query.TenantUsage;
 import io.muster.support.ByteSizes;
 import io.muster.support.LogThrottle;
 import io.muster.support.ThreadOwner;
@@ -26,16 +31,18 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Refuses new state that a group or its shard has no room for (ADR 18). A decision is weighed after it is made and before it is proposed,
- * so what counts is what the request causes, not its size. Confined to the shard's thread, except for the three gauges.
+ * Refuses new state that a group, its tenant or its shard has no room for (ADR 18). A decision is weighed after it is made and before it is proposed,
+ * so what counts is what the request causes, not its size. Confined to the shard's thread, except for the gauges and {@link #tenants}.
  */
 public final class StateBudget {
     private static final Logger LOG = LoggerFactory.getLogger(StateBudget.class);
@@ -46,14 +53,16 @@ public final class StateBudget {
     private final LongAdder refusals = new LongAdder();
     private final LogThrottle lines = LogThrottle.oncePer(Duration.ofMinutes(1));
     private final ThreadOwner owner = new ThreadOwner();
-    private StateAccounts accounts;
+    private IntSupplier featureLevel = () -> FeatureLevel.FIRST;
+    private Consumer<String> visit = groupId -> {};
+    private volatile StateAccounts accounts;
     private volatile long usedBytes;
 
     public StateBudget(int shard, ShardMemory limits, Clock clock) {
         this.shard = shard;
         this.limits = limits;
         this.clock = clock;
-        this.accounts = new StateAccounts(limits);
+        this.accounts = new StateAccounts(limits, groupId -> visit.accept(groupId));
     }
 
     /** What the shard's groups are charged; 0 on a node that does not lead it. It rises while a new leader loads them. */
@@ -70,6 +79,26 @@ public final class StateBudget {
         return refusals.sum();
     }
 
+    /** See {@link GroupQueries#tenants}. */
+    public List<TenantUsage> tenants() {
+        return accounts.tenants().usage(clock.monotonicMillis());
+    }
+
+    /**
+     * A leadership begins.
+     *
+     * @param visitor has the next round settle a group that {@linkplain #wantsEvicted must make room}
+     */
+    public void begin(IntSupplier level, Consumer<String> visitor) {
+        featureLevel = level;
+        visit = visitor;
+    }
+
+    /** Replaces the limits of all tenants, for this leadership. */
+    public void setLimits(List<TenantLimit> all) {
+        accounts.tenants().setLimits(all);
+    }
+
     /** Takes the ids of all groups that the store holds at the start of a leadership. */
     public void scanned(Collection<String> groupIds) {
         accounts.scanned(groupIds);
@@ -78,6 +107,7 @@ public final class StateBudget {
     /** A leadership ends. */
     public void end() {
         accounts = accounts.next();
+        begin(() -> FeatureLevel.FIRST, groupId -> {}); // lets go of the leadership
         usedBytes = 0;
     }
 
@@ -95,19 +125,58 @@ public final class StateBudget {
         usedBytes = accounts.used();
     }
 
-    /** Refuses a join that is sure to found a group without room, before the brokers are asked for its claim and topics. */
-    public boolean refusesNewGroup(PendingCommand pending) {
-        if (!(pending.command() instanceof MemberHeartbeat heartbeat
-                && heartbeat.joins()
-                && accounts.isUnknown(heartbeat.groupId()))) {
+    /** Whether the group is empty, and the shard needs its room. */
+    public boolean wantsEvicted(String groupId) {
+        return accounts.isLeaving(groupId);
+    }
+
+    /** The group has left memory, and is charged next to nothing until it is loaded again. */
+    public void evicted(String groupId) {
+        accounts.evicted(groupId);
+    }
+
+    /** Counts a join for its sender's tenant, and any other request of a member for the tenant of its group. */
+    public void count(Command command) {
+        if (command instanceof MemberRequest) {
+            Optional<Tenant> tenant = command instanceof MemberHeartbeat heartbeat && heartbeat.joins()
+                    ? accounts.tenants().find(tenantOf(heartbeat))
+                    : accounts.tenantOf(command.groupId());
+            tenant.ifPresent(sender -> sender.onRequest(clock.monotonicMillis()));
+        }
+    }
+
+    /**
+     * Refuses a join of a new or evicted group that is sure to find no room, before the group is loaded and the brokers are asked for its
+     * claim and topics. Also refuses every join of a tenant that may have no members, whoever started the group.
+     */
+    public boolean refusesJoin(PendingCommand pending) {
+        if (!(pending.command() instanceof MemberHeartbeat join && join.joins())) {
             return false;
         }
-        long weight = GroupWeight.MIN_BYTES + HeapBytes.of(heartbeat);
-        Verdict verdict = accounts.check(heartbeat.groupId(), weight, false);
+        String tenant = tenantOf(join);
+        long weight = GroupWeight.MIN_BYTES + HeapBytes.of(join);
+        boolean evicted = accounts.isEvicted(join.groupId());
+        Verdict verdict = Verdict.FITS;
+        if (limitOf(tenant).maxMembers() == 0) {
+            verdict = Verdict.TENANT_FULL;
+        } else if (evicted || accounts.isUnknown(join.groupId())) {
+            verdict = accounts.isWithinLimit(join.groupId(), tenant, 1)
+                    ? accounts.check(join.groupId(), tenant, weight, evicted, clock.monotonicMillis())
+                    : Verdict.TENANT_FULL;
+        }
         if (!verdict.fits()) {
-            refuse(pending, verdict, weight, true);
+            refuse(pending, verdict, message(verdict, tenant, weight), true);
         }
         return !verdict.fits();
+    }
+
+    /** The tenant of a group that this join starts. */
+    private String tenantOf(MemberHeartbeat join) {
+        return featureLevel.getAsInt() < FeatureLevel.TENANTS ? join.client().clientHost() : join.tenant();
+    }
+
+    private TenantLimit limitOf(String tenant) {
+        return accounts.tenants().find(tenant).map(Tenant::limit).orElseGet(() -> TenantLimit.unlimited(tenant));
     }
 
     /** Loads the group if it is not in memory, and charges it as it is applied. */
@@ -130,14 +199,13 @@ public final class StateBudget {
         while (true) {
             Decision decision = decider.apply(mailbox, commands);
             long weight = mailbox.weigh(decision);
-            Verdict verdict = weight <= mailbox.weight()
-                    ? Verdict.FITS
-                    : accounts.check(mailbox.groupId(), weight, mailbox.group().exists());
+            Verdict verdict = check(mailbox, decision.after(), weight);
             if (!verdict.fits()) {
                 GrowthRequests growth = new GrowthRequests(decision);
                 List<PendingCommand> causes = growth.among(commands);
                 if (!causes.isEmpty()) {
-                    commands = withoutHeavierHalf(commands, causes, growth, verdict, weight);
+                    String message = message(verdict, decision.after().tenant(), weight);
+                    commands = withoutHeavierHalf(commands, causes, growth, verdict, message);
                     continue;
                 }
                 if (decision.memory().connections().bytes()
@@ -154,6 +222,18 @@ public final class StateBudget {
         }
     }
 
+    private Verdict check(GroupMailbox mailbox, Group after, long weight) {
+        int members = after.typed().members().size();
+        if (members > mailbox.group().typed().members().size()
+                && !accounts.isWithinLimit(after.id(), after.tenant(), members)) {
+            return Verdict.TENANT_FULL;
+        }
+        return weight <= mailbox.weight()
+                ? Verdict.FITS
+                : accounts.check(
+                        after.id(), after.tenant(), weight, mailbox.group().exists(), clock.monotonicMillis());
+    }
+
     /** A leave or a commit cannot be refused, so a group without room remembers less of who has sent them. */
     private static Decision withFewestConnections(Decision decision) {
         return decision.withMemory(decision.memory()
@@ -162,7 +242,7 @@ public final class StateBudget {
 
     private void charge(Group group, long weight) {
         if (takesHeap(group)) {
-            accounts.set(group.id(), weight, clock.monotonicMillis());
+            accounts.set(group, weight, clock.monotonicMillis());
         } else {
             accounts.close(group.id());
         }
@@ -178,7 +258,7 @@ public final class StateBudget {
             List<PendingCommand> causes,
             GrowthRequests growth,
             Verdict verdict,
-            long weight) {
+            String message) {
         IdentityHashMap<PendingCommand, Long> dropped = new IdentityHashMap<>();
         causes.forEach(cause -> dropped.put(cause, HeapBytes.of(cause.command())));
         causes.stream()
@@ -194,23 +274,22 @@ public final class StateBudget {
                     && growth.onlyReportsOffsets(heartbeat)
                     && !heartbeat.offsets().equals(StreamsHeartbeat.OffsetReport.UNCHANGED)) {
                 // Offsets only advise the assignor, and refusing the heartbeat would end the member's session.
-                report(heartbeat.groupId(), message(verdict, weight));
+                report(heartbeat.groupId(), message);
                 kept.add(pending.with(heartbeat.withoutOffsets()));
             } else {
-                refuse(pending, verdict, weight, causes.size() == 1);
+                refuse(pending, verdict, message, causes.size() == 1);
             }
         }
         return kept;
     }
 
     /** @param alone whether no other request shares the blame; otherwise the client may succeed if it retries */
-    private void refuse(PendingCommand pending, Verdict verdict, long weight, boolean alone) {
-        String message = message(verdict, weight);
+    private void refuse(PendingCommand pending, Verdict verdict, String message, boolean alone) {
         report(pending.command().groupId(), message);
         pending.refuse(alone ? error(pending.command(), verdict) : GroupError.COORDINATOR_LOAD_IN_PROGRESS, message);
     }
 
-    /** A full group fails its client, as with Kafka's maximum size. A full shard is not this client's fault, so it retries. */
+    /** A full group or tenant fails its client, as with Kafka's maximum size. A full shard is not this client's fault, so it retries. */
     private static GroupError error(Command command, Verdict verdict) {
         if (verdict == Verdict.LOADING || command instanceof CommitCommand) {
             return GroupError.COORDINATOR_LOAD_IN_PROGRESS;
@@ -224,17 +303,26 @@ public final class StateBudget {
                 : GroupError.GROUP_MAX_SIZE_REACHED;
     }
 
-    private String message(Verdict verdict, long weight) {
+    private String message(Verdict verdict, String tenant, long weight) {
         if (verdict == Verdict.LOADING) {
             return "The coordinator is still loading its groups, and takes little new state until it has them all.";
+        } else if (verdict == Verdict.TENANT_FULL) {
+            return "An operator has set a limit (TENANT_LIMIT): tenant " + tenant + " may have "
+                    + limitOf(tenant).text() + " in shard " + shard + ".";
         } else if (verdict == Verdict.GROUP_FULL) {
             return "The group would take " + ByteSizes.text(weight) + " of the coordinator's heap, and the limit is "
                     + ByteSizes.text(limits.groupBytes()) + " (GROUP_STATE_BYTES). A larger MUSTER_HEAP raises it.";
         }
-        return "The coordinator has no room for the group to take " + ByteSizes.text(weight) + ": the groups of shard "
+        return "The coordinator has no memory for the group to take " + ByteSizes.text(weight)
+                + ": the groups of shard "
                 + shard + " take " + ByteSizes.text(accounts.used()) + " of its heap, and the limit is "
                 + ByteSizes.text(limits.shardBytes())
-                + " (SHARD_STATE_BYTES). Delete unused groups, or raise MUSTER_HEAP.";
+                + " (SHARD_STATE_BYTES)."
+                + (tenant.isEmpty()
+                        ? ""
+                        : " Its tenant " + tenant + " holds "
+                                + ByteSizes.text(accounts.tenants().bytesOf(tenant)) + ".")
+                + " Delete unused groups, or raise MUSTER_HEAP.";
     }
 
     private void report(String groupId, String reason) {

@@ -1,6 +1,7 @@
 package io.muster.runtime.budget;
 
 import io.muster.core.GroupEngine;
+import io.muster.core.state.Group;
 import io.muster.core.state.GroupWeight;
 import io.muster.runtime.port.ShardPorts;
 import java.util.ArrayList;
@@ -48,8 +49,10 @@ public final class StoreWeigher {
         long sum = before;
         for (int i = 0; i < GROUPS_PER_STEP && groupIds.hasNext(); i++) {
             String groupId = groupIds.next();
-            sum += GroupWeight.of(ports.groups().load(groupId).replay(groupId, engine))
-                    .bytes();
+            Group group = ports.groups().load(groupId).replay(groupId, engine);
+            sum += group.isDormant()
+                    ? GroupWeight.ofEvicted(groupId)
+                    : GroupWeight.of(group).bytes();
         }
         long total = sum;
         if (groupIds.hasNext()) {

@@ -28,6 +28,9 @@ public interface AppliedGroups {
     /** The marks of the shard's leaderships, oldest first; see {@link io.muster.core.value.claim.ClaimMarks}. */
     List<String> claimMarks();
 
+    /** The limits that operators have set. */
+    List<TenantLimit> tenantLimits();
+
     /** Whether no entry of Muster's was ever applied to the shard. */
     boolean isNew();
 

@@ -11,10 +11,20 @@ import org.jspecify.annotations.Nullable;
  * @param claimMark what this leadership's claims upstream carry from now on; empty if that does not change
  * @param identity the cluster's identity; null except in the shard's first entry. An existing identity is never replaced
  * @param nodes replaces a directory of a lower version; {@link NodeDirectory#NONE} if that does not change
+ * @param tenantLimit replaces that of its tenant; null if no limit changes
  */
 public record ShardChange(
-        int featureLevel, String claimMark, @Nullable ClusterIdentity identity, NodeDirectory nodes) {
+        int featureLevel,
+        String claimMark,
+        @Nullable ClusterIdentity identity,
+        NodeDirectory nodes,
+        @Nullable TenantLimit tenantLimit) {
     public static final ShardChange NONE = new ShardChange(0, "", null);
+
+    /** Leaves the limits of tenants as they are. */
+    public ShardChange(int featureLevel, String claimMark, @Nullable ClusterIdentity identity, NodeDirectory nodes) {
+        this(featureLevel, claimMark, identity, nodes, null);
+    }
 
     /** Leaves the directory of nodes as it is. */
     public ShardChange(int featureLevel, String claimMark, @Nullable ClusterIdentity identity) {
@@ -24,5 +34,10 @@ public record ShardChange(
     /** Raises the feature level only. */
     public static ShardChange raise(int featureLevel) {
         return new ShardChange(featureLevel, "", null);
+    }
+
+    /** Replaces one tenant's limit only. */
+    public static ShardChange limit(TenantLimit limit) {
+        return new ShardChange(0, "", null, NodeDirectory.NONE, limit);
     }
 }

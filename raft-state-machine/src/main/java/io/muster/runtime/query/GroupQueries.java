@@ -1,11 +1,13 @@
 package io.muster.runtime.query;
 
+import io.muster.core.message.Response;
+import io.muster.runtime.log.TenantLimit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** What operators can read from a shard's leader. Thread-safe and non-blocking. */
+/** What operators can ask of a shard's leader, besides commands for one group. Thread-safe and non-blocking. */
 public interface GroupQueries {
     /** The groups that the query selects, by id; completes exceptionally if this node does not lead, or cannot read its store. */
     CompletableFuture<List<GroupSummary>> listGroups(GroupSelection selection);
@@ -37,4 +39,10 @@ public interface GroupQueries {
      * @return ends the watch
      */
     Runnable watch(String groupId, Runnable changed);
+
+    /** All tenants, in no order; none if this node does not lead. Costs O(tenants) on the caller's thread. */
+    List<TenantUsage> tenants();
+
+    /** Replaces a tenant's limit; answered with {@link Response.Done} once that is applied. */
+    CompletableFuture<Response> limitTenant(TenantLimit limit);
 }

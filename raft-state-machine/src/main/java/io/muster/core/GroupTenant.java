@@ -1,0 +1,39 @@
+package io.muster.core;
+
+import io.muster.core.message.Arrival;
+import io.muster.core.message.CommonRecord;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.state.GroupDraft;
+import java.util.List;
+
+/** A group belongs to the tenant whose member started it, until it is empty and another one starts it again (ADR 18). */
+final class GroupTenant {
+    private GroupTenant() {}
+
+    /** Stores the tenant if the group's other records would show another one. It never causes a write by itself. */
+    static void keep(GroupDraft draft, List<Arrival> arrivals) {
+        if (draft.recordCount() == 0
+                || !draft.group().exists()
+                || draft.context().featureLevel() < FeatureLevel.TENANTS) {
+            return;
+        }
+        String tenant = tenantOf(draft, arrivals);
+        if (!tenant.isEmpty() && !tenant.equals(draft.group().tenant())) {
+            draft.emit(new CommonRecord.TenantSet(tenant));
+        }
+    }
+
+    private static String tenantOf(GroupDraft draft, List<Arrival> arrivals) {
+        if (draft.before().typed().isEmpty()) {
+            for (Arrival arrival : arrivals) {
+                if (arrival.command() instanceof MemberHeartbeat join
+                        && draft.findMember(join.memberId().isEmpty() ? arrival.freshId() : join.memberId())
+                                .isPresent()) {
+                    return join.tenant();
+                }
+            }
+        }
+        return draft.before().tenant();
+    }
+}
