@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -232,9 +233,34 @@ public final class GroupsCommand {
 
     @Command(
             name = "delete",
-            footer = {"%nExample:", "  muster groups delete orders --admin muster1:7070"},
+            footer = {
+                "%nExamples:",
+                "  muster groups delete orders --admin muster1:7070",
+                "  muster groups delete --matching 'report-.*' --execute --timeout 5m"
+            },
+            exitCodeList = {
+                "0:Done.",
+                "1:Refused or failed.",
+                "2:Wrong usage.",
+                "3:With --matching: some groups are left."
+            },
             description = "Deletes an empty group from Muster. Its offsets stay on the brokers.")
-    int delete(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId) {
+    int delete(
+            @Mixin AdminOptions options,
+            @Parameters(paramLabel = "GROUP", arity = "0..1") @Nullable String groupId,
+            @Option(
+                            names = "--matching",
+                            paramLabel = "REGEX",
+                            description = "Previews the deletion of every empty group whose whole id matches.")
+                    @Nullable
+                    Pattern matching,
+            @Option(names = "--execute", description = "With --matching: deletes the groups.") boolean execute) {
+        if (groupId == null && matching != null) {
+            return options.with(new EmptyGroupsDeletion(matching, execute, options::progress)::run);
+        }
+        if (groupId == null || matching != null || execute) {
+            throw options.usageError("give either GROUP, or --matching with or without --execute");
+        }
         return options.change(stub -> {
             var unused = stub.deleteGroup(request(groupId));
             return new Output("Group " + groupId + " is deleted.", Map.of("deleted", groupId));
@@ -267,7 +293,11 @@ public final class GroupsCommand {
             throw options.usageError("give either GROUP or --all");
         }
         if (groupId == null) {
-            return options.with(new AllGroupsRelease(wait, options::progress)::run);
+            BulkRemoval removal = new BulkRemoval(
+                    new BulkRemoval.Verb("Releasing", "Released"),
+                    id -> new GroupRelease(id, wait)::step,
+                    options::progress);
+            return options.with(nodes -> removal.run(nodes, nodes.read(GroupList::all)));
         }
         return options.change(stub -> {
             new GroupRelease(groupId, wait).run(stub, options::progress);

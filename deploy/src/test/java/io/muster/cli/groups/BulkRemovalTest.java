@@ -28,11 +28,12 @@ import org.junit.jupiter.api.Timeout;
 
 /** Failures that a real cluster does not produce on demand. {@code LiveMigrationTest} releases real groups. */
 @Timeout(120)
-class AllGroupsReleaseTest {
+class BulkRemovalTest {
     /** Each group's release fails with these, in turn, and then succeeds. */
     private final Map<String, Queue<StatusRuntimeException>> groups = new ConcurrentHashMap<>();
 
     private final List<Integer> missingShards = new CopyOnWriteArrayList<>();
+    private final List<String> deleted = new CopyOnWriteArrayList<>();
     private RpcServer node;
 
     @BeforeEach
@@ -105,6 +106,25 @@ class AllGroupsReleaseTest {
         CommandRun.of("groups release --admin 127.0.0.1:" + node.port()).assertFailed(2, "give either GROUP or --all");
     }
 
+    @Test
+    void deleteMatching_previews_andThenDeletesOnlyEmptyGroupsWhoseWholeIdMatches() {
+        List.of("job-1", "job-running", "no-job-2").forEach(this::group);
+        group("job-2", ErrorDetails.error(Status.UNAVAILABLE, ErrorDetails.NO_LEADER));
+        group("job-restarted", notEmpty());
+        String command = "groups delete --matching job-.* --timeout 60 --admin 127.0.0.1:" + node.port();
+
+        CommandRun preview = CommandRun.of(command);
+
+        preview.assertSucceeded();
+        assertThat(preview.output())
+                .contains("job-1", "these 3 empty group(s)")
+                .doesNotContain("job-running", "no-job");
+        assertThat(deleted).isEmpty();
+        CommandRun.of(command + " --execute").assertFailed(3, "Deleted 2 of 3 group(s).");
+        assertThat(deleted).containsOnly("job-1", "job-2", "job-restarted");
+        CommandRun.of(command + " job-1").assertFailed(2, "give either GROUP");
+    }
+
     private static StatusRuntimeException notEmpty() {
         return ErrorDetails.error(Status.FAILED_PRECONDITION, "NON_EMPTY_GROUP");
     }
@@ -121,7 +141,10 @@ class AllGroupsReleaseTest {
         @Override
         public void listGroups(AdminWire.ListGroupsRequest request, StreamObserver<ListGroupsResponse> out) {
             ListGroupsResponse.Builder page = ListGroupsResponse.newBuilder().addAllMissingShards(missingShards);
-            groups.keySet().forEach(groupId -> page.addGroupsBuilder().setGroupId(groupId));
+            groups.keySet()
+                    .forEach(groupId -> page.addGroupsBuilder()
+                            .setGroupId(groupId)
+                            .setMembers(groupId.endsWith("running") ? 1 : 0));
             out.onNext(page.build());
             out.onCompleted();
         }
@@ -135,6 +158,12 @@ class AllGroupsReleaseTest {
             }
             out.onNext(AdminWire.GroupResponse.getDefaultInstance());
             out.onCompleted();
+        }
+
+        @Override
+        public void deleteGroup(GroupRequest request, StreamObserver<AdminWire.GroupResponse> out) {
+            deleted.add(request.getGroupId());
+            releaseGroup(request, out);
         }
 
         @Override

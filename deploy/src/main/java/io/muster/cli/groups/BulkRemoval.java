@@ -12,8 +12,10 @@ import io.muster.rpc.transport.ErrorDetails;
 import io.muster.support.DaemonThreads;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -21,39 +23,47 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
- * {@code groups release --all}. Each round takes one step of every unfinished release, so a group that must wait holds up no other. Every
+ * Releases or deletes many groups. Each round takes one step for every unfinished group, so a group that must wait holds up no other. Every
  * group is meant to go, so a step whose outcome is unknown is repeated.
  */
-final class AllGroupsRelease {
+final class BulkRemoval {
+    static final int INCOMPLETE_EXIT = 3;
     private static final int CONCURRENT_CALLS = 16;
-    private static final int INCOMPLETE_EXIT = 3;
 
-    private final Map<String, GroupRelease> unfinished = new ConcurrentSkipListMap<>();
-    private final Set<String> released = new ConcurrentSkipListSet<>();
+    private final Map<String, Step> unfinished = new ConcurrentSkipListMap<>();
+    private final Set<String> removed = new ConcurrentSkipListSet<>();
 
-    /** Why each group that was tried is not released. */
+    /** Why each group that was tried is not removed. */
     private final Map<String, String> reasons = new ConcurrentSkipListMap<>();
 
-    private final boolean awaitsMembers;
+    private final Verb verb;
+    private final Function<String, Step> stepOf;
     private final Consumer<String> progress;
+
+    /** How the output calls the removal, as in "Releasing" and "Released". */
+    record Verb(String doing, String done) {}
+
+    /** Returns what one group's removal still waits for, or empty if it is complete. */
+    interface Step {
+        Optional<String> take(AdminServiceBlockingStub stub);
+    }
 
     private record KeptJson(String groupId, String reason) {}
 
-    AllGroupsRelease(boolean awaitsMembers, Consumer<String> progress) {
-        this.awaitsMembers = awaitsMembers;
+    /** @param stepOf is called once for each group id */
+    BulkRemoval(Verb verb, Function<String, Step> stepOf, Consumer<String> progress) {
+        this.verb = verb;
+        this.stepOf = stepOf;
         this.progress = progress;
     }
 
-    /** Throws {@link CommandFailure} only if the groups cannot be listed. */
-    Output run(FailoverClient nodes) {
-        GroupList.Listing listing = nodes.read(GroupList::all);
-        listing.groups()
-                .forEach(group ->
-                        unfinished.put(group.getGroupId(), new GroupRelease(group.getGroupId(), awaitsMembers)));
-        progress.accept("Releasing " + unfinished.size() + " group(s).");
-        ExecutorService callers = DaemonThreads.pool("release", CONCURRENT_CALLS);
+    Output run(FailoverClient nodes, GroupList.Listing listing) {
+        listing.groups().forEach(group -> unfinished.put(group.getGroupId(), stepOf.apply(group.getGroupId())));
+        progress.accept(verb.doing() + " " + unfinished.size() + " group(s).");
+        ExecutorService callers = DaemonThreads.pool("removal", CONCURRENT_CALLS);
         try {
             if (!nodes.read(stub -> repeatRounds(stub, callers))) {
                 progress.accept("Stopped waiting: --timeout is over.");
@@ -67,7 +77,7 @@ final class AllGroupsRelease {
         return show(listing.missingShards());
     }
 
-    /** Returns whether all releases ended in time. */
+    /** Returns whether all removals ended in time. */
     private boolean repeatRounds(AdminServiceBlockingStub stub, ExecutorService callers) {
         int reported = 0;
         do {
@@ -94,9 +104,9 @@ final class AllGroupsRelease {
         }
     }
 
-    private void step(AdminServiceBlockingStub stub, String groupId, GroupRelease release) {
+    private void step(AdminServiceBlockingStub stub, String groupId, Step step) {
         try {
-            release.step(stub).ifPresentOrElse(awaited -> reasons.put(groupId, awaited), () -> onReleased(groupId));
+            step.take(stub).ifPresentOrElse(awaited -> reasons.put(groupId, awaited), () -> onRemoved(groupId));
         } catch (CommandFailure e) {
             onRefused(groupId, String.valueOf(e.getMessage()));
         } catch (StatusRuntimeException e) {
@@ -113,16 +123,16 @@ final class AllGroupsRelease {
         Status status = error.getStatus();
         String message = Objects.requireNonNullElse(status.getDescription(), reason);
         switch (status.getCode()) {
-            case NOT_FOUND -> onReleased(groupId);
+            case NOT_FOUND -> onRemoved(groupId);
             case UNAVAILABLE, DEADLINE_EXCEEDED -> reasons.put(groupId, message);
             default -> onRefused(groupId, message);
         }
     }
 
-    private void onReleased(String groupId) {
+    private void onRemoved(String groupId) {
         unfinished.remove(groupId);
         reasons.remove(groupId);
-        released.add(groupId);
+        removed.add(groupId);
     }
 
     private void onRefused(String groupId, String reason) {
@@ -132,9 +142,9 @@ final class AllGroupsRelease {
 
     private Output show(Set<Integer> missingShards) {
         List<String> lines = new ArrayList<>();
-        lines.add("Released " + released.size() + " of " + (released.size() + reasons.size()) + " group(s).");
+        lines.add(verb.done() + " " + removed.size() + " of " + (removed.size() + reasons.size()) + " group(s).");
         if (!reasons.isEmpty()) {
-            Table table = new Table("NOT RELEASED", "REASON");
+            Table table = new Table("NOT " + verb.done().toUpperCase(Locale.ROOT), "REASON");
             reasons.forEach(table::row);
             lines.add(table.toString());
         }
@@ -142,8 +152,8 @@ final class AllGroupsRelease {
             lines.add("Not tried: the groups of shard(s) " + missingShards + ", whose leaders could not be asked.");
         }
         Json json = new Json()
-                .put("released", released)
-                .putEach("notReleased", reasons.entrySet(), kept -> new KeptJson(kept.getKey(), kept.getValue()))
+                .put(verb.done().toLowerCase(Locale.ROOT), removed)
+                .putEach("not" + verb.done(), reasons.entrySet(), kept -> new KeptJson(kept.getKey(), kept.getValue()))
                 .put("missingShards", missingShards);
         return new Output(
                 String.join(System.lineSeparator(), lines),

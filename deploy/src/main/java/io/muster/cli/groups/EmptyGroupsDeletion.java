@@ -1,0 +1,55 @@
+package io.muster.cli.groups;
+
+import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.FailoverClient;
+import io.muster.cli.client.Json;
+import io.muster.cli.client.Table;
+import io.muster.rpc.proto.AdminWire.GroupListing;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/** {@code groups delete --matching}. The leader refuses a group that has got a member since it was listed. */
+record EmptyGroupsDeletion(Pattern pattern, boolean execute, Consumer<String> progress) {
+    Output run(FailoverClient nodes) {
+        GroupList.Listing listing = nodes.read(GroupList::all);
+        List<GroupListing> groups = listing.groups().stream()
+                .filter(group -> group.getMembers() == 0
+                        && pattern.matcher(group.getGroupId()).matches())
+                .toList();
+        return execute
+                ? new BulkRemoval(new BulkRemoval.Verb("Deleting", "Deleted"), EmptyGroupsDeletion::stepOf, progress)
+                        .run(nodes, new GroupList.Listing(groups, listing.missingShards(), false, 0))
+                : preview(groups, listing.missingShards());
+    }
+
+    private static BulkRemoval.Step stepOf(String groupId) {
+        return stub -> {
+            var unused = stub.deleteGroup(GroupsCommand.request(groupId));
+            return Optional.empty();
+        };
+    }
+
+    private static Output preview(List<GroupListing> groups, Set<Integer> missingShards) {
+        Table table = new Table("GROUP", "TYPE");
+        groups.forEach(group -> table.row(group.getGroupId(), GroupText.type(group.getType())));
+        String text = String.join(
+                System.lineSeparator(),
+                table.toString(),
+                "With --execute, these " + groups.size()
+                        + " empty group(s) are deleted, with their pauses and topology versions.",
+                "Their offsets stay on the brokers until they expire there.");
+        if (!missingShards.isEmpty()) {
+            text += System.lineSeparator() + "Not shown: the groups of shard(s) " + missingShards
+                    + ", whose leaders could not be asked.";
+        }
+        return new Output(
+                text,
+                new Json()
+                        .putEach("wouldDelete", groups, GroupListing::getGroupId)
+                        .put("missingShards", missingShards),
+                missingShards.isEmpty() ? 0 : BulkRemoval.INCOMPLETE_EXIT);
+    }
+}
