@@ -152,7 +152,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The groups of shard {{ $labels.shard }} take over 80% of their budget."
-          description: "At 100% new groups and members are refused. Delete unused groups, or raise MUSTER_HEAP on all nodes."
+          description: "At 100% the largest tenant is refused; muster tenants list names it. Delete unused groups, or raise MUSTER_HEAP on all nodes."
 
       - alert: MusterStateRefused
         expr: rate(muster_coordinator_state_refusals_total[2m]) > 0

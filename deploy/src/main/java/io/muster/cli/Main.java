@@ -7,6 +7,7 @@ import io.muster.cli.cluster.ClusterCommand;
 import io.muster.cli.cluster.DoctorCommand;
 import io.muster.cli.cluster.NodesCommand;
 import io.muster.cli.cluster.RestoreCommand;
+import io.muster.cli.cluster.TenantsCommand;
 import io.muster.cli.groups.GroupsCommand;
 import io.muster.cli.groups.MembersCommand;
 import io.muster.server.DnsCache;
@@ -42,7 +43,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
             BackupCommand.class,
             RestoreCommand.class,
             GroupsCommand.class,
-            MembersCommand.class
+            MembersCommand.class,
+            TenantsCommand.class
         })
 public final class Main {
     private Main() {}

@@ -29,6 +29,7 @@ import io.muster.rpc.RpcServer;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse.Certificate;
+import io.muster.runtime.query.TenantUsage;
 import io.muster.security.ClusterTls;
 import io.muster.server.config.MusterConfig;
 import io.muster.server.monitoring.Readiness;
@@ -300,6 +301,13 @@ final class CoordinatorNode implements AutoCloseable {
     /** Whether a shard that this node leads has a backlog. */
     boolean isBehind() {
         return shards.isBehind();
+    }
+
+    /** By shard; none for a shard that this node does not lead. */
+    List<List<TenantUsage>> tenants() {
+        return IntStream.range(0, shards.count())
+                .mapToObj(shard -> shards.leader(shard).tenants())
+                .toList();
     }
 
     /** For the gateway of this process. */

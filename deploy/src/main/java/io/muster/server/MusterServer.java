@@ -174,6 +174,7 @@ public final class MusterServer {
                 new GroupSelector(
                         config.monitoring().groups(), config.monitoring().maxGroups()),
                 node::sampledGroups));
+        monitoring.ifPresent(server -> server.addTenants(node::tenants));
         if (node.endsStartWithin(GATEWAY_DELAY)) {
             node.awaitStart();
             startConsoleAndGateway(meters);

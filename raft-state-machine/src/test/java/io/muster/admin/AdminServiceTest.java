@@ -19,6 +19,8 @@ import io.muster.rpc.proto.AdminWire.GroupRequest;
 import io.muster.rpc.proto.AdminWire.ListGroupsRequest;
 import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.ErrorDetails;
+import io.muster.runtime.log.TenantLimit;
+import io.muster.runtime.query.TenantUsage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,6 +58,32 @@ class AdminServiceTest {
         a.close();
         b.close();
         old.close();
+    }
+
+    @Test
+    void tenants_areLimitedInEveryShard_andTheLargestBusiestAndLimitedAreListed() {
+        b.tenants.get(0).add(new TenantUsage(TenantLimit.unlimited("small"), 1, 1, 10, 1, "", ""));
+        b.tenants.get(0).add(new TenantUsage(TenantLimit.unlimited("busy"), 1, 1, 20, 9, "", ""));
+        b.tenants.get(0).add(new TenantUsage(TenantLimit.unlimited("large"), 1, 1, 30, 1, "", ""));
+        AdminWire.LimitTenantRequest.Builder limit =
+                AdminWire.LimitTenantRequest.newBuilder().setMaxMembers(0);
+
+        var unused = a.stub().limitTenant(limit.setTenant("User:job").build());
+
+        assertThat(a.stub()
+                        .listTenants(AdminWire.ListTenantsRequest.newBuilder()
+                                .setTop(1)
+                                .build())
+                        .getTenantsList())
+                .extracting(tenant -> tenant.getShard() + " " + tenant.getName()
+                        + (tenant.hasMaxGroups() ? " groups" : "") + (tenant.hasMaxMembers() ? " members" : ""))
+                .containsExactly("0 large", "0 busy", "0 User:job members", "1 User:job members");
+        assertThatThrownBy(() -> a.stub().limitTenant(limit.setTenant("job").build()))
+                .hasMessageContaining("User:alice");
+        assertThatThrownBy(() -> a.stub()
+                        .limitTenant(
+                                limit.setTenant("User:job").setMaxGroups(-1).build()))
+                .hasMessageContaining("0 or more");
     }
 
     @Test

@@ -202,6 +202,12 @@ final class FixtureGroups {
         beginSeek(id("seek-waiting")).heartbeat();
     }
 
+    /** A group that must store its tenant, because the last entry of its history names no client, and a limit. */
+    void addGroupsOfLevel10() {
+        commands.require("groups", "pause", leaveEmpty(id("stored-tenant")), "--topic=orders", "--no-wait");
+        commands.require("tenants", "limit", "User:limited", "--groups=5", "--members=0");
+    }
+
     /** Groups with a member in quarantine, with a guarded seek, and with a topology that is approved from its description. */
     void addGroupsOfLevel9() throws IOException {
         String quarantine = id("quarantine");

@@ -141,6 +141,9 @@ class RecordFixturesTest {
         if (supportsLevel(9)) {
             groups.addGroupsOfLevel9();
         }
+        if (supportsLevel(10)) {
+            groups.addGroupsOfLevel10();
+        }
     }
 
     /** The nodes are stored only once they have changed. */

@@ -13,6 +13,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.muster.gateway.metrics.Meters;
 import io.muster.node.data.StartException;
 import io.muster.rpc.proto.AdminWire.GroupListing;
+import io.muster.runtime.query.TenantUsage;
 import io.muster.support.DaemonThreads;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -76,6 +77,11 @@ public final class MonitoringServer implements AutoCloseable {
     /** Publishes the groups that {@code samples} gives at each scrape. It must not block. */
     public void addGroups(GroupSelector selector, Supplier<List<GroupListing>> samples) {
         registry.getPrometheusRegistry().register(new GroupMetrics(selector, samples));
+    }
+
+    /** Publishes the largest of the tenants that {@code byShard} gives at each scrape. It must not block. */
+    public void addTenants(Supplier<List<List<TenantUsage>>> byShard) {
+        registry.getPrometheusRegistry().register(new TenantMetrics(byShard));
     }
 
     private void handle(HttpExchange exchange) throws IOException {

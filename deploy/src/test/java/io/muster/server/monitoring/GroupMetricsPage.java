@@ -6,9 +6,12 @@ import io.muster.core.value.GroupState;
 import io.muster.rpc.proto.AdminWire.GroupHealth;
 import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.rpc.proto.AdminWire.GroupType;
+import io.muster.runtime.log.TenantLimit;
+import io.muster.runtime.query.TenantUsage;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Samples that a test sets, and the page of metrics that a node makes of them. */
@@ -30,6 +33,7 @@ public final class GroupMetricsPage {
                         .setState(state.name()));
         groups.add("classic").setType(GroupType.GROUP_TYPE_CLASSIC);
         groups.add("orders");
+        groups.addTenants(1);
         return groups.page();
     }
 
@@ -43,6 +47,14 @@ public final class GroupMetricsPage {
                 .setHealth(GroupHealth.newBuilder().setLag(0).setLagMillis(0));
         groups.put(groupId, group);
         return group;
+    }
+
+    /** The later a tenant comes, the more it holds and the less it sends. */
+    void addTenants(int count) {
+        List<TenantUsage> tenants = IntStream.range(0, count)
+                .mapToObj(i -> new TenantUsage(TenantLimit.unlimited("User:" + i), 1, 2, i, count - i, "", ""))
+                .toList();
+        registry.getPrometheusRegistry().register(new TenantMetrics(() -> List.of(tenants)));
     }
 
     public GroupHealth.Builder healthOf(String groupId) {

@@ -122,4 +122,16 @@ class GroupMetricsTest {
                 .contains("protocol=\"classic\"", "muster_group_lag_records")
                 .doesNotContain("rebalance");
     }
+
+    @Test
+    void tenants_haveSeriesOnlyIfTheyHoldOrSendTheMost() {
+        groups.addTenants(1_000);
+
+        assertThat(groups.series())
+                .filteredOn(line -> line.startsWith("muster_tenant_"))
+                .hasSize(4 * 10)
+                .contains(
+                        "muster_tenant_state_bytes{shard=\"0\",tenant=\"User:999\"} 999.0",
+                        "muster_tenant_requests_per_second{shard=\"0\",tenant=\"User:0\"} 1000.0");
+    }
 }

@@ -96,7 +96,7 @@ final class ShardChecks {
                             ByteSizes.text(budgetBytes),
                             smallest.get().getKey());
             String advice =
-                    "At 100% new groups and members are refused. Delete unused groups, or raise MUSTER_HEAP on all nodes.";
+                    "At 100% the largest tenant is refused; muster tenants list names it. Delete unused groups, or raise MUSTER_HEAP on all nodes.";
             if (percent >= PROBLEM_PERCENT) {
                 results.problem(summary, advice);
             } else if (percent >= WARNING_PERCENT) {
