@@ -68,6 +68,14 @@ groups:
           summary: "The leader of shard {{ $labels.shard }} keeps changing."
           description: "Look for starved processors, long collector pauses, slow disks and lost packets."
 
+      - alert: MusterShardOverloaded
+        expr: muster_coordinator_backlog_seconds > 0.5
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Shard {{ $labels.shard }} has had a backlog for five minutes."
+          description: "New groups start slowly, and lag is not sampled. Run muster tenants list to see who sends the most, or add processors."
+
       - alert: MusterCommitsSlow
         expr: histogram_quantile(0.99, sum by (job, namespace, shard, le) (rate(muster_raft_commit_duration_seconds_bucket[5m]))) > 0.5
         for: 10m

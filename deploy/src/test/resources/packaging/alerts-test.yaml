@@ -28,6 +28,13 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'muster_coordinator_backlog_seconds{job="muster",instance="a",shard="0"}', values: 0x20 3x40}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterShardOverloaded",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
       - {series: 'muster_disk_hung{job="muster",instance="a"}', values: 0x20 1x40}
     promql_expr_test:
       - *quiet

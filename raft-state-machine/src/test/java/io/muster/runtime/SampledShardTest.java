@@ -67,6 +67,7 @@ class SampledShardTest {
     private final List<ObservedGroup.Member> seenByGateways = new ArrayList<>();
     private final List<String> askedOfGateways = new ArrayList<>();
     private HealthSampler sampler = sampler(true);
+ private boolean behind;
 
     @BeforeEach
     void lead() {
@@ -88,6 +89,19 @@ class SampledShardTest {
                 .hasSize(1_100)
                 .allMatch(group -> group.getHealth().getLag() == 30);
         assertThat(shard.entries()).isEqualTo(entries);
+    }
+
+    @Test
+    void backlog_pausesTheRound_whichThenGoesOn() {
+        join(3);
+        behind = true;
+
+        tick(2 * TICKS_PER_INTERVAL);
+        assertThat(brokers.batches).isEmpty();
+        behind = false;
+        tick(1);
+
+        assertThat(brokers.batches).containsExactly(3);
     }
 
     @Test

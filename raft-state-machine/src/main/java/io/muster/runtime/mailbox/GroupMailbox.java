@@ -85,7 +85,7 @@ public final class GroupMailbox {
 
     private boolean hasCommitted;
 
-    /** Of the latest heartbeat that needed a decision. */
+    /** Of the latest heartbeat that needed a decision; until there is one, the group's own. */
     private String tenant = "";
 
     private boolean visitScheduled;
@@ -144,6 +144,7 @@ public final class GroupMailbox {
     public void load(Group loaded, Token loadedToken, long leadsSinceMillis, long nowMillis) {
         assert phase == Phase.NEW || phase == Phase.UNLOADED : phase;
         group = loaded;
+ tenant = tenant.isEmpty() ? loaded.tenant() : tenant;
         groupTopics = topicsOf(loaded);
         token = loadedToken;
         weight = GroupWeight.of(loaded);
@@ -277,7 +278,7 @@ public final class GroupMailbox {
     public void add(PendingCommand command) {
         arrived.add(command);
         if (command.command() instanceof MemberHeartbeat heartbeat) {
-            tenant = heartbeat.client().clientHost();
+            tenant = heartbeat.tenant();
             }
         hasCommitted |= command.command() instanceof CommitCommand.Admit;
     }

@@ -59,16 +59,16 @@ class OwnNodeTest extends ClusterCoordinatorContract {
         coordinator = coordinator(LONG_TIMEOUT, Duration.ofMillis(500));
         one.silent = true;
         one.lead(1);
-        List<CompletableFuture<Response>> first = IntStream.range(0, CoordinatorSession.MAX_IN_FLIGHT)
+        List<CompletableFuture<Response>> first = IntStream.range(0, one.maxInFlight())
                 .mapToObj(i -> coordinator.submit(new GroupCommand.Delete("g" + i)))
                 .toList();
         first.forEach(answer -> assertThat(answer).succeedsWithin(TIMEOUT));
-        assertThat(one.submitted).hasSize(CoordinatorSession.MAX_IN_FLIGHT);
+        assertThat(one.submitted).hasSize(one.maxInFlight());
 
         // When
         CompletableFuture<Response> late = coordinator.submit(new GroupCommand.Delete("late"));
         assertThat(late).succeedsWithin(TIMEOUT).isInstanceOf(Response.Refused.class);
-        assertThat(one.submitted).hasSize(CoordinatorSession.MAX_IN_FLIGHT);
+        assertThat(one.submitted).hasSize(one.maxInFlight());
         one.silent = false;
         one.unanswered.get(0).complete(new Response.Done());
 

@@ -89,6 +89,11 @@ final class ScriptedNode implements LocalShards {
     }
 
     @Override
+    public int maxInFlight() {
+        return 4_096;
+    }
+
+    @Override
     public CompletableFuture<Response> submit(Command command) {
         submitted.add(command);
         if (!silent) {

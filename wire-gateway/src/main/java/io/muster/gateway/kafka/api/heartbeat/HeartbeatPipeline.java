@@ -68,7 +68,7 @@ final class HeartbeatPipeline {
     private CompletableFuture<ApiMessage> inItsTurn(GroupHeartbeat join, ClientSession session, long deadlineNanos) {
         FoundingJoins joins = foundingJoins.computeIfAbsent(session.brokerId(), id -> new FoundingJoins());
         Duration timeout = Duration.ofNanos(Math.max(0, deadlineNanos - session.thread().nanoTime()) / 2);
-        return joins.awaitTurn(join.command().client().clientHost(), session.thread(), timeout).thenCompose(begins -> {
+        return joins.awaitTurn(join.command().tenant(), session.thread(), timeout).thenCompose(begins -> {
             if (!begins) {
                 return CompletableFuture.completedFuture(join.answer(OVERLOADED));
             }
