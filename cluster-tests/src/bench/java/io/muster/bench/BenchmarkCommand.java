@@ -62,21 +62,24 @@ public final class BenchmarkCommand implements Callable<Integer> {
     @Option(
             names = "--skip",
             paramLabel = "REGEX",
-            description = "Leaves out the rows of fleet, new-groups, failover and neighbours in whose name it is found. A name reads"
-                    + " 'new-groups warm: three brokers', so 'broker' leaves only Muster's rows, and 'Muster' only Kafka's.")
+            description =
+                    "Leaves out the rows of fleet, new-groups, failover and neighbours in whose name it is found. A name reads"
+                            + " 'new-groups warm: three brokers', so 'broker' leaves only Muster's rows, and 'Muster' only Kafka's.")
     @Nullable
     Pattern skip;
 
     @Option(
             names = "--limit",
             paramLabel = "SECONDS",
-            description = "How long a row of new-groups, failover or neighbours waits for the servers. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "How long a row of new-groups, failover or neighbours waits for the servers. Default: ${DEFAULT-VALUE}.")
     int limitSeconds = 120;
 
     @Option(
             names = "--beside",
             paramLabel = "DIRECTORY",
-            description = "The absolute path of another distribution, as build-release.sh prints it. The fail-over measures it too.")
+            description =
+                    "The absolute path of another distribution, as build-release.sh prints it. The fail-over measures it too.")
     @Nullable
     Path beside;
 
@@ -152,7 +155,9 @@ public final class BenchmarkCommand implements Callable<Integer> {
             progress.say(scenario.name() + " FAILED: " + e + " (see cluster-tests/target/benchmark/benchmark.log)");
             testbed.reset();
             return "**Failed:** " + e + "\n"
-                    + run.partialTable().map(table -> "\n" + table.markdown(limit)).orElse("");
+                    + run.partialTable()
+                            .map(table -> "\n" + table.markdown(limit))
+                            .orElse("");
         }
     }
 

@@ -1,7 +1,5 @@
 package io.muster.server;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import io.muster.codec.NewerLevelException;
 import io.muster.gateway.Gateway;
 import io.muster.gateway.broker.BrokerClient;
@@ -33,7 +31,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -208,8 +208,8 @@ public final class MusterServer {
         try {
             if (config.node().has(Role.COORDINATOR)) {
                 WarmUp.run(this::awaitNoBacklog);
- }
- awaitNoBacklog();
+            }
+            awaitNoBacklog();
             gateway.map(GatewayNode::gateway).ifPresent(Gateway::warmUp);
             LOG.info("the warm-up is done");
         } catch (RuntimeException e) {

@@ -36,8 +36,8 @@ public record MemoryPlan(long heapBytes, int shards) {
     private static final int INDEX_BYTES_PER_ENTRY = 200;
 
     private static final int MIN_LOG_ENTRIES = 1_000;
- private static final int MIN_REQUESTS_IN_FLIGHT = 4_096;
- private static final int HEAP_PER_REQUEST_IN_FLIGHT = 16 * 1024;
+    private static final int MIN_REQUESTS_IN_FLIGHT = 4_096;
+    private static final int HEAP_PER_REQUEST_IN_FLIGHT = 16 * 1024;
 
     /** Ratis adds a length and a checksum to an entry. */
     private static final int LOG_FRAMING_BYTES = 8;

@@ -48,7 +48,7 @@ public final class WarmUp {
             int[] streamsEpochs = new int[GROUPS_PER_TYPE];
             for (int term = 1; term <= TERMS; term++) {
                 beforeStep.run();
- shard.lead(term);
+                shard.lead(term);
                 for (int group = 0; group < GROUPS_PER_TYPE; group++) {
                     int number = group;
                     consumerEpochs[group] = rehearse(shard, consumerEpochs[group], epoch -> consumer(number, epoch));

@@ -1,6 +1,5 @@
 package io.muster.rpc;
 
-import io.muster.runtime.ShardLeader;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -15,6 +14,7 @@ import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.SendQueue;
+import io.muster.runtime.ShardLeader;
 import io.muster.runtime.port.TopicReport;
 import io.muster.security.RefusedPeerLog;
 import io.muster.session.ConnectedGateway;
@@ -51,8 +51,6 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     /** Extra capacity for reports, so they never queue behind requests that wait for them. */
     private static final int REPORT_HEADROOM = 256;
 
-    
-
     /** A frame of replies is sent once it reaches this size. */
     private static final int FULL_FRAME_BYTES = 256 * 1024;
 
@@ -70,7 +68,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     private final ConnectedGateways gateways;
     private final LocalShards shards;
     private final NodeIdentity node;
- private final int maxInFlight;
+    private final int maxInFlight;
     private final SendQueue<PendingReply> pendingReplies;
     private final SendQueue<OwnedChange> newGroups;
     private final Consumer<NodeDirectory> nodesListener = this::onNodesChanged;
@@ -106,7 +104,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
         this.gateways = gateways;
         this.shards = shards;
         this.node = node;
- this.maxInFlight = shards.maxInFlight();
+        this.maxInFlight = shards.maxInFlight();
         this.pendingReplies = new SendQueue<>(sender, this::sendReplies);
         this.newGroups = new SendQueue<>(sender, this::writeNewGroups);
         this.silence = gateways.newIdleDetector(this::closeIfSilent);
@@ -383,7 +381,8 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
             refuseUnknown(correlationId, String.valueOf(e.getMessage()));
             return;
         }
-        long timeoutMillis = request.hasTimeoutMillis() ? request.getTimeoutMillis() : ShardLeader.DEFAULT_TIMEOUT_MILLIS;
+        long timeoutMillis =
+                request.hasTimeoutMillis() ? request.getTimeoutMillis() : ShardLeader.DEFAULT_TIMEOUT_MILLIS;
         opened.submit(command, timeoutMillis, answer -> reply(correlationId, answer));
     }
 

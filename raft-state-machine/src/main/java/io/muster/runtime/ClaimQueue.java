@@ -50,7 +50,8 @@ final class ClaimQueue {
     /** Starts an effect of any kind, now or in its turn. Any thread. */
     void start(Effect effect) {
         if (effect instanceof Effect.ClaimUpstream claim
-                && (claim.operation() instanceof ClaimOperation.Prioritize || claim.operation() instanceof ClaimOperation.Fence)) {
+                && (claim.operation() instanceof ClaimOperation.Prioritize
+                        || claim.operation() instanceof ClaimOperation.Fence)) {
             term.execute(() -> mailboxes.find(claim.groupId()).ifPresent(mailbox -> add(new Step(mailbox, claim))));
         } else {
             effects.accept(effect);
@@ -64,7 +65,7 @@ final class ClaimQueue {
             effects.accept(step.effect()); // a running group's hand-over
             return;
         }
-        Priority priority = isFence ? Priority.RUNNING : Priority.BEGUN;
+        Priority priority = isFence || mailbox.group().typed().migration().isUnderWay() ? Priority.RUNNING : Priority.BEGUN;
         // The retries of a broker that is down must not keep the groups of the others waiting.
         boolean isRetry = mailbox.memory().claim().failures().count() > 0;
         waiting.add(step, isRetry ? Priority.NEW : priority, mailbox.tenant(), clock.monotonicMillis());
@@ -104,7 +105,8 @@ final class ClaimQueue {
         ClaimProgress progress = step.mailbox().memory().claim();
         ClaimOperation operation = step.effect().operation();
         return operation instanceof ClaimOperation.Prioritize
-                ? progress.firstJoin().stage() != Stage.PRIORITIZED || step.mailbox().group().claim() instanceof Claim.Held
+                ? progress.firstJoin().stage() != Stage.PRIORITIZED
+                        || step.mailbox().group().claim() instanceof Claim.Held
                 : !operation.equals(progress.operation().orElse(null));
     }
 

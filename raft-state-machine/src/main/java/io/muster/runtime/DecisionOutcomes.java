@@ -41,7 +41,8 @@ final class DecisionOutcomes {
             GroupMailboxes mailboxes,
             LoadedGroups groups,
             GroupTimers timers,
-            ClaimQueue effects, FailingGroups failing,
+            ClaimQueue effects,
+            FailingGroups failing,
             ShardCounters counters) {
         this.term = term;
         this.mailboxes = mailboxes;

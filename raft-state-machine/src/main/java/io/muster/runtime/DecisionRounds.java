@@ -1,9 +1,9 @@
 package io.muster.runtime;
 
-import io.muster.core.value.GroupError;
-import io.muster.runtime.budget.QueuedCommands;
 import io.muster.core.state.Decision;
+import io.muster.core.value.GroupError;
 import io.muster.runtime.Proposals.Proposed;
+import io.muster.runtime.budget.QueuedCommands;
 import io.muster.runtime.budget.StateBudget;
 import io.muster.runtime.log.GroupBatch;
 import io.muster.runtime.mailbox.GroupMailbox;
@@ -41,8 +41,8 @@ final class DecisionRounds {
     private final KeepAlives keepAlives;
     private final HeartbeatPacer pacer;
     private final ShardCounters counters;
- private final QueuedCommands queue;
- private final long maxWaitMillis;
+    private final QueuedCommands queue;
+    private final long maxWaitMillis;
 
     /** The decisions of one round: their replies are held back. */
     private record Round(List<Proposed> changing, List<PendingReplies> quiet) {}
@@ -58,7 +58,9 @@ final class DecisionRounds {
             DecisionOutcomes outcomes,
             KeepAlives keepAlives,
             HeartbeatPacer pacer,
-            ShardCounters counters, QueuedCommands queue, long maxWaitMillis) {
+            ShardCounters counters,
+            QueuedCommands queue,
+            long maxWaitMillis) {
         this.term = term;
         this.clock = clock;
         this.mailboxes = mailboxes;
@@ -70,8 +72,8 @@ final class DecisionRounds {
         this.keepAlives = keepAlives;
         this.pacer = pacer;
         this.counters = counters;
- this.queue = queue;
- this.maxWaitMillis = maxWaitMillis;
+        this.queue = queue;
+        this.maxWaitMillis = maxWaitMillis;
     }
 
     /**

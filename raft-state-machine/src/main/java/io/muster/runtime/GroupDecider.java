@@ -1,9 +1,9 @@
 package io.muster.runtime;
 
-import io.muster.core.message.Command;
-import io.muster.core.claim.RoutineCommits;
 import io.muster.core.GroupEngine;
 import io.muster.core.GroupSnapshot;
+import io.muster.core.claim.RoutineCommits;
+import io.muster.core.message.Command;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.state.Decision;
 import io.muster.core.state.DecisionContext;

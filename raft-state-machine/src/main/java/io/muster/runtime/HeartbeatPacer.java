@@ -46,17 +46,18 @@ final class HeartbeatPacer {
     private final Clock clock;
     private final IntSupplier featureLevel;
     private final IntSupplier members;
- private final Backlog backlog;
+    private final Backlog backlog;
     private double budget = BUDGET;
     private long refilledAtMillis;
 
     /** @param members counts those of the shard */
-    HeartbeatPacer(CoordinatorConfig config, Clock clock, IntSupplier featureLevel, IntSupplier members, Backlog backlog) {
+    HeartbeatPacer(
+            CoordinatorConfig config, Clock clock, IntSupplier featureLevel, IntSupplier members, Backlog backlog) {
         this.config = config;
         this.clock = clock;
         this.featureLevel = featureLevel;
         this.members = members;
- this.backlog = backlog;
+        this.backlog = backlog;
         this.refilledAtMillis = clock.monotonicMillis();
     }
 

@@ -1,7 +1,7 @@
 package io.muster.runtime;
 
-import io.muster.core.message.CommitCommand;
 import io.muster.core.claim.RoutineCommits;
+import io.muster.core.message.CommitCommand;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberRequest.Connection;
@@ -77,7 +77,9 @@ final class KeepAlives {
 
     /** Queues the command's response for {@link #release}; false if the command needs a decision. */
     boolean answer(GroupMailbox mailbox, PendingCommand pending) {
-        return pending.command() instanceof CommitCommand ? answerCommit(mailbox, pending) : answerKeepAlive(mailbox, pending);
+        return pending.command() instanceof CommitCommand
+                ? answerCommit(mailbox, pending)
+                : answerKeepAlive(mailbox, pending);
     }
 
     private boolean answerCommit(GroupMailbox mailbox, PendingCommand pending) {
@@ -117,8 +119,8 @@ final class KeepAlives {
         Response response = pacer.pace(
                 mailbox, mailbox.group(), last.heartbeat(), last.reply().response());
         counters.add(Count.REUSED_ANSWERS, 1);
- counters.add(Count.ACCEPTED_HEARTBEATS, 1);
- unconfirmed.add(new Unconfirmed(pending, response));
+        counters.add(Count.ACCEPTED_HEARTBEATS, 1);
+        unconfirmed.add(new Unconfirmed(pending, response));
         return true;
     }
 

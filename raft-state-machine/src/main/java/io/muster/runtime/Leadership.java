@@ -1,17 +1,17 @@
 package io.muster.runtime;
 
-import io.muster.core.message.GroupCommand;
-import io.muster.runtime.budget.QueuedCommands;
 import io.muster.core.GroupEngine;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.claim.ClaimLineage;
 import io.muster.core.value.history.HistoryEntry;
+import io.muster.runtime.budget.QueuedCommands;
 import io.muster.runtime.budget.StateBudget;
 import io.muster.runtime.log.ShardChange;
 import io.muster.runtime.log.TenantLimit;
@@ -66,8 +66,8 @@ final class Leadership {
     private final GroupDecider decider;
     private final KeepAlives keepAlives;
     private final DecisionRounds rounds;
- private final ClaimQueue claimQueue;
- private final Backlog backlog;
+    private final ClaimQueue claimQueue;
+    private final Backlog backlog;
 
     /** When the shard was restored from a backup, in milliseconds since 1970; 0 if it never was. */
     private long restoredAtMillis;
@@ -86,7 +86,9 @@ final class Leadership {
             StateBudget budget,
             GroupWatchers watchers,
             FailingGroups failing,
-            GatewayLosses losses, ShardCounters counters, QueuedCommands queue) {
+            GatewayLosses losses,
+            ShardCounters counters,
+            QueuedCommands queue) {
         this.config = config;
         this.ports = ports;
         this.budget = budget;
@@ -101,14 +103,27 @@ final class Leadership {
         EffectRunner effects = new EffectRunner(failing, ports, term::deliver);
         claimQueue = new ClaimQueue(term, clock, mailboxes, effects::start);
         backlog = new Backlog(clock);
-        DecisionOutcomes outcomes = new DecisionOutcomes(term, mailboxes, groups, timers, claimQueue, failing, counters);
+        DecisionOutcomes outcomes =
+                new DecisionOutcomes(term, mailboxes, groups, timers, claimQueue, failing, counters);
         proposals = new Proposals(term, ports.log(), logicalClock, outcomes, counters);
         changes = new ShardChanges(ports.groups(), proposals);
         decider = new GroupDecider(engine, config, ports, topics, changes, logicalClock);
         HeartbeatPacer pacer = new HeartbeatPacer(config, clock, changes::featureLevel, timers::sessions, backlog);
         keepAlives = new KeepAlives(clock, timers, decider, pacer, proposals, counters);
         rounds = new DecisionRounds(
-                term, clock, mailboxes, groups, decider, budget, proposals, outcomes, keepAlives, pacer, counters, queue, config.maxWaitMillis());
+                term,
+                clock,
+                mailboxes,
+                groups,
+                decider,
+                budget,
+                proposals,
+                outcomes,
+                keepAlives,
+                pacer,
+                counters,
+                queue,
+                config.maxWaitMillis());
     }
 
     /** Scans the stored groups and proposes the first entry. */
@@ -186,15 +201,10 @@ final class Leadership {
     void decide() {
         assert !term.hasEnded();
         keepAlives.release();
-        groups.fireTimers(putsOffFences());
+        groups.fireTimers(claimQueue.isBusy() || backlog.isBehind());
         rounds.run();
         claimQueue.advance();
         backlog.set(Math.min(mailboxes.oldestTouchMillis(), claimQueue.oldestMillis()));
-    }
-
-    /** A fence also renews the claim's session, so it yields only in the first sixth of one. */
-    private boolean putsOffFences() {
-        return (claimQueue.isBusy() || backlog.isBehind()) && groups.leadsForMillis() < config.retention().claimSessionTimeoutMillis() / 6;
     }
 
     /** Any thread. */

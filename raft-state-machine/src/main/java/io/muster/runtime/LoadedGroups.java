@@ -1,6 +1,5 @@
 package io.muster.runtime;
 
-import io.muster.runtime.timer.TimerId;
 import io.muster.core.GroupEngine;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.state.Group;
@@ -19,6 +18,7 @@ import io.muster.runtime.mailbox.PendingReplies;
 import io.muster.runtime.port.ShardPorts;
 import io.muster.runtime.query.GroupDirectory;
 import io.muster.runtime.timer.GroupTimers;
+import io.muster.runtime.timer.TimerId;
 import io.muster.runtime.timer.TimerQueue;
 import io.muster.runtime.topic.ShardTopics;
 import java.util.List;
@@ -177,10 +177,6 @@ final class LoadedGroups {
         timers.cancelAll(mailbox.groupId());
     }
 
-    long leadsForMillis() {
-        return ports.clock().monotonicMillis() - leadsSinceMillis;
-    }
-
     /**
      * Turns the timers that are due into commands.
      *
@@ -191,8 +187,10 @@ final class LoadedGroups {
             String groupId = due.id().groupId();
             if (due.id().isWaitDeadline()) {
                 mailboxes.touch(mailboxes.of(groupId));
-            } else if (putsOffFences && isFirstFence(due.id())) {
-                timers.apply(groupId, List.of(new TimerChange.Arm(due.id().key(), ClaimCheckPacer.PAUSE_MILLIS, due.epoch())));
+            } else if (putsOffFences && isFenceThatCanWait(due.id())) {
+                timers.apply(
+                        groupId,
+                        List.of(new TimerChange.Arm(due.id().key(), ClaimCheckPacer.PAUSE_MILLIS, due.epoch())));
             } else if (due.leftMillis() > 0) {
                 mailboxes.deliver(
                         new InternalCommand.MemberSilent(groupId, due.id().key().subject(), due.leftMillis()));
@@ -203,9 +201,16 @@ final class LoadedGroups {
         }
     }
 
-    private boolean isFirstFence(TimerId timer) {
+    /** A fence also renews the claim's session, so it can wait only in the first sixth of one. */
+    private boolean isFenceThatCanWait(TimerId timer) {
+        long ledMillis = ports.clock().monotonicMillis() - leadsSinceMillis;
         return timer.key().kind() == TimerKey.Kind.CLAIM_HEARTBEAT
-                && mailboxes.find(timer.groupId()).filter(mailbox -> !mailbox.memory().commits().known()).isPresent();
+                && mailboxes.find(timer.groupId())
+                        .filter(mailbox -> mailbox.isLoaded()
+                                && !mailbox.memory().commits().known()
+                                && mailbox.group().claim() instanceof Claim.Held held
+                                && ledMillis < held.sessionTimeoutMillis() / 6)
+                        .isPresent();
     }
 
     /**

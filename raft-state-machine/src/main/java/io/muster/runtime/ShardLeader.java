@@ -319,7 +319,19 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
         logicalClock.begin(term);
         ShardTopics topics = new ShardTopics(inbox.shard(), ports.topics(), topicsCreatedAtMillis);
         Leadership next = new Leadership(
-                term, engine, config, ports, inbox, topics, logicalClock, budget, watchers, failing, losses, counters, queue);
+                term,
+                engine,
+                config,
+                ports,
+                inbox,
+                topics,
+                logicalClock,
+                budget,
+                watchers,
+                failing,
+                losses,
+                counters,
+                queue);
         leadership = Optional.of(next);
         next.begin();
         budget.weigh(weigher);

@@ -18,7 +18,6 @@ import org.slf4j.LoggerFactory;
  * owned groups and upstream work. Thread-safe and non-blocking.
  */
 public final class CoordinatorSession implements GatewayReports, AutoCloseable {
-    
 
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorSession.class);
     private static final CoordinatorAnswer NOT_LISTED = new CoordinatorAnswer.Decided(

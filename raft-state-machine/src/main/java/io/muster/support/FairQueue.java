@@ -76,7 +76,8 @@ public final class FairQueue<T> {
 
     private void unlink(T item, Place place) {
         Map<String, Set<T>> tenants = Objects.requireNonNull(byPriority.get(place.priority()));
-        tenants.computeIfPresent(place.tenant(), (tenant, items) -> items.remove(item) && items.isEmpty() ? null : items);
+        tenants.computeIfPresent(
+                place.tenant(), (tenant, items) -> items.remove(item) && items.isEmpty() ? null : items);
         if (tenants.isEmpty()) {
             byPriority.remove(place.priority());
         }
@@ -88,6 +89,8 @@ public final class FairQueue<T> {
 
     /** When the item that has waited longest was added; {@link Long#MAX_VALUE} if there is none. */
     public long oldestMillis() {
-        return places.isEmpty() ? Long.MAX_VALUE : places.values().iterator().next().sinceMillis();
+        return places.isEmpty()
+                ? Long.MAX_VALUE
+                : places.values().iterator().next().sinceMillis();
     }
 }

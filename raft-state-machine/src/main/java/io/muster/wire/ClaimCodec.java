@@ -30,7 +30,10 @@ public final class ClaimCodec {
         public Wire.ClaimOperation.Builder on(ClaimOperation.Join join) {
             return message.setJoin(Wire.ClaimOperation.Join.newBuilder()
                     .setSessionTimeoutMillis(join.sessionTimeoutMillis())
-                    .setDeferrable(join.deferrable()).putAllPartitionCounts(join.partitionCounts()).addAllTopics(join.subscription().topics()).setAllTopics(join.subscription().all()));
+                    .setDeferrable(join.deferrable())
+                    .putAllPartitionCounts(join.partitionCounts())
+                    .addAllTopics(join.subscription().topics())
+                    .setAllTopics(join.subscription().all()));
         }
 
         @Override
@@ -119,7 +122,11 @@ public final class ClaimCodec {
             case JOIN ->
                 new ClaimOperation.Join(
                         message.getJoin().getSessionTimeoutMillis(),
-                        message.getJoin().getDeferrable(), new TreeMap<>(message.getJoin().getPartitionCountsMap()), new ClaimSubscription(new TreeSet<>(message.getJoin().getTopicsList()), message.getJoin().getAllTopics()));
+                        message.getJoin().getDeferrable(),
+                        new TreeMap<>(message.getJoin().getPartitionCountsMap()),
+                        new ClaimSubscription(
+                                new TreeSet<>(message.getJoin().getTopicsList()),
+                                message.getJoin().getAllTopics()));
             case HURRY -> new ClaimOperation.Prioritize();
             case FENCE ->
                 new ClaimOperation.Fence(
@@ -216,7 +223,9 @@ public final class ClaimCodec {
                     .setIdentity(ValueCodec.encode(joined.identity()))
                     .setSessionTimeoutMillis(joined.sessionTimeoutMillis())
                     .setInPlace(joined.inPlace())
-                    .setOffsetsDigest(joined.offsets().value()).setAssigned(joined.assigned()).setCoverage(encode(joined.coverage())));
+                    .setOffsetsDigest(joined.offsets().value())
+                    .setAssigned(joined.assigned())
+                    .setCoverage(encode(joined.coverage())));
         }
 
         @Override
@@ -291,7 +300,9 @@ public final class ClaimCodec {
                         ValueCodec.decode(message.getJoined().getIdentity()),
                         message.getJoined().getSessionTimeoutMillis(),
                         message.getJoined().getInPlace(),
-                        new OffsetsDigest(message.getJoined().getOffsetsDigest()), message.getJoined().getAssigned(), decode(message.getJoined().getCoverage()));
+                        new OffsetsDigest(message.getJoined().getOffsetsDigest()),
+                        message.getJoined().getAssigned(),
+                        decode(message.getJoined().getCoverage()));
             case FENCED ->
                 new ClaimOutcome.Fenced(
                         ValueCodec.decode(message.getFenced().getIdentity()),

@@ -228,6 +228,7 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
         public boolean isBehind() {
             return false;
         }
+
         private final int shard;
 
         Queries(int shard) {

@@ -7,6 +7,6 @@ import org.junit.jupiter.api.Test;
 final class WarmUpTest {
     @Test
     void membersOfBothTypes_areAnsweredInEveryTerm() {
-        assertThatNoException().isThrownBy(WarmUp::run);
+        assertThatNoException().isThrownBy(() -> WarmUp.run(() -> {}));
     }
 }

@@ -67,7 +67,7 @@ class SampledShardTest {
     private final List<ObservedGroup.Member> seenByGateways = new ArrayList<>();
     private final List<String> askedOfGateways = new ArrayList<>();
     private HealthSampler sampler = sampler(true);
- private boolean behind;
+    private boolean behind;
 
     @BeforeEach
     void lead() {

@@ -32,8 +32,9 @@ public final class Bystander implements AutoCloseable {
     /** Its topic needs as many partitions. */
     public static final int MEMBERS = 3;
 
-    public static final String CONDITIONS = " The bystander is a group of 3 Java consumers that each call commitSync once a second,"
-            + " on Muster through a follower's gateway.";
+    public static final String CONDITIONS =
+            " The bystander is a group of 3 Java consumers that each call commitSync once a second,"
+                    + " on Muster through a follower's gateway.";
 
     private static final List<String> HEADINGS =
             List.of("bystander's median commit, ms", "p90, ms", "worst, ms", "its failures", "its lost partitions");

@@ -121,10 +121,14 @@ public final class Crowd implements AutoCloseable {
     public double repeatDescribes(int clients, Duration duration) {
         List<String> groupIds =
                 consumers.stream().map(each -> each.member().group().id()).toList();
-        List<PacedConsumer> tools =
-                consumers.stream().limit(clients).map(each -> paced(each.member())).toList();
+        List<PacedConsumer> tools = consumers.stream()
+                .limit(clients)
+                .map(each -> paced(each.member()))
+                .toList();
         return repeat(
-                tools, duration, (tool, done) -> tool.untilSuccess(end -> tool.member().describe(groupIds, end), done));
+                tools,
+                duration,
+                (tool, done) -> tool.untilSuccess(end -> tool.member().describe(groupIds, end), done));
     }
 
     public void joinAndCommit() {

@@ -23,7 +23,8 @@ final class LoadConnection {
     private static final short API_VERSIONS_VERSION = 3;
     private static final int BUFFER_BYTES = 8 * 1024;
 
-    private record Call(EncodedRequest request, Consumer<Readable> onResponse, Runnable onDisconnect, long startNanos) {}
+    private record Call(
+            EncodedRequest request, Consumer<Readable> onResponse, Runnable onDisconnect, long startNanos) {}
 
     private final EventLoop loop;
     private final SocketChannel channel;
@@ -35,7 +36,8 @@ final class LoadConnection {
     private int requests;
     private int responses;
 
-    LoadConnection(EventLoop loop, InetSocketAddress address, String software, Consumer<ApiVersionsResponseData> onVersions) {
+    LoadConnection(
+            EventLoop loop, InetSocketAddress address, String software, Consumer<ApiVersionsResponseData> onVersions) {
         this.loop = loop;
         try {
             channel = SocketChannel.open().setOption(StandardSocketOptions.TCP_NODELAY, true);
@@ -44,9 +46,8 @@ final class LoadConnection {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        ApiVersionsRequestData request = new ApiVersionsRequestData()
-                .setClientSoftwareName(software)
-                .setClientSoftwareVersion("1");
+        ApiVersionsRequestData request =
+                new ApiVersionsRequestData().setClientSoftwareName(software).setClientSoftwareVersion("1");
         write(new Call(
                 new EncodedRequest(request, API_VERSIONS_VERSION),
                 body -> {

@@ -127,8 +127,10 @@ public final class LoadMember {
         group.send(
                 connection,
                 new EncodedRequest(request, version),
-                body -> Errors.forCode(
-                        new OffsetFetchResponseData(body, version).groups().get(0).errorCode()),
+                body -> Errors.forCode(new OffsetFetchResponseData(body, version)
+                        .groups()
+                        .get(0)
+                        .errorCode()),
                 onEnd);
     }
 

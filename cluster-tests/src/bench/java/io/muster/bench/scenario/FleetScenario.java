@@ -41,9 +41,10 @@ final class FleetScenario implements BenchmarkScenario {
                 ("Simulated consumers in groups of %d have a connection each, and commit every 5 s. They send a heartbeat every 5 s, but every second"
                                 + " to a Muster with 1,000 members. A round lasts %d s.%s")
                         .formatted(MEMBERS_PER_GROUP, WINDOW.toSeconds(), Bystander.CONDITIONS),
-                Bystander.figuresAfter(Figure.of("all CPU, ms per s", Contender.ONE_BROKER),
-                Figure.of("Muster's"),
-                Figure.of("the broker's")));
+                Bystander.figuresAfter(
+                        Figure.of("all CPU, ms per s", Contender.ONE_BROKER),
+                        Figure.of("Muster's"),
+                        Figure.of("the broker's")));
         compare(run, table, 3 * few, DEFAULT_INTERVAL, 2);
         compare(run, table, few, RESTING_INTERVAL, 0);
         return table;
@@ -67,8 +68,8 @@ final class FleetScenario implements BenchmarkScenario {
                 Bystander bystander = Bystander.start(
                         direct ? broker : run.testbed().muster().atFollower(), kafka.createTopic(Bystander.MEMBERS));
                 bystanders.add(bystander);
-                GroupLoad load =
-                        run.keep(new GroupLoad(MemberCodec.CONSUMER, topic, direct ? DEFAULT_INTERVAL : musterInterval));
+                GroupLoad load = run.keep(
+                        new GroupLoad(MemberCodec.CONSUMER, topic, direct ? DEFAULT_INTERVAL : musterInterval));
                 load.addGroups(
                         contender.bootstrap(),
                         members / MEMBERS_PER_GROUP,

@@ -61,10 +61,15 @@ final class NeighboursScenario implements BenchmarkScenario {
                         Figure.of("lost sessions")));
         List<Loop> noise = List.of(
                 new Loop("commits", clients, Crowd::joinAndCommit, crowd -> crowd.repeatCommits(window)),
-                new Loop("describes", described, NeighboursScenario::leaveEmptyGroups, crowd -> crowd.repeatDescribes(DESCRIBERS, window)),
+                new Loop(
+                        "describes",
+                        described,
+                        NeighboursScenario::leaveEmptyGroups,
+                        crowd -> crowd.repeatDescribes(DESCRIBERS, window)),
                 new Loop("joins", clients, crowd -> {}, crowd -> crowd.repeatJoins(window)));
         List<Loop> overload = LOAD_FACTORS.stream()
-                .map(factor -> new Loop(OVERLOAD + " x" + factor, factor * clients, crowd -> {}, crowd -> crowd.repeatJobs(window)))
+                .map(factor -> new Loop(
+                        OVERLOAD + " x" + factor, factor * clients, crowd -> {}, crowd -> crowd.repeatJobs(window)))
                 .toList();
         for (int round = 0; round < run.effort().failovers(); round++) {
             for (String row : List.of(Contender.MUSTER, Contender.ONE_BROKER)) {

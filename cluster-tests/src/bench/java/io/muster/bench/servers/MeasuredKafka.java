@@ -61,7 +61,14 @@ public final class MeasuredKafka implements AutoCloseable {
 
     /** The id of the broker that coordinates a consumer group. */
     public int coordinatorOf(String groupId) throws ExecutionException, InterruptedException {
-        return admin.describeConsumerGroups(List.of(groupId)).all().get().values().iterator().next().coordinator().id();
+        return admin.describeConsumerGroups(List.of(groupId))
+                .all()
+                .get()
+                .values()
+                .iterator()
+                .next()
+                .coordinator()
+                .id();
     }
 
     private ProcessHandle process(int id) {

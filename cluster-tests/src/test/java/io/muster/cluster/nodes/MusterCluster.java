@@ -82,8 +82,8 @@ public final class MusterCluster implements AutoCloseable {
 
     /** Starts three nodes whose clients stay with the gateway that they bootstrap from, each after it has been prepared. */
     public static MusterCluster startPinned(KafkaBrokers upstream, Consumer<MusterNode> prepare) {
-        MusterLayout layout =
-                MusterLayout.of(NODES, upstream, "", IntUnaryOperator.identity()).pinned();
+        MusterLayout layout = MusterLayout.of(NODES, upstream, "", IntUnaryOperator.identity())
+                .pinned();
         MusterCluster cluster = new MusterCluster(layout, upstream.count());
         cluster.nodes.forEach(prepare);
         return start(cluster);

@@ -40,7 +40,8 @@ final class FlushedStore implements ShardStore {
             throw new UncheckedIOException(e);
         }
         boolean known = Files.exists(directory.resolve(FILE));
-        return new FlushedStore(directory, time, rarity, known ? InMemoryShardStore.open(directory) : new InMemoryShardStore());
+        return new FlushedStore(
+                directory, time, rarity, known ? InMemoryShardStore.open(directory) : new InMemoryShardStore());
     }
 
     private void flush() {

@@ -154,8 +154,11 @@ final class OffsetPositions {
                 .setTopics(new ArrayList<>(topics.values()));
         producer.ifPresentOrElse(
                 found -> found.commit(inTransaction(commit)),
-                () -> channel.send(commit, OffsetCommitResponseData.class, response -> onEnd.accept(
-                        response.filter(OffsetPositions::isStored).isPresent())));
+                () -> channel.send(
+                        commit,
+                        OffsetCommitResponseData.class,
+                        response -> onEnd.accept(
+                                response.filter(OffsetPositions::isStored).isPresent())));
     }
 
     private static boolean isStored(OffsetCommitResponseData response) {

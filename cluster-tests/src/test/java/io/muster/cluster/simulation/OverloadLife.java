@@ -179,8 +179,9 @@ final class OverloadLife {
     /** Whether every member has committed lately, and none has had to wait. */
     private boolean isCalm() {
         long since = time.now() - CALM_MILLIS;
-        return members().allMatch(member -> member.commitsSince(since) > 0
-                && member.commitMillisSince(since).allMatch(millis -> millis < SLOW_COMMIT_MILLIS));
+        return members()
+                .allMatch(member -> member.commitsSince(since) > 0
+                        && member.commitMillisSince(since).allMatch(millis -> millis < SLOW_COMMIT_MILLIS));
     }
 
     /** Returns false if that takes too long. */

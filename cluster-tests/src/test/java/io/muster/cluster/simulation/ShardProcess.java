@@ -62,7 +62,8 @@ final class ShardProcess implements ReplicatedLog, TimerService, RaftPeer.Host {
         this.cluster = cluster;
         this.time = time;
         this.engine = cluster.engine(node);
-        this.raft = new RaftPeer(node.id(), node.disk(), time, this, cluster.deployment().hasDefaultTimeouts());
+        this.raft = new RaftPeer(
+                node.id(), node.disk(), time, this, cluster.deployment().hasDefaultTimeouts());
         this.failover = new SimulatedFailover(this, cluster);
         this.machine = new DrivenStateMachine(
                 node.directory(),

@@ -73,7 +73,8 @@ final class SimulatedGateway {
         UpstreamConfig upstream =
                 new UpstreamConfig(List.of(Links.broker(0) + ":9092"), SimulatedConfig.CLUSTER_NAME, Map.of());
         KnownBrokers known = new KnownBrokers(upstream);
-        this.claims = new BrokerClaimExecutor(network, known, upstream.claimName(), cluster.deployment().joinConnections());
+        this.claims = new BrokerClaimExecutor(
+                network, known, upstream.claimName(), cluster.deployment().joinConnections());
         List<CoordinatorClientConfig.NodeAddress> nodes = cluster.nodes().stream()
                 .map(node -> new CoordinatorClientConfig.NodeAddress(String.valueOf(node.id()), "node", 0))
                 .toList();

@@ -36,8 +36,8 @@ final class SlowLogic {
     }
 
     private static <T> T observed(Class<T> type, T target, BiConsumer<String, Object[]> afterCall) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     try {
                         return method.invoke(target, arguments);
                     } catch (InvocationTargetException e) {

@@ -92,7 +92,8 @@ final class TimedConsumer {
             request.setRebalanceTimeoutMs(-1).setSubscribedTopicNames(null).setTopicPartitions(null);
         }
         channel.send(request, ConsumerGroupHeartbeatResponseData.class, response -> {
-            Errors error = response.map(found -> Errors.forCode(found.errorCode())).orElse(Errors.NETWORK_EXCEPTION);
+            Errors error =
+                    response.map(found -> Errors.forCode(found.errorCode())).orElse(Errors.NETWORK_EXCEPTION);
             if (error == Errors.NONE) {
                 onResponse(response.orElseThrow());
             } else {
@@ -104,7 +105,8 @@ final class TimedConsumer {
     private void onResponse(ConsumerGroupHeartbeatResponseData response) {
         epoch = response.memberEpoch();
         backOffMillis = MIN_BACK_OFF_MILLIS;
-        if (response.assignment() == null || response.assignment().topicPartitions().equals(owned)) {
+        if (response.assignment() == null
+                || response.assignment().topicPartitions().equals(owned)) {
             time.after(response.heartbeatIntervalMs(), () -> heartbeat(false));
         } else {
             take(response.assignment().topicPartitions());

@@ -123,7 +123,9 @@ public final class HealthSampler {
         if (steps.isEmpty() && ticksInRound == BATCHES_PER_INTERVAL) {
             beginRound();
         }
-        if (steps.isEmpty() || inFlight == MAX_BATCHES_IN_FLIGHT || isBehind(steps.element().shard())) {
+        if (steps.isEmpty()
+                || inFlight == MAX_BATCHES_IN_FLIGHT
+                || isBehind(steps.element().shard())) {
             return;
         }
         Batch batch = new Batch();

@@ -1,16 +1,16 @@
 package io.muster.core.claim;
 
-import io.muster.core.state.MemberConnections;
-import java.util.stream.Stream;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.state.CommitLedger;
 import io.muster.core.state.CommitLedger.Admission;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.state.MemberConnections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Reads and changes the {@link CommitLedger} of a draft. */
 final class Admissions {
@@ -27,7 +27,8 @@ final class Admissions {
         return new Admission(
                 commit.memberId(),
                 commit.isExclusive() ? EXCLUSIVE : commit.connection().id(),
-                nowMillis, commit.partitions());
+                nowMillis,
+                commit.partitions());
     }
 
     static void add(GroupDraft draft, String admissionId, Admission admission) {
@@ -82,7 +83,8 @@ final class Admissions {
                                 && !admission
                                         .connectionId()
                                         .equals(commit.connection().id())));
-        return Stream.concat(onLastConnection, ofPartitions).mapToLong(Admission::admittedAtMillis)
+        return Stream.concat(onLastConnection, ofPartitions)
+                .mapToLong(Admission::admittedAtMillis)
                 .max();
     }
 

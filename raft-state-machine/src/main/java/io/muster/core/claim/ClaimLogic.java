@@ -1,7 +1,5 @@
 package io.muster.core.claim;
 
-import io.muster.core.message.FeatureLevel;
-import java.util.List;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.ClaimOperation;
@@ -29,6 +27,7 @@ import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.classic.ClassicMembers;
 import io.muster.core.value.classic.Migration;
 import io.muster.core.value.member.ClientInfo;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -176,7 +175,8 @@ public final class ClaimLogic implements ClaimRules {
             finishHandingBack(draft);
         }
         if (progress.operation().isEmpty() && !progress.retryArmed()) {
-            startWanted(draft, arrivals); }
+            startWanted(draft, arrivals);
+        }
         ListedPartitions.follow(draft);
         OffsetRetention.follow(draft);
         ClaimDraft.keepReleaseTimer(draft, isIdle(draft));
@@ -257,7 +257,9 @@ public final class ClaimLogic implements ClaimRules {
             admitUnclaimed(draft, index, arrival, admit);
         } else if (MemberConnections.isSuperseded(draft, admit, arrival.arrivedAtMillis())) {
             draft.reply(index, new Response.CommitRefused(GroupError.CONNECTION_SUPERSEDED, true));
-        } else if (phase == ClaimPhase.INHERITED && RoutineCommits.isRoutine(draft.group(), draft.memory(), admit, draft.context().featureLevel())) {
+        } else if (phase == ClaimPhase.INHERITED
+                && RoutineCommits.isRoutine(
+                        draft.group(), draft.memory(), admit, draft.context().featureLevel())) {
             admitHeld(draft, index, arrival, admit);
         } else if (phase.hasIdentity() && needsFenceFirst(draft, admit)) {
             ClaimDraft.want(draft, Wanted.FENCE);

@@ -33,7 +33,7 @@ import io.muster.core.value.claim.Claim;
  * JOINING     wait    no              wait                  kept
  * DEFERRED    yes     yes             wait                  kept
  * LOCKED      yes     yes             wait                  kept
- * INHERITED   yes     no              wait                  kept
+ * INHERITED   yes     no              wait unless routine   kept
  * HELD        yes     if settled      admitted              kept
  * FENCING     yes     if settled      wait                  kept
  * LEAVING     wait    no              wait                  kept

@@ -1,25 +1,25 @@
 package io.muster.core.claim;
 
-import io.muster.core.message.ConsumerHeartbeat;
-import io.muster.core.message.Arrival;
-import io.muster.core.state.KnownTopics;
 import io.muster.core.collection.SafeCopies;
-import java.util.Collection;
-import java.util.SortedSet;
-import java.util.Optional;
-import java.util.Objects;
-import java.util.Map;
-import java.util.List;
+import io.muster.core.message.Arrival;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.state.KnownTopics;
 import io.muster.core.state.LeaderMemory.ClaimListing;
 import io.muster.core.state.LeaderMemory.ClaimListing.Update;
 import io.muster.core.value.claim.Claim;
 import io.muster.core.value.claim.ClaimSubscription;
 import io.muster.core.value.topic.TopicInfo;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
@@ -43,7 +43,8 @@ final class ListedPartitions {
      * less than the fence that it saves.
      */
     static Optional<ClaimOperation.Join> join(GroupDraft draft, List<Arrival> arrivals, boolean deferrable) {
-        SortedSet<String> names = SafeCopies.sortedSetOf(draft.group().typed().isEmpty() ? firstSubscription(draft, arrivals) : List.of());
+        SortedSet<String> names = SafeCopies.sortedSetOf(
+                draft.group().typed().isEmpty() ? firstSubscription(draft, arrivals) : List.of());
         KnownTopics topics = KnownTopics.of(draft);
         return names.stream().anyMatch(topics::isUnknown)
                 ? Optional.empty()
@@ -111,7 +112,9 @@ final class ListedPartitions {
         SortedMap<String, Integer> listed = before.partitionCounts();
         if (outcome instanceof ClaimOutcome.Fenced fenced && operation instanceof ClaimOperation.Fence fence) {
             listed = fenced.assigned() ? fence.partitionCounts() : ClaimListing.NONE.partitionCounts();
-        } else if (outcome instanceof ClaimOutcome.Joined joined && joined.assigned() && operation instanceof ClaimOperation.Join join) {
+        } else if (outcome instanceof ClaimOutcome.Joined joined
+                && joined.assigned()
+                && operation instanceof ClaimOperation.Join join) {
             listed = join.partitionCounts();
         } else if (outcome instanceof ClaimOutcome.Joined || outcome instanceof ClaimOutcome.Left) {
             listed = ClaimListing.NONE.partitionCounts();

@@ -1,6 +1,5 @@
 package io.muster.core.claim;
 
-import java.util.Collection;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.FeatureLevel;
@@ -8,6 +7,7 @@ import io.muster.core.state.GroupDraft;
 import io.muster.core.state.LeaderMemory.ClaimTopics;
 import io.muster.core.value.claim.ClaimSubscription;
 import io.muster.core.value.claim.ClaimSubscription.Coverage;
+import java.util.Collection;
 
 /**
  * Decides which topics the claim subscribes to, and so whose offsets the brokers keep (ADR 3). A first join names all topics that have
@@ -18,7 +18,9 @@ final class ListedTopics {
 
     /** Empty if the subscription shall stay as it is, as that of an empty group does. */
     static ClaimSubscription wanted(GroupDraft draft) {
-        return draft.group().typed().isEmpty() ? ClaimSubscription.NONE : of(draft, draft.group().typed().consumedTopics());
+        return draft.group().typed().isEmpty()
+                ? ClaimSubscription.NONE
+                : of(draft, draft.group().typed().consumedTopics());
     }
 
     static ClaimSubscription of(GroupDraft draft, Collection<String> names) {
@@ -49,7 +51,8 @@ final class ListedTopics {
         if (outcome instanceof ClaimOutcome.Joined joined
                 && operation instanceof ClaimOperation.Join join
                 && (joined.coverage() == Coverage.EXACT || joined.coverage() == Coverage.WIDER)) {
-            return new ClaimTopics(join.subscription(), joined.coverage(), draft.clock().nowMillis());
+            return new ClaimTopics(
+                    join.subscription(), joined.coverage(), draft.clock().nowMillis());
         }
         if (outcome instanceof ClaimOutcome.Joined || outcome instanceof ClaimOutcome.Left) {
             return ClaimTopics.NONE;

@@ -26,11 +26,12 @@ public final class RoutineCommits {
     public record Result(Response response, CommitLedger commits, List<TimerChange> timers) {}
 
     /** Empty if the command needs a decision. The group must have no earlier command that is unanswered. */
-    public static Optional<Result> answer(Group group, LeaderMemory memory, Command command, int featureLevel, long nowMillis) {
+    public static Optional<Result> answer(
+            Group group, LeaderMemory memory, Command command, int featureLevel, long nowMillis) {
         if (command instanceof CommitCommand.Admit admit
                 && isRoutine(group, memory, admit, featureLevel)
-                
-                && CommitValidation.validate(group, admit).isEmpty()) {
+                && CommitValidation.validate(group, admit).isEmpty()
+ && !mayUndoSeek(group, admit)) {
             CommitLedger next = memory.commits().with(admit.admissionId(), Admissions.of(admit, nowMillis));
             Response admitted = new Response.CommitAdmitted(((Claim.Held) group.claim()).identity());
             // Only a decision is weighed.
@@ -42,9 +43,18 @@ public final class RoutineCommits {
                 && !settled.claimRefused()
                 && settled.producer().isEmpty()
                 && isAtRest(group, memory)) {
-            return Optional.of(new Result(new Response.Done(), memory.commits().without(settled.admissionId()), List.of()));
+            return Optional.of(
+                    new Result(new Response.Done(), memory.commits().without(settled.admissionId()), List.of()));
         }
         return Optional.empty();
+    }
+
+    /** A seek that is done still refuses commits of other members' partitions for a while. */
+    private static boolean mayUndoSeek(Group group, CommitCommand.Admit admit) {
+        return group.seek().isPresent()
+                && group.typed().find(admit.memberId())
+                        .filter(member -> admit.partitions().stream().allMatch(member.heldOrUnread(group)))
+                        .isEmpty();
     }
 
     /** For a valid commit, whether it may be admitted whatever the ledger holds or lacks. */

@@ -62,7 +62,12 @@ public sealed interface ClaimOperation {
      * @param partitionCounts by topic, what the claim's first assignment shall name
      * @param subscription what the claim shall subscribe to, besides the topics that the group has offsets of
      */
-    record Join(int sessionTimeoutMillis, boolean deferrable, SortedMap<String, Integer> partitionCounts, ClaimSubscription subscription) implements ClaimOperation {
+    record Join(
+            int sessionTimeoutMillis,
+            boolean deferrable,
+            SortedMap<String, Integer> partitionCounts,
+            ClaimSubscription subscription)
+            implements ClaimOperation {
         public Join {
             partitionCounts = Collections.unmodifiableSortedMap(new TreeMap<>(partitionCounts));
         }

@@ -76,7 +76,14 @@ public sealed interface ClaimOutcome {
      * @param assigned whether the claim's assignment names the partitions that the join asked for
      * @param coverage how the claim's subscription compares with the join's
      */
-    record Joined(ClaimIdentity identity, int sessionTimeoutMillis, boolean inPlace, OffsetsDigest offsets, boolean assigned, ClaimSubscription.Coverage coverage) implements ClaimOutcome {
+    record Joined(
+            ClaimIdentity identity,
+            int sessionTimeoutMillis,
+            boolean inPlace,
+            OffsetsDigest offsets,
+            boolean assigned,
+            ClaimSubscription.Coverage coverage)
+            implements ClaimOutcome {
         /** Says nothing of the assignment and the subscription. */
         public Joined(ClaimIdentity identity, int sessionTimeoutMillis, boolean inPlace, OffsetsDigest offsets) {
             this(identity, sessionTimeoutMillis, inPlace, offsets, false, ClaimSubscription.Coverage.UNKNOWN);

@@ -1,6 +1,5 @@
 package io.muster.core.state;
 
-import java.util.List;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.CommitCommand;
@@ -9,6 +8,7 @@ import io.muster.core.message.InternalCommand;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.member.ClientInfo;
+import java.util.List;
 import java.util.Optional;
 
 /**

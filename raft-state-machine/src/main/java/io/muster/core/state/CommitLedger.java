@@ -74,7 +74,8 @@ public record CommitLedger(
 
     /** Whether it is small enough for this group to be no reason to refuse a commit. The partitions are counted only if that matters. */
     public boolean isUsualFor(Group group) {
-        long beyondMembers = heapBytes - USUAL_BYTES * (1 + group.typed().members().size());
+        long beyondMembers =
+                heapBytes - USUAL_BYTES * (1 + group.typed().members().size());
         return beyondMembers <= 0 || beyondMembers <= USUAL_BYTES * group.partitionCount();
     }
 

@@ -1,7 +1,7 @@
 package io.muster.core.state;
 
-import io.muster.core.message.CommitCommand;
 import io.muster.core.message.Arrival;
+import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.Effect;
 import io.muster.core.message.FeatureLevel;
@@ -302,10 +302,10 @@ public final class GroupDraft {
                 && group.typed() == before.typed()
                 && effects.isEmpty()
                 && arrivals.stream()
-                        .allMatch(arrival ->
-                                arrival.command() instanceof CommitCommand
-                        || (arrival.command() instanceof MemberHeartbeat heartbeat && heartbeat.isKeepAlive()))
-                && timers.stream().map(timer -> timer.key().kind())
+                        .allMatch(arrival -> arrival.command() instanceof CommitCommand
+                                || (arrival.command() instanceof MemberHeartbeat heartbeat && heartbeat.isKeepAlive()))
+                && timers.stream()
+                        .map(timer -> timer.key().kind())
                         .allMatch(kind -> kind == TimerKey.Kind.SESSION || kind == TimerKey.Kind.CLAIM_SETTLE)
                 && memory.answersKeepAlivesLike(context.memory());
     }

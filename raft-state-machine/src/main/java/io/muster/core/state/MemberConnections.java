@@ -1,9 +1,9 @@
 package io.muster.core.state;
 
-import io.muster.core.message.CommitCommand;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand;
@@ -128,7 +128,10 @@ public final class MemberConnections {
             }
         }
         return recorded.find(use.purpose()).filter(each -> each.id().equals(id)).isPresent()
-                && known.newest().find(use).filter(newest -> !newest.id().equals(id)).isEmpty();
+                && known.newest()
+                        .find(use)
+                        .filter(newest -> !newest.id().equals(id))
+                        .isEmpty();
     }
 
     /** The id of the connection on record, if admitting this commit would replace it. */

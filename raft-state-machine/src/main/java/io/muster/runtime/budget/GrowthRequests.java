@@ -1,6 +1,5 @@
 package io.muster.runtime.budget;
 
-import io.muster.core.state.CommitLedger;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
@@ -15,7 +14,6 @@ import io.muster.core.message.Response;
 import io.muster.core.message.StreamsCommand;
 import io.muster.core.message.StreamsGroupRecord;
 import io.muster.core.state.Decision;
-import io.muster.core.state.Group;
 import io.muster.runtime.mailbox.PendingCommand;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,7 +25,6 @@ import java.util.Set;
  * commits and changes of topics go on.
  */
 final class GrowthRequests {
-    
 
     private final Decision decision;
     private final Set<Class<?>> recordTypes = new HashSet<>();
@@ -45,7 +42,7 @@ final class GrowthRequests {
                 newOffsets.add(offsets.memberId());
             }
         }
-        
+
         this.unusualCommits = !decision.memory().commits().isUsualFor(decision.after());
     }
 

@@ -1,9 +1,9 @@
 package io.muster.runtime.budget;
 
-import io.muster.core.message.CommitCommand;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.state.HeapBytes;
 import io.muster.core.value.GroupError;
@@ -29,13 +29,13 @@ public final class QueuedCommands {
     private final Part smallJoins;
     private final Part largeJoins;
     private final Part others;
- private final Part waitingCommits;
+    private final Part waitingCommits;
 
     public QueuedCommands(long limitBytes) {
         this.smallJoins = new Part(limitBytes / 4);
         this.largeJoins = new Part(limitBytes / 4);
         this.others = new Part(limitBytes / 2);
- this.waitingCommits = new Part(limitBytes / 4);
+        this.waitingCommits = new Part(limitBytes / 4);
     }
 
     public long usedBytes() {

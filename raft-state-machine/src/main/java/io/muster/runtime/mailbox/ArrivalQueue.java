@@ -53,7 +53,7 @@ final class ArrivalQueue {
         for (int i = taken.size() - 1; i >= 0; i--) {
             PendingCommand command = taken.get(i);
             commands.addFirst(command);
- others += command.isAboutOffsets() ? 0 : 1;
+            others += command.isAboutOffsets() ? 0 : 1;
             timerOf(command).ifPresent(timer -> fired.putIfAbsent(timer, command));
         }
         toSplit += isSplit() ? taken.size() : 0;
@@ -110,7 +110,7 @@ final class ArrivalQueue {
         List<PendingCommand> taken = new ArrayList<>();
         for (int i = 0; i < max; i++) {
             PendingCommand command = commands.removeFirst();
- others -= command.isAboutOffsets() ? 0 : 1;
+            others -= command.isAboutOffsets() ? 0 : 1;
             Optional<TimerKey> timer = timerOf(command);
             if (timer.isEmpty() || fired.remove(timer.get(), command)) {
                 taken.add(command);

@@ -1,9 +1,8 @@
 package io.muster.runtime.mailbox;
 
-import io.muster.support.Priority;
+import io.muster.core.claim.ClaimStatus;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.MemberHeartbeat;
-import io.muster.core.claim.ClaimStatus;
 import io.muster.core.state.Decision;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupWeight;
@@ -13,6 +12,7 @@ import io.muster.core.value.TimerKey;
 import io.muster.core.value.claim.Claim;
 import io.muster.runtime.log.Token;
 import io.muster.runtime.port.Clock;
+import io.muster.support.Priority;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -116,7 +116,8 @@ public final class GroupMailbox {
 
     public Priority priority() {
         if (group == null) {
-            // After a fail-over an application waits for its commits, whereas no session runs before its group is loaded.
+            // After a fail-over an application waits for its commits, whereas no session runs before its group is
+            // loaded.
             return hasCommitted ? Priority.BEGUN : Priority.NEW;
         }
         if (!group.typed().isEmpty()) {
@@ -144,7 +145,7 @@ public final class GroupMailbox {
     public void load(Group loaded, Token loadedToken, long leadsSinceMillis, long nowMillis) {
         assert phase == Phase.NEW || phase == Phase.UNLOADED : phase;
         group = loaded;
- tenant = tenant.isEmpty() ? loaded.tenant() : tenant;
+        tenant = tenant.isEmpty() ? loaded.tenant() : tenant;
         groupTopics = topicsOf(loaded);
         token = loadedToken;
         weight = GroupWeight.of(loaded);
@@ -221,7 +222,9 @@ public final class GroupMailbox {
 
     /** The member's last keep-alive; null if the group has changed since, or if an earlier command may still change its answer. */
     public @Nullable CachedKeepAlive lastKeepAlive(String memberId) {
-        return keepAlives != null && phase == Phase.IDLE && arrived.isOnlyAboutOffsets() && waitsOnlyForOffsets ? keepAlives.get(memberId) : null;
+        return keepAlives != null && phase == Phase.IDLE && arrived.isOnlyAboutOffsets() && waitsOnlyForOffsets
+                ? keepAlives.get(memberId)
+                : null;
     }
 
     /** The decision's records are applied. */
@@ -279,7 +282,7 @@ public final class GroupMailbox {
         arrived.add(command);
         if (command.command() instanceof MemberHeartbeat heartbeat) {
             tenant = heartbeat.tenant();
-            }
+        }
         hasCommitted |= command.command() instanceof CommitCommand.Admit;
     }
 
@@ -354,14 +357,14 @@ public final class GroupMailbox {
     public List<PendingCommand> takeWaiting() {
         List<PendingCommand> commands = new ArrayList<>(waiting);
         waiting.clear();
- waitsOnlyForOffsets = true;
+        waitsOnlyForOffsets = true;
         topicsNeeded = Collections.emptySortedSet();
         return commands;
     }
 
     public void leaveWaiting(List<PendingCommand> commands, SortedSet<String> topics) {
         waiting.addAll(commands);
- waitsOnlyForOffsets &= commands.stream().allMatch(PendingCommand::isAboutOffsets);
+        waitsOnlyForOffsets &= commands.stream().allMatch(PendingCommand::isAboutOffsets);
         SortedSet<String> needed = new TreeSet<>(topicsNeeded);
         needed.addAll(topics);
         topicsNeeded = needed;
@@ -380,7 +383,9 @@ public final class GroupMailbox {
         if (command.command() instanceof CommitCommand.Admit) {
             return command.deadlineMillis();
         }
-        long checkEndsMillis = awaitsExistenceCheck() ? command.arrivedAtMillis() + EXISTENCE_CHECK_TIMEOUT_MILLIS : LeaderMemory.NEVER;
+        long checkEndsMillis = awaitsExistenceCheck()
+                ? command.arrivedAtMillis() + EXISTENCE_CHECK_TIMEOUT_MILLIS
+                : LeaderMemory.NEVER;
         return Math.min(command.deadlineMillis(), Math.max(command.waitEndsMillis(), checkEndsMillis));
     }
 
@@ -389,7 +394,7 @@ public final class GroupMailbox {
                 && group.claim() instanceof Claim.None
                 && group.typed().isEmpty()
                 && memory.claim().operation().isPresent()
- && memory.claim().firstJoin().equals(LeaderMemory.FirstJoin.NONE)
+                && memory.claim().firstJoin().equals(LeaderMemory.FirstJoin.NONE)
                 && memory.claim().failures().count() == 0;
     }
 
@@ -435,7 +440,7 @@ public final class GroupMailbox {
     }
 
     /** Whether the group is loaded, and nothing of it is in flight or unanswered. */
- public boolean isIdle() {
+    public boolean isIdle() {
         return phase == Phase.IDLE && arrived.isEmpty() && waiting.isEmpty();
     }
 

@@ -1,24 +1,19 @@
 package io.muster.runtime.mailbox;
 
-import io.muster.support.FairQueue;
-import io.muster.support.Priority;
-import org.jspecify.annotations.Nullable;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.value.GroupError;
 import io.muster.runtime.port.Clock;
+import io.muster.support.FairQueue;
+import io.muster.support.Priority;
 import io.muster.support.ThreadOwner;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** The mailboxes of a shard's groups, and which of them have something to be decided. Confined to the shard's thread. */
 public final class GroupMailboxes {

@@ -1,11 +1,11 @@
 package io.muster.runtime.mailbox;
 
-import io.muster.core.message.MemberHeartbeat;
-import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
+import io.muster.core.message.GroupCommand;
 import io.muster.core.message.InternalCommand;
+import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import java.util.concurrent.CompletableFuture;
@@ -20,12 +20,19 @@ import java.util.concurrent.CompletableFuture;
 public record PendingCommand(
         Command command,
         long arrivedAtMillis,
-        long deadlineMillis, String freshId, CompletableFuture<Response> answer, long waitEndsMillis) {
+        long deadlineMillis,
+        String freshId,
+        CompletableFuture<Response> answer,
+        long waitEndsMillis) {
     private static final long NOT_WAITING = Long.MAX_VALUE;
 
     /** A command that has just arrived. */
     public PendingCommand(
-            Command command, long arrivedAtMillis, long deadlineMillis, String freshId, CompletableFuture<Response> answer) {
+            Command command,
+            long arrivedAtMillis,
+            long deadlineMillis,
+            String freshId,
+            CompletableFuture<Response> answer) {
         this(command, arrivedAtMillis, deadlineMillis, freshId, answer, NOT_WAITING);
     }
 

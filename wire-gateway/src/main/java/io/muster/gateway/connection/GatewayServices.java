@@ -1,6 +1,5 @@
 package io.muster.gateway.connection;
 
-import java.time.Duration;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.GroupCommand;
@@ -17,6 +16,7 @@ import io.muster.gateway.kafka.offsets.OffsetRequests;
 import io.muster.gateway.kafka.offsets.TopicNames;
 import io.muster.gateway.kafka.order.ConnectionThread;
 import io.muster.gateway.kafka.permissions.PermissionRefresh;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;

@@ -1,6 +1,5 @@
 package io.muster.gateway.coordinator;
 
-import java.time.Duration;
 import io.muster.cluster.KnownNodes;
 import io.muster.cluster.NodeDirectory;
 import io.muster.core.message.ClaimOperation;
@@ -28,6 +27,7 @@ import io.muster.session.Reach;
 import io.muster.session.ShardLeadership;
 import io.muster.support.MusterVersion;
 import io.muster.support.Timers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -110,7 +110,8 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         long deadlineNanos = timer.nanoTime() + config.requestTimeout().toNanos();
         // The leader's answer has the last tenth of the timeout for its way back.
         long waitNanos = Math.min(left.toNanos(), config.requestTimeout().toNanos() / 10 * 9);
-        Question.Decide question = new Question.Decide(forItsShard(command), wanted, timer::nanoTime, timer.nanoTime() + waitNanos);
+        Question.Decide question =
+                new Question.Decide(forItsShard(command), wanted, timer::nanoTime, timer.nanoTime() + waitNanos);
         ask(question, deadlineNanos, answer -> {
             Response response = responseOf(answer);
             if (lostItsLeader(response)
@@ -143,10 +144,13 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
             Response lost,
             long deadlineNanos,
             CompletableFuture<Response> decided) {
-        ask(new Question.Decide(keepAlive.asRepeatedKeepAlive(), wanted, timer::nanoTime, deadlineNanos), deadlineNanos, answer -> {
-            Response response = responseOf(answer);
-            complete(keepAlive, response instanceof Response.Refused ? lost : response, decided);
-        });
+        ask(
+                new Question.Decide(keepAlive.asRepeatedKeepAlive(), wanted, timer::nanoTime, deadlineNanos),
+                deadlineNanos,
+                answer -> {
+                    Response response = responseOf(answer);
+                    complete(keepAlive, response instanceof Response.Refused ? lost : response, decided);
+                });
     }
 
     private void complete(Command command, Response response, CompletableFuture<Response> decided) {

@@ -1,10 +1,10 @@
 package io.muster.gateway.coordinator;
 
-import java.time.Duration;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.member.ShardTime;
 import io.muster.runtime.query.GroupSummary;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -30,7 +30,9 @@ final class GatewayFrames {
     static Wire.Request encode(PendingRequest request) {
         Wire.Request.Builder message = Wire.Request.newBuilder().setCorrelationId(request.number());
         return request.question() instanceof Question.Decide decide
-                ? message.setCommand(CommandCodec.encode(decide.toSend())).setTimeoutMillis(decide.timeoutMillis()).build()
+                ? message.setCommand(CommandCodec.encode(decide.toSend()))
+                        .setTimeoutMillis(decide.timeoutMillis())
+                        .build()
                 : message.setListShard(((Question.ListGroups) request.question()).shard())
                         .build();
     }

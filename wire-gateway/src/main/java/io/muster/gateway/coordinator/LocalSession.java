@@ -16,7 +16,7 @@ final class LocalSession implements NodeSession, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LocalSession.class);
 
     private final String nodeId;
- private final int maxInFlight;
+    private final int maxInFlight;
     private final Listener listener;
     private final CoordinatorSession session;
     private final Scheduler eventThread = new Scheduler("coordinator-events");
@@ -29,7 +29,7 @@ final class LocalSession implements NodeSession, AutoCloseable {
     LocalSession(LocalCoordinator node, Events events) {
         this.nodeId = node.node().nodeId();
         this.maxInFlight = node.shards().maxInFlight();
- this.listener = events.listenTo(this, task -> eventThread.after(0, task));
+        this.listener = events.listenTo(this, task -> eventThread.after(0, task));
         this.session = new CoordinatorSession(listener, node.gateways(), node.shards());
     }
 
@@ -38,7 +38,7 @@ final class LocalSession implements NodeSession, AutoCloseable {
         eventThread.after(0, () -> {
             session.open();
             listener.onOpened(maxInFlight);
- LOG.atInfo().addKeyValue("nodeId", nodeId).log("connected to the node of this process");
+            LOG.atInfo().addKeyValue("nodeId", nodeId).log("connected to the node of this process");
         });
     }
 

@@ -1,11 +1,11 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.core.message.CommitCommand;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.muster.core.limit.MessageSizeLimits;
 import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.CommitCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.Wire;

@@ -51,7 +51,9 @@ record PendingRequest(
          * @param askedNanos when it was submitted
          * @param waitsUntilNanos until when the leader may let it wait
          */
-        record Decide(Command command, BooleanSupplier wanted, LongSupplier nanoClock, long askedNanos, long waitsUntilNanos) implements Question {
+        record Decide(
+                Command command, BooleanSupplier wanted, LongSupplier nanoClock, long askedNanos, long waitsUntilNanos)
+                implements Question {
             Decide(Command command, BooleanSupplier wanted, LongSupplier nanoClock, long waitsUntilNanos) {
                 this(command, wanted, nanoClock, nanoClock.getAsLong(), waitsUntilNanos);
             }

@@ -69,7 +69,10 @@ public record Meters(MeterRegistry registry, Tags labels) {
 
     /** A gauge in seconds, of a time that is known in milliseconds. */
     public void seconds(String name, String help, LongSupplier millis) {
-        Gauge.builder(name, () -> millis.getAsLong() / 1000.0).description(help).tags(labels).register(registry);
+        Gauge.builder(name, () -> millis.getAsLong() / 1000.0)
+                .description(help)
+                .tags(labels)
+                .register(registry);
     }
 
     /** A gauge that is 1 or 0. */

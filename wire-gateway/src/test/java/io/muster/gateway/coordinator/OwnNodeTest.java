@@ -8,7 +8,6 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat.Sender;
 import io.muster.core.message.Response;
 import io.muster.core.value.member.ClientInfo;
-import io.muster.session.CoordinatorSession;
 import io.muster.session.LocalCoordinator;
 import java.time.Duration;
 import java.util.List;

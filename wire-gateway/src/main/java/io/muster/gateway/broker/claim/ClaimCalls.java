@@ -1,6 +1,5 @@
 package io.muster.gateway.broker.claim;
 
-import io.muster.core.value.claim.OffsetsDigest;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.muster.core.message.ClaimOperation;
@@ -10,6 +9,7 @@ import io.muster.core.message.GroupCommand.MemberKey;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.ClaimSubscription;
 import io.muster.core.value.claim.MusterMembers;
+import io.muster.core.value.claim.OffsetsDigest;
 import io.muster.gateway.broker.BrokerConnection;
 import io.muster.gateway.broker.ConnectionPool;
 import io.muster.gateway.broker.UpstreamException;
@@ -65,7 +65,7 @@ final class ClaimCalls {
         this.inspector = inspector;
         this.task = task;
         this.groupId = task.groupId();
- this.firstPartitions = asked().partitionCounts();
+        this.firstPartitions = asked().partitionCounts();
     }
 
     /**
@@ -95,7 +95,9 @@ final class ClaimCalls {
                 entry.inPlace(),
                 OffsetsDigest.UNKNOWN,
                 !asked().partitionCounts().isEmpty() && now.assigns(asked().partitionCounts()),
-                knowsTopics && !asked().subscription().isEmpty() ? now.coverageOf(asked().subscription()) : ClaimSubscription.Coverage.UNKNOWN);
+                knowsTopics && !asked().subscription().isEmpty()
+                        ? now.coverageOf(asked().subscription())
+                        : ClaimSubscription.Coverage.UNKNOWN);
     }
 
     private CompletableFuture<ClaimOutcome> join(
@@ -262,7 +264,12 @@ final class ClaimCalls {
     }
 
     /** How a JoinGroup, and the SyncGroup that may have to follow, ended; the rest counts without an error only. */
-    private record Entry(Errors error, ClaimIdentity identity, boolean inPlace, ClaimSubscription topics, Optional<ClaimAssignment> synced) {
+    private record Entry(
+            Errors error,
+            ClaimIdentity identity,
+            boolean inPlace,
+            ClaimSubscription topics,
+            Optional<ClaimAssignment> synced) {
         Entry(Errors error, ClaimIdentity identity, boolean inPlace, ClaimSubscription topics) {
             this(error, identity, inPlace, topics, Optional.empty());
         }
@@ -311,7 +318,8 @@ final class ClaimCalls {
         return sync(offered, claimName).thenApply(synced -> {
             boolean ignored = !ClaimAssignment.parse(synced.data().assignment()).equals(Optional.of(offered));
             boolean inPlace = !joined.leader().equals(joined.memberId()) || (wasListed && ignored);
-            return new Entry(synced.error(), identity, inPlace, topics, ignored ? Optional.empty() : Optional.of(offered));
+            return new Entry(
+                    synced.error(), identity, inPlace, topics, ignored ? Optional.empty() : Optional.of(offered));
         });
     }
 

@@ -1,9 +1,9 @@
 package io.muster.gateway.kafka.offsets;
 
-import java.time.Duration;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.member.ShardTime;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

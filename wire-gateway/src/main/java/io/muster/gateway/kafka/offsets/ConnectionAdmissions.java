@@ -1,6 +1,5 @@
 package io.muster.gateway.kafka.offsets;
 
-import java.util.function.BooleanSupplier;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.message.Response;
 import io.muster.gateway.kafka.order.ConnectionThread;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -56,7 +56,9 @@ public final class OffsetRequests {
      */
     public CompletableFuture<Response> ask(Command command, long deadlineNanos) {
         return coordinator.ask(
-                () -> command instanceof MemberRequest request ? onThisConnection(request) : command, deadlineNanos, () -> false);
+                () -> command instanceof MemberRequest request ? onThisConnection(request) : command,
+                deadlineNanos,
+                () -> false);
     }
 
     /** The request with this connection and its present age. Any thread. */

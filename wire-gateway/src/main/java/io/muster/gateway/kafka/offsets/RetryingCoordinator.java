@@ -1,6 +1,5 @@
 package io.muster.gateway.kafka.offsets;
 
-import java.util.function.BooleanSupplier;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.Response;
@@ -12,6 +11,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -55,7 +55,8 @@ final class RetryingCoordinator {
      * @param deadlineNanos on the thread's clock
      * @param refusedEarly whether the client has already got an error, which ends the tries
      */
-    CompletableFuture<Response> ask(Supplier<? extends Command> command, long deadlineNanos, BooleanSupplier refusedEarly) {
+    CompletableFuture<Response> ask(
+            Supplier<? extends Command> command, long deadlineNanos, BooleanSupplier refusedEarly) {
         return ask(new Tries(command, deadlineNanos, refusedEarly), 0);
     }
 
@@ -80,7 +81,7 @@ final class RetryingCoordinator {
     private CompletableFuture<Response> ask(Tries tries, int refusals) {
         long nextNanos = thread.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BACKOFF.delayMillis(refusals + 1));
         Command asked = tries.command().get();
- long deadlineNanos = tries.deadlineNanos();
+        long deadlineNanos = tries.deadlineNanos();
         return coordinator
                 .ask(asked, Duration.ofNanos(Math.max(MIN_WAIT_NANOS, deadlineNanos - thread.nanoTime())))
                 .exceptionally(failure -> UNAVAILABLE)
@@ -88,7 +89,9 @@ final class RetryingCoordinator {
                         response -> isRetriable(response)
                                         && nextNanos < deadlineNanos
                                         && !isPast(deadlineNanos)
-                                        && !tries.refusedEarly().getAsBoolean() && coordinator.isWanted(asked) ? askLater(tries, refusals + 1, nextNanos)
+                                        && !tries.refusedEarly().getAsBoolean()
+                                        && coordinator.isWanted(asked)
+                                ? askLater(tries, refusals + 1, nextNanos)
                                 : CompletableFuture.completedFuture(response),
                         thread);
     }

@@ -1,12 +1,9 @@
 package io.muster.gateway.kafka.api.heartbeat;
 
-import io.muster.core.value.GroupError;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import java.time.Duration;
 import io.muster.core.group.HeartbeatValidation;
 import io.muster.core.limit.ClientText;
 import io.muster.core.message.Response;
+import io.muster.core.value.GroupError;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
@@ -15,8 +12,11 @@ import io.muster.gateway.kafka.api.common.MemberRequests;
 import io.muster.gateway.kafka.offsets.OffsetRequests;
 import io.muster.gateway.kafka.order.OrderingKey;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,8 @@ final class HeartbeatPipeline {
     private static final int MAX_MESSAGE_LENGTH = 10_000;
 
     private static final Response OVERLOADED = new Response.Refused(
-            GroupError.COORDINATOR_NOT_AVAILABLE, "Many new groups are starting, and this one has not had its turn yet.");
+            GroupError.COORDINATOR_NOT_AVAILABLE,
+            "Many new groups are starting, and this one has not had its turn yet.");
 
     /** By broker id, so that a hung broker holds up only its own groups. */
     private final Map<Integer, FoundingJoins> foundingJoins = new ConcurrentHashMap<>();
@@ -67,19 +68,21 @@ final class HeartbeatPipeline {
     /** A join may wait for half of its time. It holds up the later responses of its connection, which may be those of other members. */
     private CompletableFuture<ApiMessage> inItsTurn(GroupHeartbeat join, ClientSession session, long deadlineNanos) {
         FoundingJoins joins = foundingJoins.computeIfAbsent(session.brokerId(), id -> new FoundingJoins());
-        Duration timeout = Duration.ofNanos(Math.max(0, deadlineNanos - session.thread().nanoTime()) / 2);
-        return joins.awaitTurn(join.command().tenant(), session.thread(), timeout).thenCompose(begins -> {
-            if (!begins) {
-                return CompletableFuture.completedFuture(join.answer(OVERLOADED));
-            }
-            CompletableFuture<ApiMessage> answer = CompletableFuture.completedFuture(join)
-                    .thenCompose(same -> authorize(same, session, deadlineNanos));
-            if (coordinator.owns(join.command().groupId())) {
-                joins.end(); // the rest of a large group joins in one batch
-                return answer;
-            }
-            return answer.whenComplete((response, failure) -> joins.end());
-        });
+        Duration timeout =
+                Duration.ofNanos(Math.max(0, deadlineNanos - session.thread().nanoTime()) / 2);
+        return joins.awaitTurn(join.command().tenant(), session.thread(), timeout)
+                .thenCompose(begins -> {
+                    if (!begins) {
+                        return CompletableFuture.completedFuture(join.answer(OVERLOADED));
+                    }
+                    CompletableFuture<ApiMessage> answer = CompletableFuture.completedFuture(join)
+                            .thenCompose(same -> authorize(same, session, deadlineNanos));
+                    if (coordinator.owns(join.command().groupId())) {
+                        joins.end(); // the rest of a large group joins in one batch
+                        return answer;
+                    }
+                    return answer.whenComplete((response, failure) -> joins.end());
+                });
     }
 
     /** The broker cannot be asked about a string that no longer fits into a request. */

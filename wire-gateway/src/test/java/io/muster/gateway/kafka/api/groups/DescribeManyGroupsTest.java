@@ -64,7 +64,14 @@ class DescribeManyGroupsTest {
     @Test
     void groupsOfOneBatch_eachGetTheirOwnAnswer() throws MalformedRequestException {
         assertThat(describe(List.of(
-                        "empty", "empty-classic", "absent", "classic", "denied", "leaderless", "leaderless-classic", "empty")))
+                        "empty",
+                        "empty-classic",
+                        "absent",
+                        "classic",
+                        "denied",
+                        "leaderless",
+                        "leaderless-classic",
+                        "empty")))
                 .containsExactly(
                         "denied GROUP_AUTHORIZATION_FAILED null",
                         "empty NONE null",
@@ -101,7 +108,8 @@ class DescribeManyGroupsTest {
         assertThat(answer).isCompleted();
         return ((ConsumerGroupDescribeResponseData) answer.join())
                 .groups().stream()
-                        .map(group -> group.groupId() + " " + Errors.forCode(group.errorCode()) + " " + group.errorMessage())
+                        .map(group ->
+                                group.groupId() + " " + Errors.forCode(group.errorCode()) + " " + group.errorMessage())
                         .toList();
     }
 
