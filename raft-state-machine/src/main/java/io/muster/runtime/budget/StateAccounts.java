@@ -190,11 +190,10 @@ public final class StateAccounts {
     /** Whether the tenant's limit lets it have the group with so many members. */
     boolean isWithinLimit(String groupId, String name, int members) {
         Account account = accounts.get(groupId);
-        return tenants.find(name)
-                .map(tenant -> account != null && account.tenant.name().equals(name)
-                        ? tenant.allows(0, members - account.members)
-                        : tenant.allows(1, members))
-                .orElse(true);
+        if (account != null && account.tenant.name().equals(name)) {
+            return account.tenant.allows(0, members - account.members);
+        }
+        return tenants.find(name).map(tenant -> tenant.allows(1, members)).orElse(true);
     }
 
     /**
