@@ -103,6 +103,7 @@ class MutualTlsTest {
                             "NodeStatus",
                             "ListNodes",
                             "ListBrokers",
+ "ListTenants",
                             "DescribeGroupConfigs",
                             "Diagnose",
                             "NodeFacts",

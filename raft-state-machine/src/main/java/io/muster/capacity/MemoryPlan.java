@@ -37,7 +37,7 @@ public record MemoryPlan(long heapBytes, int shards) {
 
     private static final int MIN_LOG_ENTRIES = 1_000;
     private static final int MIN_REQUESTS_IN_FLIGHT = 4_096;
-    private static final int HEAP_PER_REQUEST_IN_FLIGHT = 16 * 1024;
+    private static final int HEAP_PER_REQUEST_IN_FLIGHT = 32 * 1024;
 
     /** Ratis adds a length and a checksum to an entry. */
     private static final int LOG_FRAMING_BYTES = 8;
@@ -66,7 +66,7 @@ public record MemoryPlan(long heapBytes, int shards) {
     }
 
     /**
-     * How many requests of one gateway may be unanswered. That is more than the joins and commits that may {@linkplain #queuedCommandBytes wait},
+     * How many requests of one gateway may be unanswered. That is twice as many as the commits that may {@linkplain #queuedCommandBytes wait},
      * so a backlog forms at the leader, which knows what goes first, and the requests of running groups always find room (ADR 30).
      */
     public int requestsInFlight() {

@@ -35,7 +35,7 @@ final class ClaimQueue {
     private final FairQueue<Step> waiting = new FairQueue<>();
     private final List<Step> inProgress = new ArrayList<>();
 
-    /** Doubles with each silence in a row, to get past any number of groups of a hung broker. */
+    /** Doubles with each silence until nothing waits, to get past any number of groups of a hung broker. */
     private int limit = MAX_IN_PROGRESS;
 
     private long progressAtMillis;
@@ -76,19 +76,21 @@ final class ClaimQueue {
         long now = clock.monotonicMillis();
         if (inProgress.removeIf(ClaimQueue::isOver) || inProgress.isEmpty()) {
             progressAtMillis = now;
-            limit = MAX_IN_PROGRESS;
         } else if (now - progressAtMillis >= SILENCE_MILLIS) {
             progressAtMillis = now;
-            limit = waiting.isEmpty() ? MAX_IN_PROGRESS : 2 * limit;
+            limit *= 2;
             inProgress.clear();
         }
-        for (Step next = poll(); next != null; next = poll()) {
+        
+ for (Step next = poll(); next != null; next = poll()) {
             if (!isOver(next)) {
                 inProgress.add(next);
                 effects.accept(next.effect());
             }
         }
-        if (!waiting.isEmpty()) {
+        if (waiting.isEmpty()) {
+            limit = MAX_IN_PROGRESS;
+        } else {
             term.inbox().wakeUpAt(progressAtMillis + SILENCE_MILLIS, now);
         }
     }

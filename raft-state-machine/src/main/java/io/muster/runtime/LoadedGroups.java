@@ -114,7 +114,9 @@ final class LoadedGroups {
         LeaderMemory after = replies.decision().memory();
         Group group = replies.decision().after();
         boolean changed = group.typed() != mailbox.group().typed();
+        // What the waiting commands have caused themselves, such as a request for the claim, cannot end their wait.
         if (mailbox.hasWaiting()
+                && !replies.decision().replies().isEmpty()
                 && (changed
                         || !after.claim().equals(before.claim())
                         || !after.commits().equals(before.commits()))) {
@@ -166,7 +168,8 @@ final class LoadedGroups {
         mailbox.keepUntil(LeaderMemory.NEVER);
         if (mailbox.memory().awaitsOnlyRelease()
                 && mailbox.group().claim() instanceof Claim.Held
-                && !mailbox.hasWaiting()) {
+                && !mailbox.hasWaiting()
+                && timers.dueTimes(mailbox.groupId()).getOrDefault(TimerKey.RELEASE, Long.MAX_VALUE) > ports.clock().wallMillis() + EARLY_RELEASE_MILLIS) {
             timers.apply(mailbox.groupId(), List.of(new TimerChange.Arm(TimerKey.RELEASE, EARLY_RELEASE_MILLIS, 0)));
         }
     }

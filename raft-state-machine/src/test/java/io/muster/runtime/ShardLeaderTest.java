@@ -393,7 +393,7 @@ final class ShardLeaderTest {
         shard.ask(commit("c2", epoch));
 
         // Then
-        assertThat(shard.recorded()).containsExactly(new ShardTime(0, 1, 1), new ShardTime(0, 1, 3));
+        assertThat(shard.recorded()).containsExactly(new ShardTime(0, 1, 1), new ShardTime(0, 1, 2));
     }
 
     @Test

@@ -37,7 +37,7 @@ final class AdmissionTimeouts {
         return ledger.inFlight().isEmpty() ? List.of(new TimerChange.Arm(SETTLE, TIMEOUT_MILLIS, 0)) : List.of();
     }
 
-    /** Whether an admission's grace period is over; if not, arms a timer for its end. */
+    /** Whether the grace period since this time is over; if not, arms a timer that has the waiting commands decided again at its end. */
     static boolean isGraceOver(GroupDraft draft, long admittedAtMillis) {
         long left = admittedAtMillis + GRACE_MILLIS - draft.clock().nowMillis();
         if (left > 0) {

@@ -1,16 +1,15 @@
 package io.muster.core.claim;
 
+import io.muster.core.state.MemberConnections;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.state.CommitLedger;
 import io.muster.core.state.CommitLedger.Admission;
 import io.muster.core.state.GroupDraft;
-import io.muster.core.state.MemberConnections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /** Reads and changes the {@link CommitLedger} of a draft. */
 final class Admissions {
@@ -27,8 +26,7 @@ final class Admissions {
         return new Admission(
                 commit.memberId(),
                 commit.isExclusive() ? EXCLUSIVE : commit.connection().id(),
-                nowMillis,
-                commit.partitions());
+                nowMillis, commit.partitions());
     }
 
     static void add(GroupDraft draft, String admissionId, Admission admission) {
@@ -66,26 +64,26 @@ final class Admissions {
                         .anyMatch(admission -> removed.contains(admission.memberId()));
     }
 
-    /**
-     * The time of the latest admission that the commit must wait for: its member's of the same partition on another connection, or any if one
-     * is exclusive. The first commit on a new connection waits for all on the last one, which the next leader will not know of.
-     */
+    /** The time of the latest admission that the commit must wait for: its member's on another connection, or any if one is exclusive. */
     static OptionalLong contestedAt(GroupDraft draft, CommitCommand.Admit commit) {
-        Stream<Admission> onLastConnection = MemberConnections.replacedOnRecord(draft, commit).stream()
-                .flatMap(id -> draft.memory().commits().inFlight().values().stream()
-                        .filter(admission -> admission.connectionId().equals(id)
-                                && admission.memberId().equals(commit.memberId())));
-        Stream<Admission> ofPartitions = commit.partitions().stream()
+        return commit.partitions().stream()
                 .flatMap(partition -> draft.memory().commits().of(partition).stream())
                 .filter(admission -> commit.isExclusive()
                         || admission.connectionId().equals(EXCLUSIVE)
                         || (admission.memberId().equals(commit.memberId())
                                 && !admission
                                         .connectionId()
-                                        .equals(commit.connection().id())));
-        return Stream.concat(onLastConnection, ofPartitions)
+                                        .equals(commit.connection().id())))
                 .mapToLong(Admission::admittedAtMillis)
                 .max();
+    }
+
+    /** Whether the member has a commit in flight on the connection that this one replaces in the log. Only then is the ledger visited. */
+    static boolean hasCommitOnReplacedConnection(GroupDraft draft, CommitCommand.Admit commit) {
+        return MemberConnections.replacedOnRecord(draft, commit)
+                .filter(id -> draft.memory().commits().inFlight().values().stream()
+                        .anyMatch(admission -> admission.connectionId().equals(id) && admission.memberId().equals(commit.memberId())))
+                .isPresent();
     }
 
     static OptionalLong oldestAt(GroupDraft draft) {

@@ -271,10 +271,13 @@ public final class ClaimLogic implements ClaimRules {
         }
     }
 
-    /** A commit waits while its member has one in flight that it could overtake. */
+    /** A commit waits while its member has one of the same partition in flight on another connection. */
     private static void admitHeld(GroupDraft draft, int index, Arrival arrival, CommitCommand.Admit admit) {
         OptionalLong contested = Admissions.contestedAt(draft, admit);
         if (contested.isEmpty()) {
+            if (admit.isExclusive() || Admissions.hasCommitOnReplacedConnection(draft, admit)) {
+                MemberConnections.setUnrecordedCommits(draft, true);
+            }
             MemberConnections.record(draft, admit);
             AdmissionTimeouts.armIfFirst(draft);
             Admissions.add(draft, admit);

@@ -1,5 +1,6 @@
 package io.muster.core.claim;
 
+import io.muster.core.state.MemberConnections;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.CommonRecord;
@@ -116,6 +117,7 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
 
     private void hold(Claim.Held held) {
         draft.emit(new CommonRecord.ClaimSet(held));
+ MemberConnections.setUnrecordedCommits(draft, false);
         Admissions.reset(draft);
         ClaimDraft.onSuccess(draft);
         ClaimDraft.want(draft, Wanted.NOTHING);

@@ -1,5 +1,6 @@
 package io.muster.core.claim;
 
+import java.util.stream.IntStream;
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.ClaimOperation;
@@ -39,29 +40,25 @@ final class ListedPartitions {
     private ListedPartitions() {}
 
     /**
-     * The claim's join, which names the topics of the consumer that waits for it. Empty while those are being looked up: that takes
-     * less than the fence that it saves.
+     * The claim's join, which names the topics of the consumer that waits for it. Empty for a moment while those are looked up, because
+     * that takes less than the fence that it saves.
      */
     static Optional<ClaimOperation.Join> join(GroupDraft draft, List<Arrival> arrivals, boolean deferrable) {
+        Optional<Arrival> first = IntStream.range(0, draft.group().typed().isEmpty() ? arrivals.size() : 0)
+                .filter(index -> !draft.isAnswered(index) && arrivals.get(index).command() instanceof ConsumerHeartbeat)
+                .mapToObj(arrivals::get)
+                .findFirst();
         SortedSet<String> names = SafeCopies.sortedSetOf(
-                draft.group().typed().isEmpty() ? firstSubscription(draft, arrivals) : List.of());
+                first.map(join -> ((ConsumerHeartbeat) join.command()).subscribedTopicNames()).orElse(List.of()));
         KnownTopics topics = KnownTopics.of(draft);
-        return names.stream().anyMatch(topics::isUnknown)
-                ? Optional.empty()
-                : Optional.of(new ClaimOperation.Join(
-                        draft.context().config().retention().claimSessionTimeoutMillis(),
-                        deferrable,
-                        countsOf(names, topics.existing(names)),
-                        ListedTopics.of(draft, names)));
-    }
-
-    private static List<String> firstSubscription(GroupDraft draft, List<Arrival> arrivals) {
-        for (int index = 0; index < arrivals.size(); index++) {
-            if (!draft.isAnswered(index) && arrivals.get(index).command() instanceof ConsumerHeartbeat join) {
-                return Objects.requireNonNullElse(join.subscribedTopicNames(), List.of());
-            }
+        if (names.stream().anyMatch(topics::isUnknown) && !AdmissionTimeouts.isGraceOver(draft, first.orElseThrow().arrivedAtMillis())) {
+            return Optional.empty();
         }
-        return List.of();
+        return Optional.of(new ClaimOperation.Join(
+                draft.context().config().retention().claimSessionTimeoutMillis(),
+                deferrable,
+                countsOf(names, topics.existing(names)),
+                ListedTopics.of(draft, names)));
     }
 
     static ClaimOperation.Fence fence(GroupDraft draft, Claim.Held held) {

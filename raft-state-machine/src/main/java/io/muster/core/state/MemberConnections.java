@@ -86,9 +86,6 @@ public final class MemberConnections {
 
     /** Writes the connection of an accepted request to the log, unless it is there, so that the next leader knows it too. */
     public static void record(GroupDraft draft, MemberRequest request) {
-        if (request instanceof CommitCommand.Admit commit && commit.isExclusive()) {
-            recordOwnCommit(draft);
-        }
         if (!request.connection().isKnown() || draft.context().featureLevel() < FeatureLevel.COMMIT_CONNECTIONS) {
             return;
         }
@@ -102,21 +99,25 @@ public final class MemberConnections {
         }
     }
 
-    /** Muster's own commits are on no member's connection. The log notes that the group has had one, under the empty member id. */
-    private static void recordOwnCommit(GroupDraft draft) {
-        if (draft.context().featureLevel() >= FeatureLevel.ROUTINE_COMMITS && !hasHadOwnCommit(draft.group())) {
-            draft.emit(new CommonRecord.CommitConnectionSet("", RecordedConnections.NONE));
+    /**
+     * Has the log say whether a commit may be in flight that is on no member's recorded connection, such as one of Muster's own. It keeps
+     * that as a connection of the empty member id.
+     */
+    public static void setUnrecordedCommits(GroupDraft draft, boolean possible) {
+        if (possible != hasUnrecordedCommits(draft.group()) && draft.context().featureLevel() >= FeatureLevel.ROUTINE_COMMITS) {
+            RecordedConnection any = new RecordedConnection(possible ? "any" : "", draft.context().time());
+            draft.emit(new CommonRecord.CommitConnectionSet("", RecordedConnections.NONE.with(ConnectionUse.COMMITS, any)));
         }
     }
 
-    private static boolean hasHadOwnCommit(Group group) {
-        return group.commitConnections().containsKey("");
+    private static boolean hasUnrecordedCommits(Group group) {
+        return !recordedOf(group, "").byPurpose().isEmpty();
     }
 
     /** Whether the log shows that whatever this commit could overtake, under any leader, has taken the same connection before it. */
     public static boolean isOnlyOneOnRecord(Group group, KnownConnections known, CommitCommand.Admit commit) {
         List<ConnectionUse> uses = RequestUses.of(group.typed(), commit).own();
-        if (uses.isEmpty() || hasHadOwnCommit(group)) {
+        if (uses.isEmpty() || hasUnrecordedCommits(group)) {
             return false;
         }
         ConnectionUse use = uses.get(0);

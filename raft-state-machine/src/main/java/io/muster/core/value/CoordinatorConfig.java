@@ -11,7 +11,7 @@ import java.util.List;
  * @param clusterName names the claims of this Muster cluster at the brokers
  * @param onlyStreams what only Streams groups have
  * @param onlyConsumer what only consumer groups have
- * @param maxWaitMillis how long a command may wait for topics or a claim before it is answered without them
+ * @param maxWaitMillis how long a command other than a commit may wait for topics or a claim before it is answered without them
  * @param largeTargetSize members times partitions (or tasks) of a group above which its target is computed on a thread of its own
  * @param shortHeartbeats whether members may be told a shorter heartbeat interval than the configured one (ADR 28)
  */

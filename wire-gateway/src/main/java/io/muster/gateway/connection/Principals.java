@@ -61,7 +61,11 @@ final class Principals {
         try {
             Matcher subject =
                     SUBJECT.matcher(new String(Base64.getUrlDecoder().decode(payload), StandardCharsets.UTF_8));
-            return subject.find() ? user(subject.group(1)) : "";
+            if (!subject.find()) {
+                return "";
+            }
+            String name = user(subject.group(1));
+            return subject.find() ? "" : name; // one of several is nested, as that of an actor
         } catch (IllegalArgumentException notBase64) {
             return "";
         }

@@ -150,7 +150,7 @@ final class SaslState {
     /** The broker answered a step of the exchange; only the last answer says how long the session lasts, if any does. */
     void onBrokerResponse(SaslAuthenticateResponseData answer) {
         if (answer.errorCode() == 0) {
-            authenticated |= !isChallenge(ByteBuffer.wrap(answer.authBytes()));
+            onBrokerToken(ByteBuffer.wrap(answer.authBytes()));
             authenticatedNanos = System.nanoTime();
             sessionNanos = TimeUnit.MILLISECONDS.toNanos(answer.sessionLifetimeMs());
             if (answer.sessionLifetimeMs() > 0) {
@@ -162,7 +162,15 @@ final class SaslState {
     /** The broker answered a bare token. It closes the connection instead if it rejects one. */
     void onBrokerResponse(ByteBuf token) {
         int size = token.readableBytes() - KafkaFrames.LENGTH_BYTES;
-        authenticated |= !isChallenge(token.nioBuffer(token.readerIndex() + KafkaFrames.LENGTH_BYTES, size));
+        onBrokerToken(token.nioBuffer(token.readerIndex() + KafkaFrames.LENGTH_BYTES, size));
+    }
+
+    /** OAUTHBEARER takes another token after its error, so the first one's name says nothing any more. */
+    private void onBrokerToken(ByteBuffer token) {
+        if (!authenticated && token.hasRemaining() && token.get(token.position()) == '{') {
+            named = "";
+        }
+        authenticated |= !isChallenge(token);
     }
 
     /**

@@ -33,7 +33,10 @@ final class FoundingJoins {
             waiting.add(turn, Priority.NEW, tenant, 0);
         }
         Runnable cancel = thread.schedule(timeout, () -> giveUp(turn));
-        return turn.whenCompleteAsync((begins, failure) -> cancel.run(), thread);
+        // A task of its own, or joins that end at once would pass the turn on until the stack overflows.
+        return turn.whenCompleteAsync((begins, failure) -> cancel.run(), task -> {
+            var unused = thread.schedule(Duration.ZERO, task);
+        });
     }
 
     private void giveUp(CompletableFuture<Boolean> turn) {
