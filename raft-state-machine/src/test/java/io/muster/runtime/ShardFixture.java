@@ -81,6 +81,7 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
     private final ShardLeader leader;
     private final Defects defects;
     private @Nullable ProposalOutcome nextOutcome;
+    private @Nullable ScriptedClaims scriptedClaims;
     private long claimMillis;
     private Set<String> watched = Set.of();
     private boolean offsetsExpired;
@@ -466,8 +467,16 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
         claimMillis = millis;
     }
 
+    /** The test answers the claim operations from now on. */
+    ScriptedClaims scriptClaims() {
+        scriptedClaims = new ScriptedClaims();
+        return scriptedClaims;
+    }
+
     private void startClaim(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
-        if (claimMillis == 0) {
+        if (scriptedClaims != null) {
+            scriptedClaims.start(groupId, operation, report);
+        } else if (claimMillis == 0) {
             claim(groupId, operation, report);
         } else {
             schedule(() -> claim(groupId, operation, report), claimMillis);
