@@ -31,6 +31,7 @@ final class ScriptedNode implements LocalShards {
 
     private final String id;
     final List<Command> submitted = new CopyOnWriteArrayList<>();
+    final List<Long> timeoutsMillis = new CopyOnWriteArrayList<>();
     final List<TopicReport> reports = new CopyOnWriteArrayList<>();
     final ConnectedGateways gateways;
     final RpcServer server;
@@ -102,6 +103,12 @@ final class ScriptedNode implements LocalShards {
         CompletableFuture<Response> answer = new CompletableFuture<>();
         unanswered.add(answer);
         return answer;
+    }
+
+    @Override
+    public CompletableFuture<Response> submit(Command command, long timeoutMillis) {
+        timeoutsMillis.add(timeoutMillis);
+        return submit(command);
     }
 
     @Override

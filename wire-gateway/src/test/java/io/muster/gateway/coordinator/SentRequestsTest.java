@@ -1,0 +1,102 @@
+package io.muster.gateway.coordinator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand.Settled;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.value.claim.TransactionalProducer;
+import io.muster.gateway.coordinator.CoordinatorClientConfig.NodeAddress;
+import io.muster.rpc.proto.Wire;
+import io.muster.runtime.ShardLeader;
+import io.muster.support.Scheduler;
+import io.muster.wire.CommandCodec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** When a request leaves for a remote leader, and which timeout it carries. */
+final class SentRequestsTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(100);
+    private static final Command SETTLED = new Settled("g", "plain", false);
+    private static final Command OTHER = new GroupCommand.Delete("g");
+
+    private final RecordedStream stream = new RecordedStream();
+    private final ClusterCoordinator coordinator = new ClusterCoordinator(config(1), stream, new ClaimRecorder(), new WatcherRecorder());
+
+    @Test
+    void plainSettled_beforeAnotherRequest_leavesInItsFrame_andAheadOfIt() {
+        stream.lead();
+
+        submit(SETTLED);
+        assertThat(stream.frames).isEmpty();
+
+        submit(OTHER);
+        assertThat(sent()).isEqualTo(List.of(List.of(SETTLED, OTHER)));
+    }
+
+    @Test
+    void plainSettled_withoutAnotherRequest_leavesWithTheNextTick() {
+        stream.lead();
+        submit(SETTLED);
+
+        stream.tick();
+
+        assertThat(sent()).isEqualTo(List.of(List.of(SETTLED)));
+    }
+
+    @Test
+    void settled_ofARefusedIdentityOrAProducer_leavesAtOnce() {
+        Command refused = new Settled("g", "refused", true);
+        Command transactional = new Settled("g", "transactional", false, Optional.of(new TransactionalProducer("m", "t", 1, 1)));
+        stream.lead();
+
+        submit(refused);
+        submit(transactional);
+
+        assertThat(sent()).isEqualTo(List.of(List.of(refused), List.of(transactional)));
+    }
+
+    @Test
+    void request_thatWaitedForALeader_carriesWhatIsLeftOfItsTime() {
+        submit(OTHER);
+        var unused = coordinator.submit(OTHER, () -> true, Duration.ofSeconds(5));
+
+        stream.pass(2_000);
+        stream.lead();
+
+        // A tenth of the gateway's own timeout is for the answer's way back.
+        assertThat(stream.frames.stream().flatMap(List::stream).map(Wire.Request::getTimeoutMillis)).containsExactly(88_000, 3_000);
+    }
+
+    @Test
+    void timeout_ofARequest_reachesTheShard() {
+        Scheduler timer = new Scheduler("timer");
+        ScriptedNode node = new ScriptedNode("one", timer);
+        node.lead(1);
+        try (ClusterCoordinator remote = new ClusterCoordinator(config(node.server.port()), Optional.empty(), new ClaimRecorder(), new WatcherRecorder())) {
+            assertThat(remote.submit(OTHER, () -> true, Duration.ofMinutes(1))).succeedsWithin(Duration.ofSeconds(30));
+
+            assertThat(node.timeoutsMillis).hasSize(1);
+            assertThat(node.timeoutsMillis.get(0)).isBetween(ShardLeader.DEFAULT_TIMEOUT_MILLIS + 1, 60_000L);
+        } finally {
+            node.server.close();
+            timer.shutdownNow();
+        }
+    }
+
+    private void submit(Command command) {
+        var unused = coordinator.submit(command);
+    }
+
+    private List<List<Command>> sent() {
+        return stream.frames.stream()
+                .map(frame -> frame.stream().map(request -> CommandCodec.decode(request.getCommand())).toList())
+                .toList();
+    }
+
+    private static CoordinatorClientConfig config(int port) {
+        return new CoordinatorClientConfig(ScriptedNode.CLUSTER, "gateway", List.of(new NodeAddress("one", "localhost", port)), TIMEOUT, TIMEOUT, null);
+    }
+}
