@@ -4,7 +4,10 @@ import io.muster.core.state.Group;
 import io.muster.core.state.GroupWeight;
 import io.muster.core.value.TimerKey;
 import io.muster.runtime.mailbox.GroupMailbox;
+import io.muster.support.Priority;
+import java.lang.reflect.Field;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Looks into a leader's memory, for the simulation. */
 public final class InspectedLeader {
@@ -33,6 +36,25 @@ public final class InspectedLeader {
                 && leader.leadership()
                         .filter(current -> current.timers().isArmed(groupId, TimerKey.RELEASE))
                         .isPresent();
+    }
+
+    /** Makes all priorities equal for the decisions of the term that was just announced. Runs right after it begins, on an empty queue. */
+    public static void removePriorities(ShardLeader leader) {
+        var unused = leader.isDrained().thenRun(() -> {
+            try {
+                Object mailboxes = leader.leadership().orElseThrow().mailboxes();
+                Object queue = field(mailboxes, "touched").get(mailboxes);
+                field(queue, "byPriority").set(queue, new TreeMap<Priority, Object>((first, second) -> 0));
+            } catch (ReflectiveOperationException e) {
+                throw new LinkageError("the leader's queue has changed", e);
+            }
+        });
+    }
+
+    private static Field field(Object owner, String name) throws NoSuchFieldException {
+        Field field = owner.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
     }
 
     private static Optional<GroupMailbox> mailbox(ShardLeader leader, String groupId) {

@@ -74,7 +74,15 @@ final class OverloadLife {
     /** All groups of the crowd start within one commit interval. They stay for the loops and kills that follow. */
     void burst() {
         startCrowd();
+        addSpareMembers();
         watch("a burst", () -> crowd.stream().allMatch(member -> member.commitsSince(0) > 0), 250, 2_000);
+    }
+
+    /** At rest the bystander needs no decision, and so no priority. Its commits queue behind these joins, which move no partition. */
+    private void addSpareMembers() {
+        for (long millis = 2_000; millis <= 8_000; millis += 500) {
+            time.after(millis, new TimedConsumer(BYSTANDER, "spare-" + millis, COMMIT_MILLIS, cluster)::start);
+        }
     }
 
     private void startCrowd() {

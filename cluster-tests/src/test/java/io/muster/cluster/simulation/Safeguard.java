@@ -24,7 +24,9 @@ enum Safeguard {
     SESSION_EXTENSION,
 
     /** Without it, a leader whose disk hangs keeps leading. */
-    HUNG_DISK_HAND_OVER;
+    HUNG_DISK_HAND_OVER,
+    /** Without it, a leader serves running groups and new ones in the order of their arrival (ADR 30). */
+    PRIORITIES;
 
     static Set<Safeguard> all() {
         return EnumSet.allOf(Safeguard.class);

@@ -1,5 +1,7 @@
 package io.muster.cluster.simulation;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.nio.file.Path;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Tag;
@@ -54,6 +56,12 @@ final class SafeguardSimulationTest {
     @Test
     void withoutHandOver_aHungDiskStopsAMember() {
         assertFinds("no progress", lifeWithout(Safeguard.HUNG_DISK_HAND_OVER, LastingFault.HUNG_DISK));
+    }
+
+    @Test
+    void withoutPriorities_aBurstHoldsUpTheBystander() {
+        assertThatThrownBy(() -> OverloadLife.live(1, directory, Safeguard.allBut(Safeguard.PRIORITIES), OverloadLife::burst))
+                .hasMessageContainingAll("missed goals", "a burst");
     }
 
     private LongConsumer lifeWithout(Safeguard missing, LastingFault fault) {

@@ -8,6 +8,7 @@ import io.muster.core.value.claim.ClaimMarks;
 import io.muster.raft.apply.StoredGroups;
 import io.muster.rpc.CoordinatorService;
 import io.muster.rpc.proto.Wire;
+import io.muster.runtime.InspectedLeader;
 import io.muster.runtime.port.TopicReport;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.session.ConnectedGateways;
@@ -71,6 +72,9 @@ final class ShardSessions implements LocalShards, Executor {
     void onLeaderReady(long term) {
         led = new ShardLeadership(0, term, nodeId(), true);
         process.shard().leaderReady(term);
+        if (!cluster.has(Safeguard.PRIORITIES)) {
+            InspectedLeader.removePriorities(process.shard());
+        }
         gateways.leadershipChanged(led);
     }
 
