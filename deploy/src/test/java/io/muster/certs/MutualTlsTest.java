@@ -103,7 +103,7 @@ class MutualTlsTest {
                             "NodeStatus",
                             "ListNodes",
                             "ListBrokers",
- "ListTenants",
+                            "ListTenants",
                             "DescribeGroupConfigs",
                             "Diagnose",
                             "NodeFacts",

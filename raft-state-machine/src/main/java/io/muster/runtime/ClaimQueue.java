@@ -65,7 +65,8 @@ final class ClaimQueue {
             effects.accept(step.effect()); // a running group's hand-over
             return;
         }
-        Priority priority = isFence || mailbox.group().typed().migration().isUnderWay() ? Priority.RUNNING : Priority.BEGUN;
+        Priority priority =
+                isFence || mailbox.group().typed().migration().isUnderWay() ? Priority.RUNNING : Priority.BEGUN;
         // The retries of a broker that is down must not keep the groups of the others waiting.
         boolean isRetry = mailbox.memory().claim().failures().count() > 0;
         waiting.add(step, isRetry ? Priority.NEW : priority, mailbox.tenant(), clock.monotonicMillis());
@@ -81,8 +82,8 @@ final class ClaimQueue {
             limit *= 2;
             inProgress.clear();
         }
-        
- for (Step next = poll(); next != null; next = poll()) {
+
+        for (Step next = poll(); next != null; next = poll()) {
             if (!isOver(next)) {
                 inProgress.add(next);
                 effects.accept(next.effect());

@@ -169,7 +169,8 @@ final class LoadedGroups {
         if (mailbox.memory().awaitsOnlyRelease()
                 && mailbox.group().claim() instanceof Claim.Held
                 && !mailbox.hasWaiting()
-                && timers.dueTimes(mailbox.groupId()).getOrDefault(TimerKey.RELEASE, Long.MAX_VALUE) > ports.clock().wallMillis() + EARLY_RELEASE_MILLIS) {
+                && timers.dueTimes(mailbox.groupId()).getOrDefault(TimerKey.RELEASE, Long.MAX_VALUE)
+                        > ports.clock().wallMillis() + EARLY_RELEASE_MILLIS) {
             timers.apply(mailbox.groupId(), List.of(new TimerChange.Arm(TimerKey.RELEASE, EARLY_RELEASE_MILLIS, 0)));
         }
     }
@@ -208,7 +209,8 @@ final class LoadedGroups {
     private boolean isFenceThatCanWait(TimerId timer) {
         long ledMillis = ports.clock().monotonicMillis() - leadsSinceMillis;
         return timer.key().kind() == TimerKey.Kind.CLAIM_HEARTBEAT
-                && mailboxes.find(timer.groupId())
+                && mailboxes
+                        .find(timer.groupId())
                         .filter(mailbox -> mailbox.isLoaded()
                                 && !mailbox.memory().commits().known()
                                 && mailbox.group().claim() instanceof Claim.Held held

@@ -97,9 +97,12 @@ final class BackloggedShardTest extends RunningGroupFixture {
         shard.run(10);
 
         // Then
-        assertThat(answers).allSatisfy(answer -> assertThat(answer.getNow(null))
-                .isInstanceOfSatisfying(Response.Refused.class,
-                        refused -> assertThat(refused.error()).isEqualTo(GroupError.COORDINATOR_NOT_AVAILABLE)));
+        assertThat(answers)
+                .allSatisfy(answer -> assertThat(answer.getNow(null))
+                        .isInstanceOfSatisfying(
+                                Response.Refused.class,
+                                refused ->
+                                        assertThat(refused.error()).isEqualTo(GroupError.COORDINATOR_NOT_AVAILABLE)));
         assertThat(decided()).isEqualTo(before);
     }
 
@@ -135,7 +138,9 @@ final class BackloggedShardTest extends RunningGroupFixture {
 
     /** More than one round decides on. */
     private void queueDescribes() {
-        queue(groupIds(2 * MAX_GROUPS).stream().map(BackloggedShardTest::describe).toList());
+        queue(groupIds(2 * MAX_GROUPS).stream()
+                .map(BackloggedShardTest::describe)
+                .toList());
     }
 
     private void queue(List<? extends Command> commands) {

@@ -24,7 +24,9 @@ final class FirstClaimTest {
         shard.joined("g", "m");
         shard.run(10_000);
 
-        assertThat(claims.calls).extracting(ScriptedClaims.Call::operation).singleElement()
+        assertThat(claims.calls)
+                .extracting(ScriptedClaims.Call::operation)
+                .singleElement()
                 .isInstanceOfSatisfying(ClaimOperation.Join.class, join -> {
                     assertThat(join.partitionCounts()).isEqualTo(Map.of("orders", 3));
                     assertThat(join.subscription()).isEqualTo(ClaimSubscription.of(List.of("orders")));

@@ -224,6 +224,7 @@ final class RoutineCommitsTest extends RunningGroupFixture {
 
     private static boolean hasPartitions(CompletableFuture<Response> answer) {
         return answer.getNow(null) instanceof ConsumerHeartbeatResponse response
-                && response.assignment() != null && !response.assignment().isEmpty();
+                && response.assignment() != null
+                && !response.assignment().isEmpty();
     }
 }

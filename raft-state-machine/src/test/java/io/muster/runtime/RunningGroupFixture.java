@@ -42,7 +42,9 @@ abstract class RunningGroupFixture {
 
     /** These sort before "g", in their order. */
     static List<String> groupIds(int count) {
-        return IntStream.range(0, count).mapToObj(number -> "a" + (1_000 + number)).toList();
+        return IntStream.range(0, count)
+                .mapToObj(number -> "a" + (1_000 + number))
+                .toList();
     }
 
     void failOver() {
@@ -61,7 +63,8 @@ abstract class RunningGroupFixture {
         return commit(groupId, connection, new CommitCommand.Committer("m", "", epoch), partitions);
     }
 
-    CommitCommand.Admit commit(String groupId, String connection, CommitCommand.Committer committer, int... partitions) {
+    CommitCommand.Admit commit(
+            String groupId, String connection, CommitCommand.Committer committer, int... partitions) {
         return new CommitCommand.Admit(
                 groupId,
                 "admission-" + admissions++,
@@ -69,7 +72,9 @@ abstract class RunningGroupFixture {
                 committer,
                 committer.transactionalId().isEmpty() ? CommitCommand.Kind.PLAIN : CommitCommand.Kind.TRANSACTIONAL,
                 9,
-                Arrays.stream(partitions).mapToObj(index -> new TopicPartition("orders", index)).collect(Collectors.toSet()));
+                Arrays.stream(partitions)
+                        .mapToObj(index -> new TopicPartition("orders", index))
+                        .collect(Collectors.toSet()));
     }
 
     void admit(CommitCommand.Admit commit) {
@@ -77,7 +82,8 @@ abstract class RunningGroupFixture {
     }
 
     void settle(CommitCommand.Admit commit) {
-        assertThat(submit(new CommitCommand.Settled(commit.groupId(), commit.admissionId(), false))).isDone();
+        assertThat(submit(new CommitCommand.Settled(commit.groupId(), commit.admissionId(), false)))
+                .isDone();
     }
 
     void admitAndSettle(CommitCommand.Admit commit) {

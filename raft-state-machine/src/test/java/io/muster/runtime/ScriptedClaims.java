@@ -50,7 +50,10 @@ final class ScriptedClaims {
 
     /** The group of each operation of this kind so far. */
     List<String> groupsOf(Class<? extends ClaimOperation> kind) {
-        return calls.stream().filter(call -> kind.isInstance(call.operation())).map(Call::groupId).toList();
+        return calls.stream()
+                .filter(call -> kind.isInstance(call.operation()))
+                .map(Call::groupId)
+                .toList();
     }
 
     List<String> fenced() {
@@ -61,9 +64,12 @@ final class ScriptedClaims {
         ClaimIdentity identity = new ClaimIdentity("claim-" + calls.indexOf(call), 1);
         if (call.operation() instanceof ClaimOperation.Join join) {
             int sessionMillis = join.sessionTimeoutMillis();
-            call.report().accept(olderGateway
-                    ? new ClaimOutcome.Joined(identity, sessionMillis)
-                    : new ClaimOutcome.Joined(identity, sessionMillis, false, OffsetsDigest.EMPTY, true, Coverage.EXACT));
+            call.report()
+                    .accept(
+                            olderGateway
+                                    ? new ClaimOutcome.Joined(identity, sessionMillis)
+                                    : new ClaimOutcome.Joined(
+                                            identity, sessionMillis, false, OffsetsDigest.EMPTY, true, Coverage.EXACT));
         } else if (call.operation() instanceof ClaimOperation.Fence) {
             call.report().accept(new ClaimOutcome.Fenced(identity, true, 1, true, Coverage.EXACT));
         } else if (call.operation() instanceof ClaimOperation.Heartbeat) {

@@ -24,8 +24,12 @@ final class WaitingCommitsTest extends RunningGroupFixture {
 
     @Override
     ShardFixture newShard() {
-        return new ShardFixture(CONFIG, new ShardMemory(
-                ShardMemory.unlimited().shardBytes(), ShardMemory.unlimited().groupBytes(), new QueuedCommands(QUEUE_BYTES)));
+        return new ShardFixture(
+                CONFIG,
+                new ShardMemory(
+                        ShardMemory.unlimited().shardBytes(),
+                        ShardMemory.unlimited().groupBytes(),
+                        new QueuedCommands(QUEUE_BYTES)));
     }
 
     @BeforeEach
@@ -53,7 +57,8 @@ final class WaitingCommitsTest extends RunningGroupFixture {
     void commit_atItsSendersTimeout_isRefused() {
         shard.run(TIMEOUT_MILLIS);
 
-        assertThat(waiting).isCompletedWithValue(new Response.CommitRefused(GroupError.COORDINATOR_NOT_AVAILABLE, true));
+        assertThat(waiting)
+                .isCompletedWithValue(new Response.CommitRefused(GroupError.COORDINATOR_NOT_AVAILABLE, true));
     }
 
     @Test
@@ -72,7 +77,8 @@ final class WaitingCommitsTest extends RunningGroupFixture {
         assertThat(submit(commit("g", "connection", 1))).isNotDone();
 
         assertThat(shard.ask(commit("g", "connection", 2)))
-                .isInstanceOfSatisfying(Response.Refused.class,
+                .isInstanceOfSatisfying(
+                        Response.Refused.class,
                         refused -> assertThat(refused.error()).isEqualTo(GroupError.COORDINATOR_LOAD_IN_PROGRESS));
 
         shard.run(ShardLeader.DEFAULT_TIMEOUT_MILLIS);

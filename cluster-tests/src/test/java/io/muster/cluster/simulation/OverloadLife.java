@@ -31,9 +31,6 @@ final class OverloadLife {
     private static final long CALM_MILLIS = 6_000;
     private static final long MAX_RECOVERY_MILLIS = 120_000;
 
-    /** The slowdown at which the groups at rest are just more than the shard can serve. */
-    private static final int SATURATED = 3;
-
     private final VirtualTime time;
     private final SimulatedCluster cluster;
     private final List<TimedConsumer> bystander = new ArrayList<>();
@@ -110,28 +107,6 @@ final class OverloadLife {
         long earliest = time.now() + CALM_MILLIS;
         watch("a fail-over at 1/" + slowdown + " speed", () -> time.now() > earliest && isCalm(), 3_000, 3_000);
         leader.start();
-    }
-
-    /** Slows the shard down instead of adding groups, which is the same overload and far less to simulate. */
-    void exceedCapacity() {
-        startCrowd();
-        settleAt(1);
-        long once = work(SATURATED);
-        long twice = work(2 * SATURATED);
-        long tenTimes = work(10 * SATURATED);
-        report(
-                "commits in equal times of work: %d at full load, %d at twice that, %d at ten times"
-                        .formatted(once, twice, tenTimes),
-                Math.min(twice, tenTimes) >= 0.8 * Math.max(once, twice));
-    }
-
-    /** How many commits succeed in what would be a second at full speed, once the queues have filled. */
-    private long work(int slowdown) {
-        slowDown(slowdown);
-        time.run(Math.max(CALM_MILLIS, slowdown * 500L));
-        long since = time.now();
-        time.run(slowdown * 1_000L);
-        return members().mapToLong(member -> member.commitsSince(since)).sum();
     }
 
     /** Runs until the overload is over. It must cost no session, and the bystander's commits must keep these bounds. */

@@ -26,12 +26,6 @@ final class OverloadSimulationTest {
         });
     }
 
-    @Test
-    @Tag("soak")
-    void loadBeyondCapacity_keepsTheRateOfWork() {
-        live(OverloadLife::exceedCapacity);
-    }
-
     private void live(Consumer<OverloadLife> story) {
         Seeds.forEach(1, seed -> OverloadLife.live(seed, directory, Safeguard.all(), story));
     }

@@ -60,7 +60,8 @@ final class SafeguardSimulationTest {
 
     @Test
     void withoutPriorities_aBurstHoldsUpTheBystander() {
-        assertThatThrownBy(() -> OverloadLife.live(1, directory, Safeguard.allBut(Safeguard.PRIORITIES), OverloadLife::burst))
+        assertThatThrownBy(() ->
+                        OverloadLife.live(1, directory, Safeguard.allBut(Safeguard.PRIORITIES), OverloadLife::burst))
                 .hasMessageContainingAll("missed goals", "a burst");
     }
 

@@ -1,7 +1,7 @@
 package io.muster.cluster.simulation;
 
 /**
- * What work costs on a shard's thread. The costs are so high that {@value OverloadLife#GROUPS} groups at rest keep it busy for 40% of the time.
+ * What work costs on a shard's thread. The costs are so high that starting {@value OverloadLife#GROUPS} groups keeps it busy for many seconds.
  * Work is free until {@link #limit} is called.
  */
 final class ShardSpeed {

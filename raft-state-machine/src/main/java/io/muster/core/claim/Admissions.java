@@ -1,11 +1,11 @@
 package io.muster.core.claim;
 
-import io.muster.core.state.MemberConnections;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.state.CommitLedger;
 import io.muster.core.state.CommitLedger.Admission;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.state.MemberConnections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -26,7 +26,8 @@ final class Admissions {
         return new Admission(
                 commit.memberId(),
                 commit.isExclusive() ? EXCLUSIVE : commit.connection().id(),
-                nowMillis, commit.partitions());
+                nowMillis,
+                commit.partitions());
     }
 
     static void add(GroupDraft draft, String admissionId, Admission admission) {
@@ -82,7 +83,8 @@ final class Admissions {
     static boolean hasCommitOnReplacedConnection(GroupDraft draft, CommitCommand.Admit commit) {
         return MemberConnections.replacedOnRecord(draft, commit)
                 .filter(id -> draft.memory().commits().inFlight().values().stream()
-                        .anyMatch(admission -> admission.connectionId().equals(id) && admission.memberId().equals(commit.memberId())))
+                        .anyMatch(admission -> admission.connectionId().equals(id)
+                                && admission.memberId().equals(commit.memberId())))
                 .isPresent();
     }
 

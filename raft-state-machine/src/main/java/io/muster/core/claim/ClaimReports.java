@@ -1,6 +1,5 @@
 package io.muster.core.claim;
 
-import io.muster.core.state.MemberConnections;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.CommonRecord;
@@ -11,6 +10,7 @@ import io.muster.core.state.LeaderMemory.ClaimFailures;
 import io.muster.core.state.LeaderMemory.ClaimProgress;
 import io.muster.core.state.LeaderMemory.ClaimProgress.Wanted;
 import io.muster.core.state.LeaderMemory.FirstJoin.Stage;
+import io.muster.core.state.MemberConnections;
 import io.muster.core.value.claim.Claim;
 import java.util.Optional;
 
@@ -117,7 +117,7 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
 
     private void hold(Claim.Held held) {
         draft.emit(new CommonRecord.ClaimSet(held));
- MemberConnections.setUnrecordedCommits(draft, false);
+        MemberConnections.setUnrecordedCommits(draft, false);
         Admissions.reset(draft);
         ClaimDraft.onSuccess(draft);
         ClaimDraft.want(draft, Wanted.NOTHING);

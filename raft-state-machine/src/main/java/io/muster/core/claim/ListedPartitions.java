@@ -1,6 +1,5 @@
 package io.muster.core.claim;
 
-import java.util.stream.IntStream;
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.ClaimOperation;
@@ -17,11 +16,11 @@ import io.muster.core.value.topic.TopicInfo;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Keeps the group's partitions in the claim's assignment, for lag exporters that ask the brokers (ADR 3). A consumer group's first join
@@ -48,10 +47,12 @@ final class ListedPartitions {
                 .filter(index -> !draft.isAnswered(index) && arrivals.get(index).command() instanceof ConsumerHeartbeat)
                 .mapToObj(arrivals::get)
                 .findFirst();
-        SortedSet<String> names = SafeCopies.sortedSetOf(
-                first.map(join -> ((ConsumerHeartbeat) join.command()).subscribedTopicNames()).orElse(List.of()));
+        SortedSet<String> names =
+                SafeCopies.sortedSetOf(first.map(join -> ((ConsumerHeartbeat) join.command()).subscribedTopicNames())
+                        .orElse(List.of()));
         KnownTopics topics = KnownTopics.of(draft);
-        if (names.stream().anyMatch(topics::isUnknown) && !AdmissionTimeouts.isGraceOver(draft, first.orElseThrow().arrivedAtMillis())) {
+        if (names.stream().anyMatch(topics::isUnknown)
+                && !AdmissionTimeouts.isGraceOver(draft, first.orElseThrow().arrivedAtMillis())) {
             return Optional.empty();
         }
         return Optional.of(new ClaimOperation.Join(

@@ -31,7 +31,7 @@ public final class RoutineCommits {
         if (command instanceof CommitCommand.Admit admit
                 && isRoutine(group, memory, admit, featureLevel)
                 && CommitValidation.validate(group, admit).isEmpty()
- && !mayUndoSeek(group, admit)) {
+                && !mayUndoSeek(group, admit)) {
             CommitLedger next = memory.commits().with(admit.admissionId(), Admissions.of(admit, nowMillis));
             Response admitted = new Response.CommitAdmitted(((Claim.Held) group.claim()).identity());
             // Only a decision is weighed.
@@ -52,7 +52,8 @@ public final class RoutineCommits {
     /** A seek that is done still refuses commits of other members' partitions for a while. */
     private static boolean mayUndoSeek(Group group, CommitCommand.Admit admit) {
         return group.seek().isPresent()
-                && group.typed().find(admit.memberId())
+                && group.typed()
+                        .find(admit.memberId())
                         .filter(member -> admit.partitions().stream().allMatch(member.heldOrUnread(group)))
                         .isEmpty();
     }

@@ -104,9 +104,12 @@ public final class MemberConnections {
      * that as a connection of the empty member id.
      */
     public static void setUnrecordedCommits(GroupDraft draft, boolean possible) {
-        if (possible != hasUnrecordedCommits(draft.group()) && draft.context().featureLevel() >= FeatureLevel.ROUTINE_COMMITS) {
-            RecordedConnection any = new RecordedConnection(possible ? "any" : "", draft.context().time());
-            draft.emit(new CommonRecord.CommitConnectionSet("", RecordedConnections.NONE.with(ConnectionUse.COMMITS, any)));
+        if (possible != hasUnrecordedCommits(draft.group())
+                && draft.context().featureLevel() >= FeatureLevel.ROUTINE_COMMITS) {
+            RecordedConnection any = new RecordedConnection(
+                    possible ? "any" : "", draft.context().time());
+            draft.emit(new CommonRecord.CommitConnectionSet(
+                    "", RecordedConnections.NONE.with(ConnectionUse.COMMITS, any)));
         }
     }
 

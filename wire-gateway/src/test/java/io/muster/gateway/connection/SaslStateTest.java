@@ -100,7 +100,7 @@ class SaslStateTest {
                 Arguments.of("n,,\1" + jwt + "\1", "User:alice"),
                 Arguments.of("n,,\1" + jwt + "auth=Bearer other\1\1", ""),
                 Arguments.of("n,,\1auth=Bearer opaque\1\1", ""),
- Arguments.of(bearer("{\"act\":{\"sub\":\"alice\"},\"sub\":\"bob\"}"), ""),
+                Arguments.of(bearer("{\"act\":{\"sub\":\"alice\"},\"sub\":\"bob\"}"), ""),
                 Arguments.of("n,,\1auth=Bearer a.b.c\1\1", ""),
                 Arguments.of("\0" + "x".repeat(1_000) + "\0secret", "User:" + "x".repeat(250)));
     }
@@ -126,7 +126,8 @@ class SaslStateTest {
     }
 
     @Test
-    void principal_isUnknown_ifTheBrokerRefusesTheFirstBearerToken_andAcceptsAnother() throws MalformedRequestException {
+    void principal_isUnknown_ifTheBrokerRefusesTheFirstBearerToken_andAcceptsAnother()
+            throws MalformedRequestException {
         // Given
         SaslState asked = new SaslState(true, upstream, permissions);
         asked.onForward(handshake(0));
@@ -143,7 +144,8 @@ class SaslStateTest {
     }
 
     private static String bearer(String claims) {
-        String payload = Base64.getUrlEncoder().withoutPadding().encodeToString(claims.getBytes(StandardCharsets.UTF_8));
+        String payload =
+                Base64.getUrlEncoder().withoutPadding().encodeToString(claims.getBytes(StandardCharsets.UTF_8));
         return "n,,\1auth=Bearer e30." + payload + ".signature\1\1";
     }
 

@@ -15,7 +15,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /** A gateway's stream to one node, which records the requests and never answers. Runs on the test's thread, in virtual time. */
-final class RecordedStream extends ClientCallStreamObserver<Wire.GatewayFrame> implements NodeTransport, Timers, NodeStream.Lifecycle {
+final class RecordedStream extends ClientCallStreamObserver<Wire.GatewayFrame>
+        implements NodeTransport, Timers, NodeStream.Lifecycle {
     /** The requests of each frame that had some. */
     final List<List<Wire.Request>> frames = new ArrayList<>();
 

@@ -23,7 +23,8 @@ final class SentRequestsTest {
     private static final Command OTHER = new GroupCommand.Delete("g");
 
     private final RecordedStream stream = new RecordedStream();
-    private final ClusterCoordinator coordinator = new ClusterCoordinator(config(1), stream, new ClaimRecorder(), new WatcherRecorder());
+    private final ClusterCoordinator coordinator =
+            new ClusterCoordinator(config(1), stream, new ClaimRecorder(), new WatcherRecorder());
 
     @Test
     void plainSettled_beforeAnotherRequest_leavesInItsFrame_andAheadOfIt() {
@@ -49,7 +50,8 @@ final class SentRequestsTest {
     @Test
     void settled_ofARefusedIdentityOrAProducer_leavesAtOnce() {
         Command refused = new Settled("g", "refused", true);
-        Command transactional = new Settled("g", "transactional", false, Optional.of(new TransactionalProducer("m", "t", 1, 1)));
+        Command transactional =
+                new Settled("g", "transactional", false, Optional.of(new TransactionalProducer("m", "t", 1, 1)));
         stream.lead();
 
         submit(refused);
@@ -67,7 +69,8 @@ final class SentRequestsTest {
         stream.lead();
 
         // A tenth of the gateway's own timeout is for the answer's way back.
-        assertThat(stream.frames.stream().flatMap(List::stream).map(Wire.Request::getTimeoutMillis)).containsExactly(88_000, 3_000);
+        assertThat(stream.frames.stream().flatMap(List::stream).map(Wire.Request::getTimeoutMillis))
+                .containsExactly(88_000, 3_000);
     }
 
     @Test
@@ -75,7 +78,8 @@ final class SentRequestsTest {
         Scheduler timer = new Scheduler("timer");
         ScriptedNode node = new ScriptedNode("one", timer);
         node.lead(1);
-        try (ClusterCoordinator remote = new ClusterCoordinator(config(node.server.port()), Optional.empty(), new ClaimRecorder(), new WatcherRecorder())) {
+        try (ClusterCoordinator remote = new ClusterCoordinator(
+                config(node.server.port()), Optional.empty(), new ClaimRecorder(), new WatcherRecorder())) {
             assertThat(remote.submit(OTHER, () -> true, Duration.ofMinutes(1))).succeedsWithin(Duration.ofSeconds(30));
 
             assertThat(node.timeoutsMillis).hasSize(1);
@@ -92,11 +96,19 @@ final class SentRequestsTest {
 
     private List<List<Command>> sent() {
         return stream.frames.stream()
-                .map(frame -> frame.stream().map(request -> CommandCodec.decode(request.getCommand())).toList())
+                .map(frame -> frame.stream()
+                        .map(request -> CommandCodec.decode(request.getCommand()))
+                        .toList())
                 .toList();
     }
 
     private static CoordinatorClientConfig config(int port) {
-        return new CoordinatorClientConfig(ScriptedNode.CLUSTER, "gateway", List.of(new NodeAddress("one", "localhost", port)), TIMEOUT, TIMEOUT, null);
+        return new CoordinatorClientConfig(
+                ScriptedNode.CLUSTER,
+                "gateway",
+                List.of(new NodeAddress("one", "localhost", port)),
+                TIMEOUT,
+                TIMEOUT,
+                null);
     }
 }

@@ -52,13 +52,18 @@ final class FirstAssignmentTest {
         broker = new StandInBroker();
         client = new BrokerClient(new UpstreamConfig(List.of("127.0.0.1:" + broker.port()), "test", Map.of()));
         Node node = new Node(1, "127.0.0.1", broker.port());
-        broker.answers(ApiKeys.FIND_COORDINATOR, request -> Optional.of(new FindCoordinatorResponseData()
-                .setCoordinators(List.of(FindCoordinatorResponse.prepareCoordinatorResponse(Errors.NONE, "g", node)))));
-        broker.answers(ApiKeys.DESCRIBE_GROUPS, request -> Optional.of(new DescribeGroupsResponseData()
-                .setGroups(List.of(new DescribedGroup()
-                        .setGroupId("g")
-                        .setErrorCode(Errors.GROUP_ID_NOT_FOUND.code())
-                        .setErrorMessage("Group g not found.")))));
+        broker.answers(
+                ApiKeys.FIND_COORDINATOR,
+                request -> Optional.of(new FindCoordinatorResponseData()
+                        .setCoordinators(
+                                List.of(FindCoordinatorResponse.prepareCoordinatorResponse(Errors.NONE, "g", node)))));
+        broker.answers(
+                ApiKeys.DESCRIBE_GROUPS,
+                request -> Optional.of(new DescribeGroupsResponseData()
+                        .setGroups(List.of(new DescribedGroup()
+                                .setGroupId("g")
+                                .setErrorCode(Errors.GROUP_ID_NOT_FOUND.code())
+                                .setErrorMessage("Group g not found.")))));
         broker.answers(ApiKeys.JOIN_GROUP, request -> Optional.of(onJoin(body(request, JoinGroupRequestData.class))));
         broker.answers(ApiKeys.SYNC_GROUP, request -> Optional.of(onSync(body(request, SyncGroupRequestData.class))));
     }
@@ -104,19 +109,28 @@ final class FirstAssignmentTest {
         ClaimOperation join = new ClaimOperation.Join(60_000, false, new TreeMap<>(PARTITIONS), TOPICS);
         CompletableFuture<ClaimOutcome> outcome = new CompletableFuture<>();
         try (BrokerClaimExecutor claims = new BrokerClaimExecutor(client, 1)) {
-            claims.start(new ClaimExecutor.Task("g", join, new ClaimMarks("mark", List.of("mark"), false, true)), () -> false, outcome::complete);
+            claims.start(
+                    new ClaimExecutor.Task("g", join, new ClaimMarks("mark", List.of("mark"), false, true)),
+                    () -> false,
+                    outcome::complete);
             return (ClaimOutcome.Joined) outcome.get(30, TimeUnit.SECONDS);
         }
     }
 
     private ApiMessage onJoin(JoinGroupRequestData request) {
-        subscribed.add(ClaimMetadata.subscriptionIn(request.protocols().iterator().next().metadata()));
-        return new JoinGroupResponseData().setMemberId("m").setLeader("m").setGenerationId(subscribed.size()).setSkipAssignment(replacesMember);
+        subscribed.add(ClaimMetadata.subscriptionIn(
+                request.protocols().iterator().next().metadata()));
+        return new JoinGroupResponseData()
+                .setMemberId("m")
+                .setLeader("m")
+                .setGenerationId(subscribed.size())
+                .setSkipAssignment(replacesMember);
     }
 
     private ApiMessage onSync(SyncGroupRequestData request) {
         byte[] assignment = request.assignments().get(0).assignment();
-        Map<String, Integer> partitions = ClaimAssignment.parse(assignment).orElseThrow().partitionCounts();
+        Map<String, Integer> partitions =
+                ClaimAssignment.parse(assignment).orElseThrow().partitionCounts();
         assigned.add(partitions);
         return refusesPartitions && !partitions.isEmpty()
                 ? new SyncGroupResponseData().setErrorCode(Errors.UNKNOWN_SERVER_ERROR.code())

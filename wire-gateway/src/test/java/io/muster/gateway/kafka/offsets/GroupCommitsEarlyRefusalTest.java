@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 class GroupCommitsEarlyRefusalTest extends GroupCommitsFixture {
     private boolean refusedEarly;
 
-    private final CompletableFuture<OffsetCommitResponseData> answer =
-            commits.submit(CompletableFuture.completedFuture(plain(request(1), 9)), deadlineNanos(), true, () -> refusedEarly);
+    private final CompletableFuture<OffsetCommitResponseData> answer = commits.submit(
+            CompletableFuture.completedFuture(plain(request(1), 9)), deadlineNanos(), true, () -> refusedEarly);
 
     @Test
     void retriableRefusal_afterAnEarlyRefusal_endsTheCommit() {

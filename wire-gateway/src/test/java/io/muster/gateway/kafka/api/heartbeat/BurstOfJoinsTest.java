@@ -34,7 +34,9 @@ final class BurstOfJoinsTest {
         }
     };
     private final ConsumerGroupHeartbeatApi api = new ConsumerGroupHeartbeatApi(
-            coordinator, new RememberedMembers(10_000, Long.MAX_VALUE, () -> 0L), UnansweredQuestions.runner(coordinator));
+            coordinator,
+            new RememberedMembers(10_000, Long.MAX_VALUE, () -> 0L),
+            UnansweredQuestions.runner(coordinator));
     private final OpenSession session = sessionAt(0);
 
     @BeforeEach
@@ -71,13 +73,18 @@ final class BurstOfJoinsTest {
 
         session.thread.advance(Duration.ofNanos(late.deadlineNanos() / 2));
 
-        assertThat(answer.getNow(null)).isInstanceOfSatisfying(ConsumerGroupHeartbeatResponseData.class,
-                response -> assertThat(Errors.forCode(response.errorCode())).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE));
+        assertThat(answer.getNow(null))
+                .isInstanceOfSatisfying(
+                        ConsumerGroupHeartbeatResponseData.class,
+                        response -> assertThat(Errors.forCode(response.errorCode()))
+                                .isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE));
         assertThat(submitted).doesNotContainKey("late");
     }
 
     private static KafkaRequest join(String groupId) throws MalformedRequestException {
-        return OpenSession.request(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1,
+        return OpenSession.request(
+                ApiKeys.CONSUMER_GROUP_HEARTBEAT,
+                1,
                 new ConsumerGroupHeartbeatRequestData().setGroupId(groupId).setMemberId("m"));
     }
 
