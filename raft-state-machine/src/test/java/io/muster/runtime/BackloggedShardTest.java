@@ -108,7 +108,7 @@ final class BackloggedShardTest extends RunningGroupFixture {
 
     @Test
     void heartbeat_whoseSenderHasGivenUp_stillRenewsTheSession() {
-        long almostASession = CONFIG.consumer().sessionTimeoutMillis() - 1_000;
+        long almostASession = CONFIG.consumer().sessionTimeoutMillis() - 1_000L;
         shard.run(almostASession);
 
         var unused = shard.leader().submit(beat("g", "m", epoch), 10);
