@@ -6,6 +6,7 @@ import io.muster.core.value.TimerKey;
 import io.muster.runtime.mailbox.GroupMailbox;
 import io.muster.support.Priority;
 import java.lang.reflect.Field;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -44,7 +45,8 @@ public final class InspectedLeader {
             try {
                 Object mailboxes = leader.leadership().orElseThrow().mailboxes();
                 Object queue = field(mailboxes, "touched").get(mailboxes);
-                field(queue, "byPriority").set(queue, new TreeMap<Priority, Object>((first, second) -> 0));
+                Comparator<Priority> allEqual = Comparator.nullsFirst(null);
+                field(queue, "byPriority").set(queue, new TreeMap<Priority, Object>(allEqual));
             } catch (ReflectiveOperationException e) {
                 throw new LinkageError("the leader's queue has changed", e);
             }
