@@ -44,6 +44,8 @@ import java.util.function.Consumer;
 /** Talks to the coordinator nodes: calls the one of its own process directly, and all others over gRPC. */
 public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     private static final long TICK_MILLIS = 50;
+    /** For an answer that the leader has decided at the last moment, which may need an entry of the log. */
+    private static final long MIN_WAY_BACK_NANOS = 1_500_000_000;
 
     private final CoordinatorClientConfig config;
     private final ClaimExecutor claims;
@@ -107,9 +109,11 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     @Override
     public CompletableFuture<Response> submit(Command command, BooleanSupplier wanted, Duration left) {
         CompletableFuture<Response> decided = new CompletableFuture<>();
-        long deadlineNanos = timer.nanoTime() + config.requestTimeout().toNanos();
-        // The leader's answer has the last tenth of the timeout for its way back.
+        // The leader's answer has the last tenth of the time for its way back.
         long waitNanos = Math.min(left.toNanos(), config.requestTimeout().toNanos() / 10 * 9);
+        long answerNanos = waitNanos + Math.max(waitNanos / 9, MIN_WAY_BACK_NANOS);
+        long deadlineNanos =
+                timer.nanoTime() + Math.min(answerNanos, config.requestTimeout().toNanos());
         Question.Decide question =
                 new Question.Decide(forItsShard(command), wanted, timer::nanoTime, timer.nanoTime() + waitNanos);
         ask(question, deadlineNanos, answer -> {

@@ -28,7 +28,7 @@ public interface Coordinator {
      */
     CompletableFuture<Response> submit(Command command, BooleanSupplier wanted);
 
-    /** The same for a client that has only so much time left. The leader lets the command wait no longer. */
+    /** The same for a client that has only so much time left. The leader lets the command wait no longer, and the answer comes soon after. */
     default CompletableFuture<Response> submit(Command command, BooleanSupplier wanted, Duration left) {
         return submit(command, wanted);
     }

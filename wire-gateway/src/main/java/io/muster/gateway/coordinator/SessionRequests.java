@@ -10,10 +10,15 @@ import org.jspecify.annotations.Nullable;
 
 /** What was sent by one session and is not answered, and how much more may be. Any thread; no lock. */
 final class SessionRequests {
+    /** A search for overdue requests is followed by a pause of so much for each thousand that it has visited. */
+    private static final long SEARCH_PAUSE_NANOS = 20_000_000;
+
     private final NodeSession session;
     private final int maxInFlight;
     private final AtomicInteger slots = new AtomicInteger();
     private final Map<Long, PendingRequest> inFlight = new ConcurrentHashMap<>();
+
+    private volatile long searchedNanos;
 
     SessionRequests(NodeSession session, int maxInFlight) {
         this.session = session;
@@ -45,6 +50,15 @@ final class SessionRequests {
             slots.decrementAndGet();
         }
         return request;
+    }
+
+    /** Removes and returns the requests whose deadline has passed, a little later if there are thousands. */
+    List<PendingRequest> removeOverdue(long nowNanos) {
+        if (Math.abs(nowNanos - searchedNanos) < slots.get() / 1_000 * SEARCH_PAUSE_NANOS) {
+            return List.of();
+        }
+        searchedNanos = nowNanos;
+        return removeIf(request -> nowNanos - request.deadlineNanos() >= 0);
     }
 
     /** Removes and returns the requests that match, the oldest first. */

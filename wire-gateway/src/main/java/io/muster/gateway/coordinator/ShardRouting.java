@@ -127,8 +127,7 @@ final class ShardRouting {
         String noLeader = reachedANode ? "The group's shard has no leader." : "No node can be reached.";
         queues.forEach(queue -> queue.expire(nowNanos, noLeader));
         for (SessionRequests requests : sessions.values()) {
-            requests.removeIf(request -> nowNanos - request.deadlineNanos() >= 0)
-                    .forEach(PendingRequest::abandon);
+            requests.removeOverdue(nowNanos).forEach(PendingRequest::abandon);
         }
     }
 

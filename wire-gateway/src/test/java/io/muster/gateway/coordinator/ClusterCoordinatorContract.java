@@ -127,6 +127,17 @@ abstract class ClusterCoordinatorContract {
     }
 
     @Test
+    void submit_withLittleTimeLeft_isAnsweredLongBeforeTheGatewaysTimeout() {
+        one.silent = true;
+        one.lead(1);
+
+        CompletableFuture<Response> answer =
+                coordinator.submit(new GroupCommand.Delete("a"), () -> true, Duration.ofMillis(200));
+
+        assertThat(answer).succeedsWithin(TIMEOUT).isInstanceOf(Response.Refused.class);
+    }
+
+    @Test
     void warnings_areTheNodes_whileTheGatewayIsConnected() {
         // When
         coordinator.setWarnings(List.of("no port for broker 3"));

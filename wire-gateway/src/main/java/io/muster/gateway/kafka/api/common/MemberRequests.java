@@ -5,14 +5,19 @@ import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSession;
+import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Sends a member's own requests to the coordinator, with the connection that they came on. If the member has moved to a newer
  * connection, the answer fails, which closes this one: no error makes every client reconnect (ADR 4). Answers come on the connection's thread.
  */
 public final class MemberRequests {
+    /** Time for a new group's claim, however short {@code gateway.retryTimeout} is. */
+    public static final long MIN_WAIT_NANOS = TimeUnit.SECONDS.toNanos(8);
+
     private MemberRequests() {}
 
     /** Asks once. */
@@ -20,6 +25,16 @@ public final class MemberRequests {
             Coordinator coordinator, MemberRequest request, ClientSession session) {
         return coordinator
                 .submit(session.offsets().onThisConnection(request), session::isFresh)
+                .thenApplyAsync(MemberRequests::unlessSuperseded, session.thread());
+    }
+
+    /** Asks once, and answers by about the request's deadline. A client whose request times out reconnects, which costs its group a fence. */
+    public static CompletableFuture<Response> submit(
+            Coordinator coordinator, MemberRequest request, ClientSession session, long deadlineNanos) {
+        Duration left = Duration.ofNanos(
+                Math.max(MIN_WAIT_NANOS, deadlineNanos - session.thread().nanoTime()));
+        return coordinator
+                .submit(session.offsets().onThisConnection(request), session::isFresh, left)
                 .thenApplyAsync(MemberRequests::unlessSuperseded, session.thread());
     }
 
