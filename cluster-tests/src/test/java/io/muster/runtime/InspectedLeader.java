@@ -4,11 +4,13 @@ import io.muster.core.state.Group;
 import io.muster.core.state.GroupWeight;
 import io.muster.core.value.TimerKey;
 import io.muster.runtime.mailbox.GroupMailbox;
+import io.muster.support.FairQueue;
 import io.muster.support.Priority;
 import java.lang.reflect.Field;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
 /** Looks into a leader's memory, for the simulation. */
 public final class InspectedLeader {
@@ -39,11 +41,13 @@ public final class InspectedLeader {
                         .isPresent();
     }
 
-    /** Makes all priorities equal for the decisions of the term that was just announced. Runs right after it begins, on an empty queue. */
+    /** Makes all priorities and ranks equal for the decisions of the term that was just announced. Runs right after it begins, on an empty queue. */
     public static void removePriorities(ShardLeader leader) {
         var unused = leader.isDrained().thenRun(() -> {
             try {
                 Object mailboxes = leader.leadership().orElseThrow().mailboxes();
+                LongSupplier noRanks = () -> FairQueue.UNRANKED;
+                field(mailboxes, "ranks").set(mailboxes, noRanks);
                 Object queue = field(mailboxes, "touched").get(mailboxes);
                 Comparator<Priority> allEqual = Comparator.nullsFirst(null);
                 field(queue, "byPriority").set(queue, new TreeMap<Priority, Object>(allEqual));

@@ -69,7 +69,7 @@ final class ClaimQueue {
                 isFence || mailbox.group().typed().migration().isUnderWay() ? Priority.RUNNING : Priority.BEGUN;
         // The retries of a broker that is down must not keep the groups of the others waiting.
         boolean isRetry = mailbox.memory().claim().failures().count() > 0;
-        waiting.add(step, isRetry ? Priority.NEW : priority, mailbox.tenant(), clock.monotonicMillis());
+        waiting.add(step, isRetry ? Priority.NEW : priority, mailbox.tenant(), mailbox.rank(), clock.monotonicMillis());
     }
 
     /** Starts as many operations as have room. Must be called after the decisions of every turn. */
@@ -115,7 +115,7 @@ final class ClaimQueue {
 
     /** Whether a fence that nobody waits for should be put off. Most of the room is kept for the others. */
     boolean isBusy() {
-        return inProgress.size() >= MAX_IN_PROGRESS / 4;
+        return inProgress.size() >= MAX_IN_PROGRESS / 8;
     }
 
     /** When the operation that has waited longest was asked for; {@link Long#MAX_VALUE} if none waits. */

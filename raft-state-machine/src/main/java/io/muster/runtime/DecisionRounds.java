@@ -1,7 +1,6 @@
 package io.muster.runtime;
 
 import io.muster.core.state.Decision;
-import io.muster.core.value.GroupError;
 import io.muster.runtime.Proposals.Proposed;
 import io.muster.runtime.budget.QueuedCommands;
 import io.muster.runtime.budget.StateBudget;
@@ -13,22 +12,23 @@ import io.muster.runtime.mailbox.PendingReplies;
 import io.muster.runtime.port.Clock;
 import io.muster.runtime.query.ShardCounters;
 import io.muster.runtime.query.ShardCounters.Count;
+import io.muster.support.Priority;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Decides on groups in rounds. Each round proposes one entry for all changes, and confirms the leadership once for all other replies
- * that are awaited. Confined to the shard's thread.
+ * Decides on groups in rounds, each of which proposes one entry for all its changes. A round has one or more turns, between which the inbox
+ * is read. Each turn confirms the leadership once for the replies that need no entry. Confined to the shard's thread.
  */
 final class DecisionRounds {
-    /** A keep-alive waits for the decisions of at most this many groups. */
+    /** A keep-alive waits for the decisions of at most this many groups. A round ends once so many have changed. */
     static final int MAX_GROUPS = 128;
 
     /** No further decision begins once the decisions since the last keep-alives have taken this long. */
-    static final long MAX_TURN_MILLIS = 25;
-
-    private static final String OBSOLETE = "The coordinator is overloaded, and did not get to the request in time.";
+    static final long MAX_TURN_MILLIS = 10;
+    /** While more groups wait, a round goes on for so long after its first change, because an entry costs as much as several decisions. */
+    static final long MAX_ROUND_MILLIS = 100;
 
     private final TermExecutor term;
     private final Clock clock;
@@ -44,8 +44,10 @@ final class DecisionRounds {
     private final QueuedCommands queue;
     private final long maxWaitMillis;
 
-    /** The decisions of one round: their replies are held back. */
-    private record Round(List<Proposed> changing, List<PendingReplies> quiet) {}
+    /** The changes of the round so far. */
+    private List<Proposed> changing = new ArrayList<>();
+
+    private long roundEndsMillis;
 
     DecisionRounds(
             TermExecutor term,
@@ -82,7 +84,12 @@ final class DecisionRounds {
      */
     void run() {
         if (mailboxes.hasTouched()) {
-            runRound(clock.monotonicMillis() + MAX_TURN_MILLIS);
+            runTurn(clock.monotonicMillis() + MAX_TURN_MILLIS);
+        }
+        if (!changing.isEmpty() && isRoundOver()) {
+            List<Proposed> entry = changing;
+            changing = new ArrayList<>();
+            proposals.propose(entry);
         }
         budget.publish();
         if (mailboxes.hasTouched()) {
@@ -90,27 +97,33 @@ final class DecisionRounds {
         }
     }
 
-    private void runRound(long endMillis) {
-        Round round = new Round(new ArrayList<>(), new ArrayList<>());
+    private boolean isRoundOver() {
+        return !mailboxes.hasTouched() || changing.size() >= MAX_GROUPS || clock.monotonicMillis() >= roundEndsMillis;
+    }
+
+    /** Refuses the changes that are not proposed yet, because the leadership has ended. */
+    void refuseAll() {
+        changing.forEach(each -> each.replies().refuse());
+    }
+
+    private void runTurn(long endMillis) {
+        List<PendingReplies> quiet = new ArrayList<>();
         for (int count = 0; count < MAX_GROUPS && clock.monotonicMillis() < endMillis; count++) {
             GroupMailbox mailbox = mailboxes.takeTouched();
             if (mailbox == null) {
                 break;
             }
             if (!mailbox.isInFlight()) {
-                decide(mailbox, round);
+                decide(mailbox, quiet);
             }
         }
         term.inbox().stuckDetector().beginStep("");
-        if (!round.changing().isEmpty()) {
-            proposals.propose(round.changing());
-        }
-        if (!round.quiet().isEmpty()) {
-            confirm(round.quiet());
+        if (!quiet.isEmpty()) {
+            confirm(quiet);
         }
     }
 
-    private void decide(GroupMailbox mailbox, Round round) {
+    private void decide(GroupMailbox mailbox, List<PendingReplies> quiet) {
         term.inbox().stuckDetector().beginStep(mailbox.groupId());
         List<PendingCommand> commands = List.of();
         try {
@@ -122,7 +135,7 @@ final class DecisionRounds {
             if (commands.isEmpty()) {
                 groups.settle(mailbox);
             } else {
-                decide(mailbox, commands, round);
+                decide(mailbox, commands, quiet);
             }
         } catch (RuntimeException | StackOverflowError e) {
             outcomes.failed(mailbox, commands, e);
@@ -134,7 +147,7 @@ final class DecisionRounds {
         List<PendingCommand> wanted = new ArrayList<>(commands.size());
         for (PendingCommand pending : commands) {
             if (pending.isObsolete(now)) {
-                pending.refuse(GroupError.COORDINATOR_NOT_AVAILABLE, OBSOLETE);
+                pending.drop();
             } else {
                 wanted.add(pending);
             }
@@ -142,7 +155,7 @@ final class DecisionRounds {
         return wanted;
     }
 
-    private void decide(GroupMailbox mailbox, List<PendingCommand> commands, Round round) {
+    private void decide(GroupMailbox mailbox, List<PendingCommand> commands, List<PendingReplies> quiet) {
         PendingReplies replies;
         try {
             replies = budget.decide(mailbox, commands, decider::decide);
@@ -150,11 +163,11 @@ final class DecisionRounds {
             outcomes.undecided(mailbox, commands, e);
             return;
         }
-        follow(mailbox, replies, round);
+        follow(mailbox, replies, quiet);
     }
 
     /** Adds the decision to the round last, because the round proposes or confirms it even if a later step fails. */
-    private void follow(GroupMailbox mailbox, PendingReplies replies, Round round) {
+    private void follow(GroupMailbox mailbox, PendingReplies replies, List<PendingReplies> quiet) {
         Decision decision = replies.decision();
         PendingReplies paced = pacer.pace(mailbox, replies);
         counters.add(Count.COMMANDS, replies.commands().size());
@@ -162,7 +175,12 @@ final class DecisionRounds {
         if (!decision.records().isEmpty()) {
             GroupBatch batch = new GroupBatch(mailbox.groupId(), mailbox.token(), decision.records());
             groups.beginProposal(mailbox);
-            round.changing().add(new Proposed(mailbox, paced, batch));
+            roundEndsMillis = changing.isEmpty() ? clock.monotonicMillis() + MAX_ROUND_MILLIS : roundEndsMillis;
+            if (mailbox.priority() == Priority.RUNNING
+                    && decision.after().typed() != mailbox.group().typed()) {
+                roundEndsMillis = clock.monotonicMillis(); // each step of a rebalance would pay for the wait
+            }
+            changing.add(new Proposed(mailbox, paced, batch));
             return;
         }
         counters.add(Count.QUIET_DECISIONS, 1);
@@ -172,7 +190,7 @@ final class DecisionRounds {
         if (replies.areUnread()) {
             outcomes.release(replies);
         } else {
-            round.quiet().add(paced);
+            quiet.add(paced);
         }
     }
 

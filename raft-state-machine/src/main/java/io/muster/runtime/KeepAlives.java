@@ -117,7 +117,10 @@ final class KeepAlives {
         }
         last.session().recordHeartbeat(pending.arrivedAtMillis());
         Response response = pacer.pace(
-                mailbox, mailbox.group(), last.heartbeat(), last.reply().response());
+                mailbox,
+                mailbox.group(),
+                (MemberHeartbeat) pending.command(),
+                last.reply().response());
         counters.add(Count.REUSED_ANSWERS, 1);
         counters.add(Count.ACCEPTED_HEARTBEATS, 1);
         unconfirmed.add(new Unconfirmed(pending, response));

@@ -5,6 +5,7 @@ import io.muster.core.GroupSnapshot;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand;
+import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
@@ -176,6 +177,7 @@ final class Leadership {
         term.end();
         timers.stop();
         keepAlives.refuseAll();
+        rounds.refuseAll();
         mailboxes.refuseAll(GroupError.NOT_COORDINATOR, ShardLeader.NOT_LEADER.message());
     }
 
@@ -187,6 +189,9 @@ final class Leadership {
     void accept(PendingCommand pending) {
         GroupMailbox mailbox = mailboxes.of(pending.command().groupId());
         if (!keepAlives.answer(mailbox, pending)) {
+            if (pending.command() instanceof MemberHeartbeat heartbeat) {
+                backlog.onReport(heartbeat.delivery().backlogMillis());
+            }
             mailbox.keepUntil(pending.arrivedAtMillis() + config.retention().emptyGroupReleaseMillis());
             mailbox.add(RestoredMembers.translating(pending, restoredAtMillis, ports.clock()));
             if (pending.command() instanceof GroupCommand.Describe) {
@@ -201,6 +206,8 @@ final class Leadership {
     void decide() {
         assert !term.hasEnded();
         keepAlives.release();
+        // A member's next heartbeat follows the response to its last, which a waiting commit may hold up.
+        timers.pauseSessions(backlog.isCatchingUp());
         groups.fireTimers(claimQueue.isBusy() || backlog.isBehind());
         rounds.run();
         claimQueue.advance();

@@ -4,32 +4,75 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives out its items by priority, with a guaranteed share for the lower ones. Within a priority the tenants take turns, and a tenant's
- * items keep their order. An item is in it at most once, and every step costs O(1). Not thread-safe.
+ * Gives out its items by priority, with a guaranteed share for the lower ones. Within a priority the tenants take turns. A tenant's
+ * turns go alternately to its most senior item and to the one that has waited longest. An item is in it at most once, and every step costs
+ * O(log n). Not thread-safe.
  */
 public final class FairQueue<T> {
+    /** The rank of an item that has no seniority, and so waits in order. */
+    public static final long UNRANKED = Long.MAX_VALUE;
+
     /** One turn in so many goes to {@link Priority#NEW} if it has an item. */
     private static final int NEW_SHARE = 16;
 
     private static final int BEGUN_SHARE = 4;
 
-    private record Place(Priority priority, String tenant, long sinceMillis) {}
+    private record Place(Priority priority, String tenant, long rank, long sinceMillis) {}
+
+    /** The items of one tenant and priority. */
+    private static final class Line<T> {
+        private final Set<T> byArrival = new LinkedHashSet<>();
+        private final NavigableMap<Long, T> byRank = new TreeMap<>();
+        private boolean seniorsTurn;
+
+        void add(T item, long rank) {
+            byArrival.add(item);
+            if (rank != UNRANKED) {
+                byRank.put(rank, item);
+            }
+        }
+
+        T next() {
+            seniorsTurn = !seniorsTurn;
+            return seniorsTurn && !byRank.isEmpty()
+                    ? byRank.firstEntry().getValue()
+                    : byArrival.iterator().next();
+        }
+
+        /** Returns whether the line is empty now. */
+        boolean remove(T item, long rank) {
+            byRank.remove(rank, item);
+            byArrival.remove(item);
+            return byArrival.isEmpty();
+        }
+    }
 
     /** The item that has waited longest is first. */
     private final Map<T, Place> places = new LinkedHashMap<>();
 
-    /** The tenant whose turn is next is first. No map or set in here is empty. */
-    private final Map<Priority, Map<String, Set<T>>> byPriority = new EnumMap<>(Priority.class);
+    /** The tenant whose turn is next is first. No map or line in here is empty. */
+    private final Map<Priority, Map<String, Line<T>>> byPriority = new EnumMap<>(Priority.class);
 
     private long turns;
 
-    /** An item that is there already keeps its place, unless its priority has risen. */
+    /** Adds an item that has no rank. */
     public void add(T item, Priority priority, String tenant, long nowMillis) {
+        add(item, priority, tenant, UNRANKED, nowMillis);
+    }
+
+    /**
+     * An item that is there already keeps its place, unless its priority has risen.
+     *
+     * @param rank the lowest is the most senior
+     */
+    public void add(T item, Priority priority, String tenant, long rank, long nowMillis) {
         Place before = places.get(item);
         if (before != null) {
             if (before.priority().compareTo(priority) <= 0) {
@@ -37,11 +80,12 @@ public final class FairQueue<T> {
             }
             unlink(item, before);
         }
-        places.put(item, new Place(priority, tenant, before == null ? nowMillis : before.sinceMillis()));
+
+        places.put(item, new Place(priority, tenant, rank, before == null ? nowMillis : before.sinceMillis()));
         byPriority
                 .computeIfAbsent(priority, none -> new LinkedHashMap<>())
-                .computeIfAbsent(tenant, none -> new LinkedHashSet<>())
-                .add(item);
+                .computeIfAbsent(tenant, none -> new Line<>())
+                .add(item, rank);
     }
 
     /** Takes the item whose turn it is; null if there is none. */
@@ -49,19 +93,19 @@ public final class FairQueue<T> {
         if (places.isEmpty()) {
             return null;
         }
-        Map<String, Set<T>> tenants = nextPriority();
+        Map<String, Line<T>> tenants = nextPriority();
         String tenant = tenants.keySet().iterator().next();
-        Set<T> items = Objects.requireNonNull(tenants.remove(tenant));
-        tenants.put(tenant, items);
-        T item = items.iterator().next();
+        Line<T> line = Objects.requireNonNull(tenants.remove(tenant));
+        tenants.put(tenant, line);
+        T item = line.next();
         remove(item);
         return item;
     }
 
-    private Map<String, Set<T>> nextPriority() {
+    private Map<String, Line<T>> nextPriority() {
         turns++;
         Priority due = turns % NEW_SHARE == 0 ? Priority.NEW : Priority.BEGUN;
-        Map<String, Set<T>> guaranteed = turns % BEGUN_SHARE == 0 ? byPriority.get(due) : null;
+        Map<String, Line<T>> guaranteed = turns % BEGUN_SHARE == 0 ? byPriority.get(due) : null;
         return guaranteed != null ? guaranteed : byPriority.values().iterator().next();
     }
 
@@ -75,9 +119,8 @@ public final class FairQueue<T> {
     }
 
     private void unlink(T item, Place place) {
-        Map<String, Set<T>> tenants = Objects.requireNonNull(byPriority.get(place.priority()));
-        tenants.computeIfPresent(
-                place.tenant(), (tenant, items) -> items.remove(item) && items.isEmpty() ? null : items);
+        Map<String, Line<T>> tenants = Objects.requireNonNull(byPriority.get(place.priority()));
+        tenants.computeIfPresent(place.tenant(), (tenant, line) -> line.remove(item, place.rank()) ? null : line);
         if (tenants.isEmpty()) {
             byPriority.remove(place.priority());
         }

@@ -24,6 +24,7 @@ final class HeartbeatCodec {
                 .setClient(ValueCodec.encode(heartbeat.client()))
                 .setRepeated(heartbeat.repeated())
                 .setMinIntervalMillis(heartbeat.delivery().minIntervalMillis())
+                .setBacklogMillis(heartbeat.delivery().backlogMillis())
                 .setApiVersion(heartbeat.apiVersion())
                 .setPrincipal(heartbeat.sender().principal());
         Optional.ofNullable(heartbeat.instanceId()).ifPresent(message::setInstanceId);
@@ -57,7 +58,11 @@ final class HeartbeatCodec {
                 message.hasSubscribedTopicRegex() ? message.getSubscribedTopicRegex() : null,
                 message.hasServerAssignor() ? message.getServerAssignor() : null,
                 message.hasOwnedPartitions() ? ValueCodec.decodeIds(message.getOwnedPartitions()) : null,
-                new Delivery(Connection.UNKNOWN, message.getRepeated(), message.getMinIntervalMillis()));
+                new Delivery(
+                        Connection.UNKNOWN,
+                        message.getRepeated(),
+                        message.getMinIntervalMillis(),
+                        message.getBacklogMillis()));
     }
 
     static Wire.StreamsHeartbeat encode(StreamsHeartbeat heartbeat) {
@@ -70,6 +75,7 @@ final class HeartbeatCodec {
                 .setClient(ValueCodec.encode(heartbeat.client()))
                 .setRepeated(heartbeat.repeated())
                 .setMinIntervalMillis(heartbeat.delivery().minIntervalMillis())
+                .setBacklogMillis(heartbeat.delivery().backlogMillis())
                 .setApiVersion(heartbeat.apiVersion())
                 .setPrincipal(heartbeat.sender().principal());
         Optional.ofNullable(heartbeat.instanceId()).ifPresent(message::setInstanceId);
@@ -135,7 +141,11 @@ final class HeartbeatCodec {
                                         message.getTaskEndOffsets().getValuesList())
                                 : null),
                 message.getShutdownApplication(),
-                new Delivery(Connection.UNKNOWN, message.getRepeated(), message.getMinIntervalMillis()));
+                new Delivery(
+                        Connection.UNKNOWN,
+                        message.getRepeated(),
+                        message.getMinIntervalMillis(),
+                        message.getBacklogMillis()));
     }
 
     private static OwnedTasks decodeTasks(Wire.StreamsHeartbeat message) {

@@ -10,12 +10,14 @@ import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.GroupCommand;
+import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberHeartbeat.Delivery;
 import io.muster.core.message.MemberRequest.Connection;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
+import io.muster.runtime.mailbox.PendingReplies;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -32,6 +34,87 @@ final class BackloggedShardTest extends RunningGroupFixture {
         shard.runOne();
 
         assertThat(fetch).isCompletedWithValue(new Response.Done());
+    }
+
+    @Test
+    void command_ofAnEstablishedGroup_passesYoungerRunningGroupsOfItsTenant() {
+        List<String> younger = groupIds(2 * MAX_GROUPS);
+        younger.forEach(id -> shard.joined(id, "m"));
+        queue(younger.stream()
+                .map(id -> new CommitCommand.AdmitFetch(id, "m", epoch))
+                .toList());
+        CompletableFuture<Response> fetch = shard.leader().submit(new CommitCommand.AdmitFetch("g", "m", epoch));
+
+        shard.runOne();
+
+        assertThat(fetch).isCompletedWithValue(new Response.Done());
+    }
+
+    @Test
+    void changes_ofSeveralTurns_shareAnEntry() {
+        // Given
+        List<String> groupIds = groupIds(30);
+        groupIds.forEach(id -> shard.joined(id, "m"));
+        int entries = shard.entries();
+        takeForEachGroup(DecisionRounds.MAX_TURN_MILLIS);
+
+        // When
+        List<CompletableFuture<Response>> commits = groupIds.stream()
+                .map(id -> shard.leader().submit(commit(id, "new", 0)))
+                .toList();
+        shard.run(1_000);
+
+        // Then
+        assertThat(commits).allSatisfy(RunningGroupFixture::assertAdmitted);
+        assertThat(shard.entries() - entries).isBetween(2, 4);
+    }
+
+    @Test
+    void change_thatIsNotProposedYet_isRefusedWhenTheLeadershipEnds() {
+        // Given
+        takeForEachGroup(DecisionRounds.MAX_TURN_MILLIS);
+        CompletableFuture<Response> commit = shard.leader().submit(commit("g", "new", 0));
+        queueDescribes();
+        shard.runOne();
+        assertThat(shard.settledGroup("g")).isEmpty();
+
+        // When
+        failOver();
+
+        // Then
+        assertThat(commit.getNow(null)).isEqualTo(PendingReplies.OUTCOME_UNKNOWN);
+    }
+
+    @Test
+    void rebalance_ofARunningGroup_isProposedInItsTurn() {
+        int entries = shard.entries();
+        queue(List.of(join("g", "second")));
+        queueDescribes();
+
+        shard.runOne();
+
+        assertThat(shard.entries()).isEqualTo(entries + 1);
+    }
+
+    @Test
+    void backlog_ofAGateway_countsUntilItsReportsEnd() {
+        MemberHeartbeat join = join("new", "m");
+
+        var unused = submit(join.withDelivery(join.delivery().withBacklog(3_000)));
+
+        assertThat(shard.leader().backlogMillis()).isEqualTo(3_000);
+        assertThat(interval()).isEqualTo(CONFIG.consumer().heartbeatIntervalMillis());
+        shard.run(Backlog.REPORT_MILLIS);
+        assertThat(shard.leader().isBehind()).isFalse();
+    }
+
+    @Test
+    void keepAlive_withAnotherShortestInterval_needsNoDecision() {
+        assertThat(interval(100)).isEqualTo(HeartbeatPacer.CHANGING_MILLIS);
+        long before = decided();
+
+        assertThat(interval(Integer.MAX_VALUE)).isEqualTo(CONFIG.consumer().heartbeatIntervalMillis());
+        assertThat(decided()).isEqualTo(before);
     }
 
     @Test
@@ -136,7 +219,7 @@ final class BackloggedShardTest extends RunningGroupFixture {
         assertThat(interval()).isEqualTo(HeartbeatPacer.CHANGING_MILLIS);
     }
 
-    /** More than one round decides on. */
+    /** More than one turn decides on. */
     private void queueDescribes() {
         queue(groupIds(2 * MAX_GROUPS).stream()
                 .map(BackloggedShardTest::describe)
@@ -155,8 +238,17 @@ final class BackloggedShardTest extends RunningGroupFixture {
 
     /** What a Java client is told. */
     private int interval() {
+        return interval(100);
+    }
+
+    private int interval(int minMillis) {
         ConsumerHeartbeat heartbeat = new ConsumerHeartbeat(
-                beat("g", "m", epoch).sender(), null, null, null, null, new Delivery(Connection.UNKNOWN, false, 100));
+                beat("g", "m", epoch).sender(),
+                null,
+                null,
+                null,
+                null,
+                new Delivery(Connection.UNKNOWN, false, minMillis));
         return ((ConsumerHeartbeatResponse) shard.ask(heartbeat)).heartbeatIntervalMillis();
     }
 }

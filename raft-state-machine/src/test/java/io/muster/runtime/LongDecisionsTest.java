@@ -24,7 +24,7 @@ final class LongDecisionsTest {
         shard.run(100);
         int entries = shard.entries();
         defects.failOnBatch(commands -> {
-            commands.forEach(command -> shard.work(DecisionRounds.MAX_TURN_MILLIS));
+            commands.forEach(command -> shard.work(DecisionRounds.MAX_ROUND_MILLIS));
             return false;
         });
 

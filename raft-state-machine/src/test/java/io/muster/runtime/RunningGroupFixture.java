@@ -10,7 +10,9 @@ import io.muster.core.message.Response;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.runtime.query.ShardCounters.Count;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -50,6 +52,17 @@ abstract class RunningGroupFixture {
     void failOver() {
         shard.leader().leaderLost();
         shard.lead();
+    }
+
+    /** From now on, the first decision on each group's requests takes so long. */
+    void takeForEachGroup(long millis) {
+        Set<String> decided = new HashSet<>();
+        defects.failOnBatch(commands -> {
+            if (!commands.isEmpty() && decided.add(commands.get(0).groupId())) {
+                shard.work(millis);
+            }
+            return false;
+        });
     }
 
     /** Submits, and lets the shard do what it can at once. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class FairQueueTest {
@@ -81,6 +82,15 @@ final class FairQueueTest {
         assertThat(queue.oldestMillis()).isEqualTo(20);
         assertThat(queue.poll()).isEqualTo("begun");
         assertThat(queue.oldestMillis()).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void poll_ofRankedItems_alternatesBetweenTheSeniorAndTheLongestWaiting() {
+        FairQueue<Long> ranked = new FairQueue<>();
+        List.of(FairQueue.UNRANKED, 5L, 4L, 2L, 1L).forEach(rank -> ranked.add(rank, RUNNING, "a", rank, 0));
+
+        assertThat(Stream.generate(ranked::poll).limit(5)).containsExactly(1L, FairQueue.UNRANKED, 2L, 5L, 4L);
+        assertThat(ranked.isEmpty()).isTrue();
     }
 
     private List<String> poll(int count) {

@@ -86,12 +86,12 @@ public record ConsumerHeartbeat(
 
     @Override
     public ConsumerHeartbeat withConnection(Connection current) {
+        return withDelivery(delivery.on(current));
+    }
+
+    @Override
+    public ConsumerHeartbeat withDelivery(Delivery next) {
         return new ConsumerHeartbeat(
-                sender,
-                subscribedTopicNames,
-                subscribedTopicRegex,
-                serverAssignor,
-                ownedPartitions,
-                delivery.on(current));
+                sender, subscribedTopicNames, subscribedTopicRegex, serverAssignor, ownedPartitions, next);
     }
 }

@@ -78,22 +78,34 @@ public sealed interface MemberHeartbeat extends MemberRequest permits ConsumerHe
      *
      * @param repeated see {@link MemberHeartbeat#repeated}
      * @param minIntervalMillis the shortest heartbeat interval that suits the client now; 0 if the client never gets a short one (ADR 28)
+     * @param backlogMillis of a join: how long the oldest join of a new group has waited in the gateway (ADR 30)
      */
-    record Delivery(Connection connection, boolean repeated, int minIntervalMillis) {
+    record Delivery(Connection connection, boolean repeated, int minIntervalMillis, int backlogMillis) {
         static final Delivery PLAIN = new Delivery(Connection.UNKNOWN, false, 0);
 
+        /** By a gateway without a backlog. */
+        public Delivery(Connection connection, boolean repeated, int minIntervalMillis) {
+            this(connection, repeated, minIntervalMillis, 0);
+        }
+
+        public Delivery withBacklog(int millis) {
+            return new Delivery(connection, repeated, minIntervalMillis, millis);
+        }
+
         Delivery asRepeated(boolean again) {
-            return new Delivery(connection, again, minIntervalMillis);
+            return new Delivery(connection, again, minIntervalMillis, backlogMillis);
         }
 
         Delivery on(Connection current) {
-            return new Delivery(current, repeated, minIntervalMillis);
+            return new Delivery(current, repeated, minIntervalMillis, backlogMillis);
         }
     }
 
     Sender sender();
 
     Delivery delivery();
+
+    MemberHeartbeat withDelivery(Delivery next);
 
     @Override
     MemberHeartbeat withConnection(Connection current);

@@ -94,15 +94,13 @@ public record StreamsHeartbeat(
 
     @Override
     public StreamsHeartbeat withConnection(Connection current) {
+        return withDelivery(delivery.on(current));
+    }
+
+    @Override
+    public StreamsHeartbeat withDelivery(Delivery next) {
         return new StreamsHeartbeat(
-                sender,
-                endpointInformationEpoch,
-                topology,
-                tasks,
-                process,
-                offsets,
-                shutdownApplication,
-                delivery.on(current));
+                sender, endpointInformationEpoch, topology, tasks, process, offsets, shutdownApplication, next);
     }
 
     public StreamsHeartbeat withTopology(Topology next) {

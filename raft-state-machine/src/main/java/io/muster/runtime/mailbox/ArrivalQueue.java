@@ -13,6 +13,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A group's undecided commands and fired timers, in arrival order. A timer therefore yields to earlier heartbeats, and later commands
@@ -21,6 +22,8 @@ import java.util.Optional;
 final class ArrivalQueue {
     /** The heap of the commands in one decision, whose time is in proportion to it. Thousands of usual joins fit. */
     static final long MAX_BATCH_BYTES = 4 * 1024 * 1024;
+
+    private static final int ALWAYS_PRUNED = 8;
 
     private final Deque<PendingCommand> commands = new ArrayDeque<>();
     /** The timers in the queue that still count, by their keys. */
@@ -34,6 +37,8 @@ final class ArrivalQueue {
     /** How many of the commands are not about offsets. */
     private int others;
 
+    private int sizeWhenPruned;
+
     boolean isEmpty() {
         return commands.isEmpty();
     }
@@ -46,6 +51,18 @@ final class ArrivalQueue {
         commands.addLast(command);
         others += command.isAboutOffsets() ? 0 : 1;
         timerOf(command).ifPresent(timer -> fired.put(timer, command));
+    }
+
+    /** Takes out the commands that pass the test, which no timer may. A long queue is searched only when it has doubled. */
+    List<PendingCommand> prune(Predicate<PendingCommand> test) {
+        if (isSplit() || (commands.size() > ALWAYS_PRUNED && commands.size() < 2 * sizeWhenPruned)) {
+            return List.of();
+        }
+        List<PendingCommand> pruned = commands.stream().filter(test).toList();
+        commands.removeIf(test);
+        pruned.forEach(command -> others -= command.isAboutOffsets() ? 0 : 1);
+        sizeWhenPruned = commands.size();
+        return pruned;
     }
 
     /** Puts commands back in front of all others, in the order in which they were taken. */

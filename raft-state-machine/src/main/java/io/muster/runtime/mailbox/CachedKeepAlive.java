@@ -1,7 +1,7 @@
 package io.muster.runtime.mailbox;
 
 import io.muster.core.message.MemberHeartbeat;
-import io.muster.core.message.MemberRequest.Connection;
+import io.muster.core.message.MemberHeartbeat.Delivery;
 import io.muster.core.state.Decision;
 import io.muster.runtime.timer.TimerQueue;
 
@@ -9,9 +9,13 @@ import io.muster.runtime.timer.TimerQueue;
 public record CachedKeepAlive(
         MemberHeartbeat heartbeat, Decision.Reply reply, TimerQueue.Armed session, long shardVersion) {
 
-    /** The first keep-alive on another connection needs a decision, because it supersedes the member's older connections. */
+    /** The first keep-alive on another connection needs a decision, because it supersedes the member's older connections. Of the
+     * shortest interval, the core asks only whether there is one. */
     public boolean isRepeatedBy(MemberHeartbeat next) {
-        Connection connection = heartbeat.connection();
-        return connection.id().equals(next.connection().id()) && heartbeat.equals(next.withConnection(connection));
+        Delivery last = heartbeat.delivery();
+        return last.connection().id().equals(next.connection().id())
+                && last.repeated() == next.repeated()
+                && (last.minIntervalMillis() > 0) == (next.delivery().minIntervalMillis() > 0)
+                && heartbeat.equals(next.withDelivery(last));
     }
 }

@@ -12,6 +12,7 @@ import io.muster.core.value.TimerKey;
 import io.muster.core.value.claim.Claim;
 import io.muster.runtime.log.Token;
 import io.muster.runtime.port.Clock;
+import io.muster.support.FairQueue;
 import io.muster.support.Priority;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -84,6 +85,11 @@ public final class GroupMailbox {
     private boolean waitsOnlyForOffsets = true;
 
     private boolean hasCommitted;
+    /** The first member that has asked while the group was not loaded, and whether another has too. */
+    private String firstAsker = "";
+
+    private boolean hasSeveralAskers;
+    private long rank = FairQueue.UNRANKED;
 
     /** Of the latest heartbeat that needed a decision; until there is one, the group's own. */
     private String tenant = "";
@@ -116,8 +122,12 @@ public final class GroupMailbox {
 
     public Priority priority() {
         if (group == null) {
-            // After a fail-over an application waits for its commits, whereas no session runs before its group is
-            // loaded.
+            // One load serves all members, so it does the most where several wait. An application waits for its
+            // commits, whereas no
+            // session runs before its group is loaded.
+            if (hasSeveralAskers) {
+                return Priority.RUNNING;
+            }
             return hasCommitted ? Priority.BEGUN : Priority.NEW;
         }
         if (!group.typed().isEmpty()) {
@@ -125,6 +135,15 @@ public final class GroupMailbox {
             return group.claim() instanceof Claim.Held && !awaitsFirstFence ? Priority.RUNNING : Priority.BEGUN;
         }
         return hasWaiting() || memory.claim().operation().isPresent() ? Priority.BEGUN : Priority.NEW;
+    }
+
+    /** The group's seniority under this leader: groups that were loaded earlier have lower ranks. */
+    public long rank() {
+        return rank;
+    }
+
+    void rankIfNew(long next) {
+        rank = Math.min(rank, next);
     }
 
     /** In whose turn the group is served. */
@@ -145,6 +164,8 @@ public final class GroupMailbox {
     public void load(Group loaded, Token loadedToken, long leadsSinceMillis, long nowMillis) {
         assert phase == Phase.NEW || phase == Phase.UNLOADED : phase;
         group = loaded;
+        firstAsker = "";
+        hasSeveralAskers = false;
         tenant = tenant.isEmpty() ? loaded.tenant() : tenant;
         groupTopics = topicsOf(loaded);
         token = loadedToken;
@@ -279,11 +300,26 @@ public final class GroupMailbox {
     }
 
     public void add(PendingCommand command) {
+        // While the group waits for its turn, its clients give up and ask again. What they leave behind would fill
+        // their gateways' streams.
+        long now = command.arrivedAtMillis();
         arrived.add(command);
+        arrived.prune(each -> group == null ? each.isObsoleteBeforeLoading(now) : each.isObsolete(now))
+                .forEach(PendingCommand::drop);
         if (command.command() instanceof MemberHeartbeat heartbeat) {
             tenant = heartbeat.tenant();
         }
-        hasCommitted |= command.command() instanceof CommitCommand.Admit;
+        if (group == null && command.command() instanceof CommitCommand.Admit admit) {
+            hasCommitted = true;
+            askedBy(admit.memberId());
+        } else if (group == null && command.command() instanceof MemberHeartbeat heartbeat && !heartbeat.joins()) {
+            askedBy(heartbeat.memberId());
+        }
+    }
+
+    private void askedBy(String memberId) {
+        firstAsker = firstAsker.isEmpty() ? memberId : firstAsker;
+        hasSeveralAskers |= !firstAsker.equals(memberId);
     }
 
     /** Puts commands back in front of all others, to be decided again. */

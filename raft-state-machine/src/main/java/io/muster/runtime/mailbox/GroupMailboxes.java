@@ -1,6 +1,7 @@
 package io.muster.runtime.mailbox;
 
 import io.muster.core.claim.ClaimStatus;
+import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.value.GroupError;
 import io.muster.runtime.port.Clock;
@@ -13,6 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The mailboxes of a shard's groups, and which of them have something to be decided. Confined to the shard's thread. */
@@ -22,6 +25,7 @@ public final class GroupMailboxes {
     private final Map<ClaimStatus, Integer> claims = new ConcurrentHashMap<>();
     private final ThreadOwner owner = new ThreadOwner();
     private final Clock clock;
+    private final LongSupplier ranks = new AtomicLong()::incrementAndGet;
 
     public GroupMailboxes(Clock clock) {
         this.clock = clock;
@@ -42,7 +46,13 @@ public final class GroupMailboxes {
     public void deliver(InternalCommand command) {
         GroupMailbox mailbox = of(command.groupId());
         mailbox.add(PendingCommand.internal(command, clock.monotonicMillis()));
-        touch(mailbox);
+        if (command instanceof InternalCommand.ClaimReported report
+                && report.operation() instanceof ClaimOperation.Fence) {
+            // The group is one decision away from running, and the next group's fence waits for that.
+            touch(mailbox, Priority.RUNNING);
+        } else {
+            touch(mailbox);
+        }
     }
 
     /** Has the next round load the group, so that its timers run. */
@@ -78,8 +88,12 @@ public final class GroupMailboxes {
 
     /** Queues the mailbox for a decision, by its priority. */
     public void touch(GroupMailbox mailbox) {
+        touch(mailbox, mailbox.priority());
+    }
+
+    private void touch(GroupMailbox mailbox, Priority priority) {
         assert owner.isCurrent();
-        touched.add(mailbox, mailbox.priority(), mailbox.tenant(), clock.monotonicMillis());
+        touched.add(mailbox, priority, mailbox.tenant(), mailbox.rank(), clock.monotonicMillis());
     }
 
     /** Queues the mailbox for a reader, who has neither the group's priority nor its tenant's turns. */
@@ -103,7 +117,11 @@ public final class GroupMailboxes {
 
     /** Takes the touched mailbox whose turn it is; null if there is none. */
     public @Nullable GroupMailbox takeTouched() {
-        return touched.poll();
+        GroupMailbox next = touched.poll();
+        if (next != null) {
+            next.rankIfNew(ranks.getAsLong());
+        }
+        return next;
     }
 
     /** When the mailbox that has waited longest was touched; {@link Long#MAX_VALUE} if none waits. */

@@ -65,6 +65,26 @@ public record PendingCommand(
                         || (command instanceof MemberHeartbeat heartbeat && heartbeat.joins()));
     }
 
+    /** The same for a group that is not loaded, in which no session runs and no admission is known. */
+    boolean isObsoleteBeforeLoading(long nowMillis) {
+        if (command instanceof CommitCommand.Settled settled) {
+            return !settled.claimRefused() && settled.producer().isEmpty();
+        }
+        return isObsolete(nowMillis)
+                || (nowMillis >= deadlineMillis && command instanceof MemberHeartbeat heartbeat && !heartbeat.leaves());
+    }
+
+    /** Answers a command that nobody waits for any more. */
+    public void drop() {
+        if (command instanceof CommitCommand.Settled) {
+            answer(new Response.Done());
+        } else {
+            refuse(
+                    GroupError.COORDINATOR_NOT_AVAILABLE,
+                    "The coordinator is overloaded, and did not get to the request in time.");
+        }
+    }
+
     /** Whether it leaves the answer to a reconciled member's keep-alive as it is, so that one may pass it. */
     boolean isAboutOffsets() {
         return command instanceof CommitCommand;

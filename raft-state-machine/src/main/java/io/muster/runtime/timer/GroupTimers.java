@@ -45,6 +45,11 @@ public final class GroupTimers {
         return timers.takeDue(now, busy);
     }
 
+    /** See {@link TimerQueue#pauseSessions}. */
+    public void pauseSessions(boolean paused) {
+        timers.pauseSessions(paused);
+    }
+
     /** Gives every timer its full delay again, after a time in which no heartbeat was accepted. */
     public void restartAll() {
         timers.restartAll(clock.monotonicMillis());

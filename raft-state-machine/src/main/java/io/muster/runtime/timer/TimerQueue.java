@@ -106,6 +106,7 @@ public final class TimerQueue {
     private final Map<String, List<Armed>> held = new HashMap<>();
 
     private final GatewayLosses losses;
+    private boolean sessionsPaused;
     private int sessions;
     private long lastOrder;
     private long sliceEndsMillis = Long.MIN_VALUE;
@@ -183,6 +184,11 @@ public final class TimerQueue {
         return sessions;
     }
 
+    /** While paused, a session that would need a decision gets its full delay again instead. */
+    void pauseSessions(boolean paused) {
+        sessionsPaused = paused;
+    }
+
     /** Takes out up to {@link #MAX_AT_ONCE} due timers. Those of busy groups are held until {@link #resume}. */
     List<Due> takeDue(long nowMillis, Predicate<String> busy) {
         List<Due> due = new ArrayList<>();
@@ -211,6 +217,9 @@ public final class TimerQueue {
             return;
         }
         if (timer.isSession() && timer.firstStopMillis() <= nowMillis) {
+            if (sessionsPaused) {
+                timer.dueMillis = nowMillis + timer.delayMillis;
+            }
             extendOnce(timer);
         }
         if (timer.firstStopMillis() > nowMillis) {
