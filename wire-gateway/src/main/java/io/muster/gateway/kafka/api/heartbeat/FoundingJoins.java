@@ -6,6 +6,7 @@ import io.muster.support.FairQueue;
 import io.muster.support.Priority;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * leader has done anything for them, and their tenants take turns. Thread-safe.
  */
 final class FoundingJoins {
-    /** The leader asks the broker about that many groups in one request. */
-    static final int MAX_IN_PROGRESS = 128;
+    /** Enough for about a thousand groups a second. More would only lengthen the queues that running groups share with them. */
+    static final int MAX_IN_PROGRESS = 32;
 
     @GuardedBy("this")
     private final FairQueue<CompletableFuture<Boolean>> waiting = new FairQueue<>();
@@ -30,13 +31,22 @@ final class FoundingJoins {
                 inProgress++;
                 return CompletableFuture.completedFuture(true);
             }
-            waiting.add(turn, Priority.NEW, tenant, 0);
+            waiting.add(turn, Priority.NEW, tenant, millis(thread));
         }
         Runnable cancel = thread.schedule(timeout, () -> giveUp(turn));
         // A task of its own, or joins that end at once would pass the turn on until the stack overflows.
         return turn.whenCompleteAsync((begins, failure) -> cancel.run(), task -> {
             var unused = thread.schedule(Duration.ZERO, task);
         });
+    }
+
+    /** How long the oldest join has waited. */
+    synchronized int backlogMillis(ConnectionThread thread) {
+        return waiting.isEmpty() ? 0 : (int) (millis(thread) - waiting.oldestMillis());
+    }
+
+    private static long millis(ConnectionThread thread) {
+        return TimeUnit.NANOSECONDS.toMillis(thread.nanoTime());
     }
 
     private void giveUp(CompletableFuture<Boolean> turn) {

@@ -2,6 +2,7 @@ package io.muster.gateway.kafka.api.heartbeat;
 
 import io.muster.core.group.HeartbeatValidation;
 import io.muster.core.limit.ClientText;
+import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.coordinator.Coordinator;
@@ -65,11 +66,9 @@ final class HeartbeatPipeline {
         return new Route.Answer(answer, Optional.of(() -> heartbeat.refusal(Errors.COORDINATOR_NOT_AVAILABLE)));
     }
 
-    /** A join may wait for half of its time. It holds up the later responses of its connection, which may be those of other members. */
     private CompletableFuture<ApiMessage> inItsTurn(GroupHeartbeat join, ClientSession session, long deadlineNanos) {
-        FoundingJoins joins = foundingJoins.computeIfAbsent(session.brokerId(), id -> new FoundingJoins());
-        Duration timeout =
-                Duration.ofNanos(Math.max(0, deadlineNanos - session.thread().nanoTime()) / 2);
+        FoundingJoins joins = foundingJoinsOf(session);
+        Duration timeout = longestWait(join, session, deadlineNanos);
         return joins.awaitTurn(join.command().tenant(), session.thread(), timeout)
                 .thenCompose(begins -> {
                     if (!begins) {
@@ -83,6 +82,25 @@ final class HeartbeatPipeline {
                     }
                     return answer.whenComplete((response, failure) -> joins.end());
                 });
+    }
+
+    /**
+     * At least half of the join's time, but it keeps enough for the leader. The wait differs between connections, so that the refused joins
+     * of a burst do not all come again at once.
+     */
+    private static Duration longestWait(GroupHeartbeat join, ClientSession session, long deadlineNanos) {
+        long halfNanos = Math.max(0, deadlineNanos - session.thread().nanoTime()) / 2;
+        long spareNanos = Math.max(0, halfNanos - MemberRequests.MIN_WAIT_NANOS);
+        int hash = session.offsets()
+                .onThisConnection(join.command())
+                .connection()
+                .id()
+                .hashCode();
+        return Duration.ofNanos(halfNanos + spareNanos / 100 * Math.floorMod(hash, 100));
+    }
+
+    private FoundingJoins foundingJoinsOf(ClientSession session) {
+        return foundingJoins.computeIfAbsent(session.brokerId(), id -> new FoundingJoins());
     }
 
     /** The broker cannot be asked about a string that no longer fits into a request. */
@@ -127,7 +145,15 @@ final class HeartbeatPipeline {
     private CompletableFuture<Response> submit(GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
         return heartbeat.command().leaves()
                 ? leaves.answer(heartbeat.command(), heartbeat.leaveResponse(), session, deadlineNanos)
-                : MemberRequests.submit(coordinator, heartbeat.command(), session);
+                : MemberRequests.submit(coordinator, withBacklog(heartbeat.command(), session), session, deadlineNanos);
+    }
+
+    /** The leader sees only the joins that have had their turn, so each tells it how long the others wait. */
+    private MemberHeartbeat withBacklog(MemberHeartbeat command, ClientSession session) {
+        return command.joins()
+                ? command.withDelivery(
+                        command.delivery().withBacklog(foundingJoinsOf(session).backlogMillis(session.thread())))
+                : command;
     }
 
     private CompletableFuture<Response> onResponse(GroupHeartbeat heartbeat, Response answer, ClientSession session) {

@@ -9,6 +9,7 @@ import io.muster.core.value.GroupError;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.GroupOwner;
 import io.muster.gateway.kafka.api.OpenSession;
+import io.muster.gateway.kafka.api.common.MemberRequests;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
@@ -67,11 +68,13 @@ final class BurstOfJoinsTest {
     }
 
     @Test
-    void join_withoutATurnInHalfOfItsTime_getsARetriableError() throws MalformedRequestException {
+    void join_withoutATurnInTime_getsARetriableError() throws MalformedRequestException {
         KafkaRequest late = join("late");
         CompletableFuture<ApiMessage> answer = ((Route.Answer) api.route(late, session)).message();
 
-        session.thread.advance(Duration.ofNanos(late.deadlineNanos() / 2));
+        session.thread.advance(Duration.ofNanos(late.deadlineNanos() / 2 - 1_000));
+        assertThat(answer).isNotDone();
+        session.thread.advance(Duration.ofNanos(late.deadlineNanos() / 2 - MemberRequests.MIN_WAIT_NANOS + 1_000));
 
         assertThat(answer.getNow(null))
                 .isInstanceOfSatisfying(

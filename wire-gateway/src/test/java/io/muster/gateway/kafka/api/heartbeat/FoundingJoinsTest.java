@@ -60,6 +60,20 @@ final class FoundingJoinsTest {
         assertThat(join("a")).isNotDone();
     }
 
+    @Test
+    void backlog_isTheWaitOfTheOldestJoin() {
+        assertThat(join("a")).isNotDone();
+        thread.advance(Duration.ofSeconds(2));
+        assertThat(join("a")).isNotDone();
+        thread.advance(Duration.ofSeconds(1));
+
+        assertThat(joins.backlogMillis(thread)).isEqualTo(3_000);
+        end();
+        assertThat(joins.backlogMillis(thread)).isEqualTo(1_000);
+        end();
+        assertThat(joins.backlogMillis(thread)).isZero();
+    }
+
     private void end() {
         joins.end();
         thread.advance(Duration.ZERO);
