@@ -58,6 +58,8 @@ class OwnNodeTest extends ClusterCoordinatorContract {
         coordinator = coordinator(LONG_TIMEOUT, Duration.ofMillis(500));
         one.silent = true;
         one.lead(1);
+        // Requests that wait for the leader could reach their short timeout before they are sent.
+        await().atMost(TIMEOUT).until(() -> coordinator.hasLeader("g"));
         List<CompletableFuture<Response>> first = IntStream.range(0, one.maxInFlight())
                 .mapToObj(i -> coordinator.submit(new GroupCommand.Delete("g" + i)))
                 .toList();
