@@ -20,6 +20,11 @@ public record EventLoopThread(EventLoop loop) implements ConnectionThread {
     }
 
     @Override
+    public void executeAfterOthers(Runnable task) {
+        YieldingTasks.add(loop, task);
+    }
+
+    @Override
     public long nanoTime() {
         return System.nanoTime();
     }
