@@ -38,7 +38,7 @@ final class DecisionRounds {
     private final StateBudget budget;
     private final Proposals proposals;
     private final DecisionOutcomes outcomes;
-    private final KeepAlives keepAlives;
+    private final QuietPath quietPath;
     private final HeartbeatPacer pacer;
     private final ShardCounters counters;
     private final QueuedCommands queue;
@@ -58,7 +58,7 @@ final class DecisionRounds {
             StateBudget budget,
             Proposals proposals,
             DecisionOutcomes outcomes,
-            KeepAlives keepAlives,
+            QuietPath quietPath,
             HeartbeatPacer pacer,
             ShardCounters counters,
             QueuedCommands queue,
@@ -71,7 +71,7 @@ final class DecisionRounds {
         this.budget = budget;
         this.proposals = proposals;
         this.outcomes = outcomes;
-        this.keepAlives = keepAlives;
+        this.quietPath = quietPath;
         this.pacer = pacer;
         this.counters = counters;
         this.queue = queue;
@@ -185,7 +185,7 @@ final class DecisionRounds {
         }
         counters.add(Count.QUIET_DECISIONS, 1);
         groups.applyQuiet(mailbox, replies);
-        keepAlives.remember(mailbox, replies);
+        quietPath.remember(mailbox, replies);
         groups.settle(mailbox);
         if (replies.areUnread()) {
             outcomes.release(replies);

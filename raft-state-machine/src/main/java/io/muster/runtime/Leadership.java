@@ -65,7 +65,7 @@ final class Leadership {
     private final Proposals proposals;
     private final ShardChanges changes;
     private final GroupDecider decider;
-    private final KeepAlives keepAlives;
+    private final QuietPath quietPath;
     private final DecisionRounds rounds;
     private final ClaimQueue claimQueue;
     private final Backlog backlog;
@@ -110,7 +110,7 @@ final class Leadership {
         changes = new ShardChanges(ports.groups(), proposals);
         decider = new GroupDecider(engine, config, ports, topics, changes, logicalClock);
         HeartbeatPacer pacer = new HeartbeatPacer(config, clock, changes::featureLevel, timers::sessions, backlog);
-        keepAlives = new KeepAlives(clock, timers, decider, pacer, proposals, counters);
+        quietPath = new QuietPath(clock, timers, decider, pacer, proposals, counters);
         rounds = new DecisionRounds(
                 term,
                 clock,
@@ -120,7 +120,7 @@ final class Leadership {
                 budget,
                 proposals,
                 outcomes,
-                keepAlives,
+                quietPath,
                 pacer,
                 counters,
                 queue,
@@ -176,7 +176,7 @@ final class Leadership {
     void end() {
         term.end();
         timers.stop();
-        keepAlives.refuseAll();
+        quietPath.refuseAll();
         rounds.refuseAll();
         mailboxes.refuseAll(GroupError.NOT_COORDINATOR, ShardLeader.NOT_LEADER.message());
     }
@@ -188,7 +188,7 @@ final class Leadership {
     /** Answers a repeated keep-alive from memory, and queues any other command for the next round. */
     void accept(PendingCommand pending) {
         GroupMailbox mailbox = mailboxes.of(pending.command().groupId());
-        if (!keepAlives.answer(mailbox, pending)) {
+        if (!quietPath.answer(mailbox, pending)) {
             if (pending.command() instanceof MemberHeartbeat heartbeat) {
                 backlog.onReport(heartbeat.delivery().backlogMillis());
             }
@@ -205,7 +205,7 @@ final class Leadership {
     /** Handles what has been accepted, and the timers that are due. */
     void decide() {
         assert !term.hasEnded();
-        keepAlives.release();
+        quietPath.release();
         // A member's next heartbeat follows the response to its last, which a waiting commit may hold up.
         timers.pauseSessions(backlog.isCatchingUp());
         groups.fireTimers(claimQueue.isBusy() || backlog.isBehind());

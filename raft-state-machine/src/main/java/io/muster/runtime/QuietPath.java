@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
  * The quiet path (ADR 6): answers a keep-alive that equals the member's last one without a decision, in constant time, and so the
  * {@link RoutineCommits} of a group at rest. Confined to the shard's thread.
  */
-final class KeepAlives {
+final class QuietPath {
     /** A response that waits for the confirmation of the leadership. */
     private record Unconfirmed(PendingCommand command, Response response) {}
 
@@ -36,7 +36,7 @@ final class KeepAlives {
     private final ShardCounters counters;
     private List<Unconfirmed> unconfirmed = new ArrayList<>();
 
-    KeepAlives(
+    QuietPath(
             Clock clock,
             GroupTimers timers,
             GroupDecider decider,

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** When the leader answers a keep-alive without a decision, and what makes it decide again. */
-final class KeepAlivesTest {
+final class QuietPathTest {
     private static final long SESSION_MILLIS = CoordinatorConfig.TypeDefaults.KAFKA.sessionTimeoutMillis();
 
     private final ShardFixture shard = new ShardFixture();
