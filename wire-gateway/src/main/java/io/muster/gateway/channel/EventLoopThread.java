@@ -21,7 +21,7 @@ public record EventLoopThread(EventLoop loop) implements ConnectionThread {
 
     @Override
     public void executeAfterOthers(Runnable task) {
-        YieldingTasks.add(loop, task);
+        YieldingTasks.of(loop).add(task);
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,8 @@ class YieldingTasksTest {
             transport.ioHandlers(), transport.fullPoll(), () -> new LoopClock(System::nanoTime, Duration.ofMinutes(1)));
     private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, clocks);
     private final EventLoop loop = group.next();
+    private final AtomicLong nanos = new AtomicLong();
+    private final YieldingTasks tasks = new YieldingTasks(loop, nanos::get);
 
     @AfterEach
     void stop() {
@@ -28,42 +31,40 @@ class YieldingTasksTest {
     }
 
     @Test
-    void loop_pollsItsSocketsBeforeEachOfAFewTasks() throws Exception {
-        assertThat(pollsOf(100)).isSorted().doesNotHaveDuplicates();
+    void loop_pollsItsSocketsBetweenAnyTwoTasks() throws Exception {
+        assertThat(pollsOf(100, Duration.ZERO)).doesNotHaveDuplicates();
     }
 
     @Test
-    void manyTasks_needFewerPollsEach() throws Exception {
-        int tasks = 100 * YieldingTasks.WAITING_PER_EXTRA_TASK;
-
-        assertThat(pollsOf(tasks).stream().distinct().count()).isLessThan(tasks / 10);
+    void tasksThatHaveWaitedLong_runTogether() throws Exception {
+        assertThat(pollsOf(100, YieldingTasks.MAX_WAIT).stream().distinct()).hasSize(1);
     }
 
     @Test
     void taskThatFails_holdsUpNoOther() throws Exception {
-        loop.execute(() -> new EventLoopThread(loop).executeAfterOthers(() -> {
+        loop.execute(() -> tasks.add(() -> {
             throw new IllegalStateException("a defect");
         }));
 
-        assertThat(pollsOf(3)).hasSize(3);
+        assertThat(pollsOf(3, Duration.ZERO)).hasSize(3);
     }
 
-    /** Adds so many tasks at once, and checks that they run in order. Returns the poll that each has followed. */
-    private List<Long> pollsOf(int tasks) throws Exception {
-        EventLoopThread thread = new EventLoopThread(loop);
+    /** Adds so many tasks at once, lets time pass, and checks that they run in order. Returns the poll that each has followed. */
+    private List<Long> pollsOf(int count, Duration waited) throws Exception {
         List<Integer> order = new ArrayList<>();
         List<Long> polls = new ArrayList<>();
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         loop.execute(() -> {
-            IntStream.range(0, tasks)
-                    .forEach(task -> thread.executeAfterOthers(() -> {
+            IntStream.range(0, count)
+                    .forEach(task -> tasks.add(() -> {
                         order.add(task);
                         polls.add(clocks.clockOf(loop).poll());
                     }));
-            thread.executeAfterOthers(() -> done.complete(true));
+            tasks.add(() -> done.complete(true));
+            nanos.addAndGet(waited.toNanos());
         });
         done.get(1, TimeUnit.MINUTES);
-        assertThat(order).hasSize(tasks).isSorted();
+        assertThat(order).hasSize(count).isSorted();
         return polls;
     }
 }

@@ -2,6 +2,8 @@ package io.muster.gateway.kafka.offsets;
 
 import io.muster.gateway.kafka.order.ConnectionThread;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -17,7 +19,8 @@ final class CommitPace {
     /** After a slow commit, the client is expected to pause for as long as that took. */
     private long pauseEndsNanos;
 
-    private int waiting;
+    /** They share one turn, so that a client that does not wait for its responses keeps its rate. */
+    private final Deque<CompletableFuture<Long>> waiting = new ArrayDeque<>(1);
 
     CommitPace(ConnectionThread thread) {
         this.thread = thread;
@@ -27,16 +30,22 @@ final class CommitPace {
     /** Completes with the time at which a commit that arrives now may begin. Turns come in the order of arrival. */
     CompletableFuture<Long> awaitTurn() {
         long nowNanos = thread.nanoTime();
-        if (waiting == 0 && nowNanos - pauseEndsNanos >= 0) {
+        if (waiting.isEmpty() && nowNanos - pauseEndsNanos >= 0) {
             return CompletableFuture.completedFuture(nowNanos);
         }
+        if (waiting.isEmpty()) {
+            thread.executeAfterOthers(this::beginWaiting);
+        }
         CompletableFuture<Long> turn = new CompletableFuture<>();
-        waiting++;
-        thread.executeAfterOthers(() -> {
-            waiting--;
-            turn.complete(thread.nanoTime());
-        });
+        waiting.add(turn);
         return turn;
+    }
+
+    private void beginWaiting() {
+        long nowNanos = thread.nanoTime();
+        for (CompletableFuture<Long> turn = waiting.poll(); turn != null; turn = waiting.poll()) {
+            turn.complete(nowNanos);
+        }
     }
 
     /** The wait for the turn does not count, or a client that pauses could be kept among those that do not. */

@@ -31,7 +31,6 @@ public final class OffsetRequests {
     private final TopicNames names;
     private final Map<String, GroupCommits> commits = new HashMap<>();
     private final ConnectionAdmissions admissions;
-
     private final CommitPace pace;
 
     public OffsetRequests(
@@ -45,7 +44,6 @@ public final class OffsetRequests {
                 new MemberRequest.Connection(connectionId, 0, coordinator.shardTimes()));
         this.upstream = upstream;
         this.names = names;
-
         this.pace = new CommitPace(thread);
     }
 

@@ -76,6 +76,19 @@ class CommitPaceTest {
         assertThat(upstream.stored).containsExactly(1L, 2L, 3L, 4L);
     }
 
+    @Test
+    void commitsThatWaitOnOneConnection_takeOneTurn() {
+        commit(1);
+        answerAfter(SLOW);
+
+        commit(2);
+        commit(3);
+        assertThat(thread.scheduled()).isOne();
+        thread.advance(Duration.ZERO);
+
+        assertThat(coordinator.unanswered()).isEqualTo(2);
+    }
+
     private void answerAfter(Duration time) {
         thread.advance(time);
         coordinator.admitAll(CLAIM);
