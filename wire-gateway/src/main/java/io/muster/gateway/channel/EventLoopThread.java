@@ -20,6 +20,11 @@ public record EventLoopThread(EventLoop loop) implements ConnectionThread {
     }
 
     @Override
+    public void executeAfterOthers(Runnable task) {
+        YieldingTasks.of(loop).add(task);
+    }
+
+    @Override
     public long nanoTime() {
         return System.nanoTime();
     }

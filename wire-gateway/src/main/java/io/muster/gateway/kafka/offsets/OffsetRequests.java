@@ -31,6 +31,7 @@ public final class OffsetRequests {
     private final TopicNames names;
     private final Map<String, GroupCommits> commits = new HashMap<>();
     private final ConnectionAdmissions admissions;
+    private final CommitPace pace;
 
     public OffsetRequests(
             CommitCoordinator coordinator, ClientUpstream upstream, TopicNames names, ConnectionThread thread) {
@@ -43,6 +44,7 @@ public final class OffsetRequests {
                 new MemberRequest.Connection(connectionId, 0, coordinator.shardTimes()));
         this.upstream = upstream;
         this.names = names;
+        this.pace = new CommitPace(thread);
     }
 
     public ClientUpstream upstream() {
@@ -131,7 +133,9 @@ public final class OffsetRequests {
     private CompletableFuture<ApiMessage> commit(
             CommitMessages messages, long deadlineNanos, boolean needsAdmission, BooleanSupplier refusedEarly) {
         assert owner.isCurrent();
-        CompletableFuture<Commit> named = names.resolve(upstream, Commit.topicIds(messages), messages.isTranslated())
+        CompletableFuture<Long> turn = pace.awaitTurn();
+        CompletableFuture<Commit> named = turn.thenCompose(
+                        begun -> names.resolve(upstream, Commit.topicIds(messages), messages.isTranslated()))
                 .thenApply(resolved -> new Commit(messages, resolved));
         String groupId = messages.request().groupId();
         GroupCommits queue =
@@ -139,6 +143,7 @@ public final class OffsetRequests {
         CompletableFuture<OffsetCommitResponseData> answer = queue.submit(
                         named, deadlineNanos, needsAdmission, refusedEarly)
                 .whenComplete((response, failure) -> {
+                    pace.onAnswered(turn.join());
                     if (queue.isEmpty()) {
                         commits.remove(groupId, queue);
                     }
