@@ -14,7 +14,8 @@ import java.util.TreeSet;
  * A member that gives no sign of life is removed in time: one session timeout, plus slack, after the last moment that may count as
  * a reason to wait longer. These are its own last sign of life, the beginning of the leadership, a node that stood still, and a
  * reason to reload the group (a proposal whose end is unknown, a leadership that could not be confirmed), after which it is loaded
- * again. Overload is no reason. A session may also last until three timeouts after the loss of a gateway (ADR 27).
+ * again. Overload is a reason only until a new leader has caught up (ADR 30). A session may also last until three timeouts after the
+ * loss of a gateway (ADR 27).
  */
 final class SessionChecks {
     /** A round of decisions on the four groups under overload takes up to 0.9 s for each of them. */
@@ -33,6 +34,8 @@ final class SessionChecks {
      */
     private static final int MAX_PARTS = 8;
 
+    private static final long MAX_CATCH_UP_MILLIS = 300_000;
+
     private final VirtualTime time;
     private final long sessionTimeoutMillis;
     private final Map<String, Long> signs = new HashMap<>();
@@ -45,6 +48,7 @@ final class SessionChecks {
     private final NavigableSet<Long> gatewayLosses = new TreeSet<>();
 
     private long allReloadedAt;
+    private long caughtUpAt;
 
     SessionChecks(VirtualTime time, long sessionTimeoutMillis) {
         this.time = time;
@@ -83,6 +87,10 @@ final class SessionChecks {
         gatewayLosses.add(time.now());
     }
 
+    void onCatchingUp(long leadsSince) {
+        caughtUpAt = Math.min(time.now(), leadsSince + MAX_CATCH_UP_MILLIS);
+    }
+
     void mayReloadAll() {
         allReloadedAt = time.now();
     }
@@ -94,7 +102,7 @@ final class SessionChecks {
 
     /** @param undisturbedSince since when this leader leads and nothing stopped it */
     void check(String groupId, Set<String> memberIds, long undisturbedSince) {
-        long since = Math.max(undisturbedSince, reloadedAt(groupId));
+        long since = Math.max(Math.max(undisturbedSince, caughtUpAt), reloadedAt(groupId));
         for (String memberId : memberIds) {
             long silentSince = Math.max(since, signs.getOrDefault(groupId + "/" + memberId, 0L));
             long usualEnd = silentSince + sessionTimeoutMillis;
