@@ -14,10 +14,16 @@ final class CommitPace {
     /** While commits are quicker than this, there is no queue worth passing. */
     static final Duration SLOW = Duration.ofMillis(10);
 
+    /** So many commits in a row are no loop. An automatic commit often comes just before the application's own. */
+    static final int FREE_IN_A_ROW = 2;
+
     private final ConnectionThread thread;
 
     /** After a slow commit, the client is expected to pause for as long as that took. */
     private long pauseEndsNanos;
+
+    /** The commits that may still begin at once before the client pauses. */
+    private int free;
 
     /** They share one turn, so that a client that does not wait for its responses keeps its rate. */
     private final Deque<CompletableFuture<Long>> waiting = new ArrayDeque<>(1);
@@ -30,7 +36,11 @@ final class CommitPace {
     /** Completes with the time at which a commit that arrives now may begin. Turns come in the order of arrival. */
     CompletableFuture<Long> awaitTurn() {
         long nowNanos = thread.nanoTime();
-        if (waiting.isEmpty() && nowNanos - pauseEndsNanos >= 0) {
+        if (nowNanos - pauseEndsNanos >= 0) {
+            free = FREE_IN_A_ROW;
+        }
+        if (waiting.isEmpty() && free > 0) {
+            free--;
             return CompletableFuture.completedFuture(nowNanos);
         }
         if (waiting.isEmpty()) {

@@ -27,21 +27,33 @@ class CommitPaceTest {
     }
 
     @Test
-    void commit_rightAfterASlowOne_letsOtherWorkGoFirst() {
-        commit(1);
-        answerAfter(SLOW);
+    void commit_rightAfterASingleSlowOne_beginsAtOnce() {
+        for (int pair = 0; pair < 3; pair++) {
+            commit(1);
+            answerAfter(SLOW);
+
+            commit(2);
+
+            assertThat(coordinator.unanswered()).isOne();
+            answerAfter(SLOW);
+            thread.advance(ConnectionAdmissions.PERIOD);
+        }
+    }
+
+    @Test
+    void commit_rightAfterTwoSlowOnes_letsOtherWorkGoFirst() {
+        commitTwice(SLOW);
 
         commit(2);
         assertThat(coordinator.unanswered()).isZero();
         answerAfter(Duration.ZERO);
 
-        assertThat(upstream.stored).containsExactly(1L, 2L);
+        assertThat(upstream.stored).containsExactly(0L, 1L, 2L);
     }
 
     @Test
     void commit_afterAPauseAsLongAsTheSlowOne_beginsAtOnce() {
-        commit(1);
-        answerAfter(SLOW);
+        commitTwice(SLOW);
         thread.advance(SLOW);
 
         commit(2);
@@ -51,8 +63,7 @@ class CommitPaceTest {
 
     @Test
     void commit_rightAfterAQuickOne_beginsAtOnce() {
-        commit(1);
-        answerAfter(CommitPace.SLOW.minusMillis(1));
+        commitTwice(CommitPace.SLOW.minusMillis(1));
 
         commit(2);
 
@@ -67,19 +78,19 @@ class CommitPaceTest {
         coordinator.admitAll(CLAIM);
         upstream.answerOne();
         commit(3);
+        commit(4);
         upstream.answerOne(); // the second was quick
 
-        commit(4);
-        assertThat(coordinator.unanswered()).isZero();
+        commit(5);
+        assertThat(coordinator.unanswered()).as("the third").isOne();
         answerAfter(Duration.ZERO);
 
-        assertThat(upstream.stored).containsExactly(1L, 2L, 3L, 4L);
+        assertThat(upstream.stored).containsExactly(1L, 2L, 3L, 4L, 5L);
     }
 
     @Test
     void commitsThatWaitOnOneConnection_takeOneTurn() {
-        commit(1);
-        answerAfter(SLOW);
+        commitTwice(SLOW);
 
         commit(2);
         commit(3);
@@ -87,6 +98,13 @@ class CommitPaceTest {
         thread.advance(Duration.ZERO);
 
         assertThat(coordinator.unanswered()).isEqualTo(2);
+    }
+
+    private void commitTwice(Duration each) {
+        commit(0);
+        answerAfter(each);
+        commit(1);
+        answerAfter(each);
     }
 
     private void answerAfter(Duration time) {
