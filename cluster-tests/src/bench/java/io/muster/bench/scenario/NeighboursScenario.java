@@ -48,7 +48,8 @@ final class NeighboursScenario implements BenchmarkScenario {
                 ("For %d s, %d clients with a connection each join a new group and leave it, or commit, as fast as they are answered."
                                 + " Or %d clients describe %s empty groups in each request. In the overload, each client joins a new"
                                 + " group, fetches its offset, commits and leaves. There are as many clients, or 2 or 10 times as"
-                                + " many, and the peak is the best of these rates.%s")
+                                + " many, and the peak is the best of these rates. The loops run in this order on servers that have just"
+                                + " started.%s")
                         .formatted(
                                 window.toSeconds(),
                                 clients,
@@ -66,7 +67,8 @@ final class NeighboursScenario implements BenchmarkScenario {
                         described,
                         NeighboursScenario::leaveEmptyGroups,
                         crowd -> crowd.repeatDescribes(DESCRIBERS, window)),
-                new Loop("joins", clients, crowd -> {}, crowd -> crowd.repeatJoins(window)));
+                new Loop("joins", clients, crowd -> {}, crowd -> crowd.repeatJoins(window)),
+                new Loop("commits, warm", clients, Crowd::joinAndCommit, crowd -> crowd.repeatCommits(window)));
         List<Loop> overload = LOAD_FACTORS.stream()
                 .map(factor -> new Loop(
                         OVERLOAD + " x" + factor, factor * clients, crowd -> {}, crowd -> crowd.repeatJobs(window)))
