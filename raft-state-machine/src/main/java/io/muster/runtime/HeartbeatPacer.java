@@ -7,6 +7,8 @@ import io.muster.core.message.Response.StreamsHeartbeatResponse;
 import io.muster.core.message.Response.StreamsStatus;
 import io.muster.core.state.Decision;
 import io.muster.core.state.Group;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.LeaderMemory;
 import io.muster.core.state.TypedGroup;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.runtime.mailbox.GroupMailbox;
@@ -21,7 +23,7 @@ import java.util.function.IntSupplier;
  */
 final class HeartbeatPacer {
     /** For a member that waits for a partition or task. */
-    static final int WAITING_MILLIS = 100;
+    static final int WAITING_MILLIS = MemberHeartbeat.Delivery.SHORTEST;
 
     /** For the members of a group that has changed lately. */
     static final int CHANGING_MILLIS = 500;
@@ -73,7 +75,8 @@ final class HeartbeatPacer {
         List<Decision.Reply> paced = decision.replies().stream()
                 .map(reply -> replies.commands().get(reply.arrival()).command() instanceof MemberHeartbeat heartbeat
                         ? new Decision.Reply(
-                                reply.arrival(), pace(mailbox, decision.after(), heartbeat, reply.response()))
+                                reply.arrival(),
+                                pace(mailbox, decision.after(), decision.memory(), heartbeat, reply.response()))
                         : reply)
                 .toList();
         return new PendingReplies(decision.withReplies(paced), replies.commands());
@@ -86,24 +89,23 @@ final class HeartbeatPacer {
                 || after.isSeeking() != before.isSeeking();
     }
 
-    /** @param group as the response shows it */
-    Response pace(GroupMailbox mailbox, Group group, MemberHeartbeat heartbeat, Response response) {
-        if (!heartbeat.allowsShortInterval(config, featureLevel.getAsInt()) || backlog.isBehind()) {
+    /** The group and its memory are as the response shows them. */
+    Response pace(
+            GroupMailbox mailbox, Group group, LeaderMemory memory, MemberHeartbeat heartbeat, Response response) {
+        if (!GroupConfigs.allowsShortInterval(group, heartbeat, config, featureLevel.getAsInt())
+                || backlog.isBehind()) {
             return response;
         }
-        long sinceChangeMillis = clock.monotonicMillis() - mailbox.changedAtMillis();
-        int minMillis = heartbeat.delivery().minIntervalMillis();
         if (response instanceof ConsumerHeartbeatResponse answer && answer.memberEpoch() > 0) {
-            int millis = choose(minMillis, isWaiting(group.typed(), answer.memberId()), sinceChangeMillis, true);
+            int millis = choose(mailbox, isWaiting(group.typed(), answer.memberId()));
             return answer.withHeartbeatInterval(Math.min(millis, answer.heartbeatIntervalMillis()));
         }
         if (response instanceof StreamsHeartbeatResponse answer && answer.memberEpoch() > 0 && !lacksSource(answer)) {
-            // Streams logs a warning for each response with a status.
-            boolean shortensAtRest = answer.status().isEmpty();
-            int millis =
-                    choose(minMillis, isWaiting(group.typed(), answer.memberId()), sinceChangeMillis, shortensAtRest);
+            long millis = answer.hasOnlyNotices()
+                    ? choose(mailbox, isWaiting(group.typed(), answer.memberId()))
+                    : untilDelayEnds(memory);
             return answer.withHeartbeatInterval(
-                    Math.min(millis, answer.settings().heartbeatIntervalMillis()));
+                    (int) Math.min(millis, answer.settings().heartbeatIntervalMillis()));
         }
         return response;
     }
@@ -111,6 +113,12 @@ final class HeartbeatPacer {
     /** Streams waits for a source topic for two intervals, and then fails. */
     private static boolean lacksSource(StreamsHeartbeatResponse answer) {
         return answer.status().stream().anyMatch(status -> status.code() == StreamsStatus.Code.MISSING_SOURCE_TOPICS);
+    }
+
+    /** Streams logs a warning for each response with a status, so it asks again early only if the initial rebalance delay ends then. */
+    private long untilDelayEnds(LeaderMemory memory) {
+        long leftMillis = memory.streams().delayEndsAtMillis() - clock.monotonicMillis();
+        return leftMillis > 0 ? Math.max(WAITING_MILLIS, leftMillis) : Integer.MAX_VALUE;
     }
 
     /** A member that has something to give up reports that by itself, as soon as it is done. */
@@ -122,18 +130,15 @@ final class HeartbeatPacer {
                         .isPresent();
     }
 
-    private int choose(int minMillis, boolean waits, long sinceChangeMillis, boolean shortensAtRest) {
-        if (minMillis > WAITING_MILLIS) {
-            // The interval is this client's timeout. A commit that is a little slow would cost it its connection.
-            return waits && sinceChangeMillis < QUICK_HAND_OVER_MILLIS ? minMillis : Integer.MAX_VALUE;
-        }
+    private int choose(GroupMailbox mailbox, boolean waits) {
+        long sinceChangeMillis = clock.monotonicMillis() - mailbox.changedAtMillis();
         if (waits && spend(0)) {
             return sinceChangeMillis < QUICK_HAND_OVER_MILLIS ? WAITING_MILLIS : CHANGING_MILLIS;
         }
         if (sinceChangeMillis < SERIES_MILLIS && spend(BUDGET / 2)) {
             return CHANGING_MILLIS;
         }
-        return shortensAtRest ? restingMillis() : Integer.MAX_VALUE;
+        return restingMillis();
     }
 
     private int restingMillis() {

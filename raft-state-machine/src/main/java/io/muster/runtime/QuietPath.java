@@ -119,6 +119,7 @@ final class QuietPath {
         Response response = pacer.pace(
                 mailbox,
                 mailbox.group(),
+                mailbox.memory(),
                 (MemberHeartbeat) pending.command(),
                 last.reply().response());
         counters.add(Count.REUSED_ANSWERS, 1);

@@ -5,6 +5,7 @@ import static io.muster.runtime.SampleHeartbeats.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat.Delivery;
 import io.muster.core.message.MemberRequest.Connection;
 import io.muster.core.message.Response;
@@ -12,12 +13,16 @@ import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.message.Response.StreamsHeartbeatResponse;
 import io.muster.core.message.Response.StreamsStatus;
 import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.state.GroupConfigs;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
 import io.muster.runtime.port.TopicReport;
 import io.muster.runtime.query.ShardCounters.Count;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,7 +31,9 @@ import org.junit.jupiter.api.Test;
 /** Which heartbeat interval a member is told. */
 final class HeartbeatPacerTest {
     private static final int JAVA = 100;
+    /** As a gateway of 0.4 reports it. */
     private static final int LIBRDKAFKA = 1_000;
+
     private static final int UNKNOWN = 0;
     private static final int CONFIGURED = 5_000;
 
@@ -47,20 +54,23 @@ final class HeartbeatPacerTest {
 
         assertThat(joined.heartbeatIntervalMillis()).isEqualTo(100);
         assertThat(interval(waiting, JAVA)).isEqualTo(100);
-        assertThat(interval(waiting, LIBRDKAFKA)).isEqualTo(1_000);
-        assertThat(interval(waiting, Integer.MAX_VALUE)).isEqualTo(CONFIGURED);
+        assertThat(interval(waiting, LIBRDKAFKA)).isEqualTo(CONFIGURED);
+        assertThat(interval(waiting, Delivery.PROMPT)).isEqualTo(CONFIGURED);
         assertThat(interval(waiting, UNKNOWN)).isEqualTo(CONFIGURED);
         assertThat(interval(owner(), JAVA)).isEqualTo(500);
         shard.run(HeartbeatPacer.QUICK_HAND_OVER_MILLIS);
         assertThat(interval(waiting, JAVA)).isEqualTo(500);
-        assertThat(interval(waiting, LIBRDKAFKA)).isEqualTo(CONFIGURED);
     }
 
-    /** Its heartbeat would time out behind a slow commit, whose repetition can take the offsets back. */
     @Test
-    void librdkafka_thatWaitsForNothing_keepsTheConfiguredInterval() {
-        assertThat(interval(owner(), LIBRDKAFKA)).isEqualTo(CONFIGURED);
-        assertThat(rest(LIBRDKAFKA)).isEqualTo(CONFIGURED);
+    void groupConfig_turnsItOff_forThatGroupAlone() {
+        int otherEpoch = shard.joined("other", "m").memberEpoch();
+
+        configure("g", GroupConfigs.CONSUMER_SHORT_HEARTBEATS, "false");
+
+        assertThat(interval(owner(), JAVA)).isEqualTo(CONFIGURED);
+        assertThat(rest(JAVA)).isEqualTo(CONFIGURED);
+        assertThat(interval(beat("other", "m", otherEpoch), JAVA)).isEqualTo(500);
     }
 
     @Test
@@ -121,10 +131,26 @@ final class HeartbeatPacerTest {
                 .isEqualTo(CONFIGURED);
     }
 
+    /** It would log a warning for each response until then. */
+    @Test
+    void streamsMember_duringTheInitialDelay_asksAgainAtItsEnd() {
+        StreamsHeartbeatResponse joined = joinStreams("delayed", "orders").join();
+
+        assertThat(joined.status()).extracting(StreamsStatus::code).contains(StreamsStatus.Code.ASSIGNMENT_DELAYED);
+        assertThat(joined.settings().heartbeatIntervalMillis()).isBetween(2_900, 3_000);
+    }
+
+    @Test
+    void streamsGroupConfig_turnsItOff() {
+        configure("off", GroupConfigs.STREAMS_SHORT_HEARTBEATS, "false");
+
+        assertThat(joinStreams("off", "orders").join().settings().heartbeatIntervalMillis())
+                .isEqualTo(CONFIGURED);
+    }
+
     @Test
     void streamsMember_withoutItsSourceTopic_keepsTheConfiguredInterval() {
-        assertThat(joinStreams("present", "orders").join().settings().heartbeatIntervalMillis())
-                .isEqualTo(500);
+
         shard.topicsAreSilent();
 
         CompletableFuture<StreamsHeartbeatResponse> answer = joinStreams("missing", "absent");
@@ -170,6 +196,12 @@ final class HeartbeatPacerTest {
                         new Delivery(Connection.UNKNOWN, false, JAVA)));
         shard.run(100);
         return answer.thenApply(StreamsHeartbeatResponse.class::cast);
+    }
+
+    private void configure(String groupId, String name, String value) {
+        assertThat(shard.ask(
+                        new GroupCommand.AlterConfigs(groupId, new TreeMap<>(Map.of(name, Optional.of(value))), false)))
+                .isInstanceOf(Response.Done.class);
     }
 
     private void addMembers(String groupId, int count) {

@@ -31,12 +31,10 @@ record ConsumerReconciler(ClaimRules claims) {
         }
         ConsumerMember before = UnstoredSteps.catchUp(draft, found.get(), heartbeat.memberEpoch());
         PartitionReconciliation.Step step = next(draft, before, heartbeat.ownedPartitions());
-        // If a response takes longer than the interval, librdkafka gives it up and the Java client spins.
         boolean waits = step.withheld()
                 && arrival.mayWait()
                 && !Disconnects.shortensHeartbeatInterval(draft)
-                && !heartbeat.allowsShortInterval(
-                        draft.context().config(), draft.context().featureLevel())
+                && MemberSteps.mayHold(draft, heartbeat)
                 && !heartbeat.joins()
                 && hasSameProfileAsBefore(draft, before);
         ConsumerMember member = waits ? before : UnstoredSteps.takeIfUnstored(draft, before, step.current());

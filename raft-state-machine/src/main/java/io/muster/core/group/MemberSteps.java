@@ -3,6 +3,7 @@ package io.muster.core.group;
 import io.muster.core.message.CurrentAssignment;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
 import io.muster.core.value.TimerKey;
@@ -10,6 +11,16 @@ import io.muster.core.value.TimerKey;
 /** Records reconciliation steps and updates the members' timers. */
 public final class MemberSteps {
     private MemberSteps() {}
+
+    /** Whether its response may wait for a hand-over. If that takes longer than the interval, librdkafka gives up and the Java client spins. */
+    public static boolean mayHold(GroupDraft draft, MemberHeartbeat heartbeat) {
+        return heartbeat.delivery().minIntervalMillis() <= MemberHeartbeat.Delivery.SHORTEST
+                && !GroupConfigs.allowsShortInterval(
+                        draft.group(),
+                        heartbeat,
+                        draft.context().config(),
+                        draft.context().featureLevel());
+    }
 
     /**
      * Records the step that a heartbeat takes.

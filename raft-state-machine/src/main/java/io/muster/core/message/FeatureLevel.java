@@ -107,6 +107,9 @@ public final class FeatureLevel {
     /** The level from which a group can store its tenant, and a shard the limits of tenants. */
     public static final int TENANTS = 10;
 
+    /** The level from which a group can turn short heartbeat intervals off. An older leader would ignore that. */
+    public static final int SHORT_HEARTBEAT_CONFIGS = 10;
+
     /** The highest level that this version reads. */
     public static final int SUPPORTED = 10;
 

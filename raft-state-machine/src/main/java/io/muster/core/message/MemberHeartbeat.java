@@ -1,6 +1,5 @@
 package io.muster.core.message;
 
-import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.member.ClientInfo;
 import org.jspecify.annotations.Nullable;
@@ -77,10 +76,17 @@ public sealed interface MemberHeartbeat extends MemberRequest permits ConsumerHe
      * How a gateway delivered the heartbeat.
      *
      * @param repeated see {@link MemberHeartbeat#repeated}
-     * @param minIntervalMillis the shortest heartbeat interval that suits the client now; 0 if the client never gets a short one (ADR 28)
+     * @param minIntervalMillis the shortest heartbeat interval that suits the client now (ADR 28); 0 if the client keeps the configured
+     *     one and its response may be held
      * @param backlogMillis of a join: how long the oldest join of a new group has waited in the gateway (ADR 30)
      */
     record Delivery(Connection connection, boolean repeated, int minIntervalMillis, int backlogMillis) {
+        /** The shortest interval of a client that is safe with any. */
+        public static final int SHORTEST = 100;
+
+        /** The shortest interval of a client that keeps the configured one, but whose response must not be held. */
+        public static final int PROMPT = Integer.MAX_VALUE;
+
         static final Delivery PLAIN = new Delivery(Connection.UNKNOWN, false, 0);
 
         /** By a gateway without a backlog. */
@@ -129,13 +135,6 @@ public sealed interface MemberHeartbeat extends MemberRequest permits ConsumerHe
     /** Whether the member may have missed its last answer. That may have carried an assignment, so this one must. */
     default boolean repeated() {
         return delivery().repeated();
-    }
-
-    /** Whether its client may be told short intervals, or may have been. It then expects a prompt answer. */
-    default boolean allowsShortInterval(CoordinatorConfig config, int featureLevel) {
-        return config.shortHeartbeats()
-                && featureLevel >= FeatureLevel.SHORT_HEARTBEATS
-                && delivery().minIntervalMillis() > 0;
     }
 
     /** This heartbeat as a {@linkplain #repeated repeated} keep-alive. */

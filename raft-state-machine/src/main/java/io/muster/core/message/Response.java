@@ -111,6 +111,17 @@ public sealed interface Response
                     memberId, memberEpoch, settings, status, assignment, next, topologyDescriptionRequired, questions);
         }
 
+        /** Whether each status, if it has any, is one that the client only logs. */
+        public boolean hasOnlyNotices() {
+            for (StreamsStatus each : status) {
+                if (each.code() != StreamsStatus.Code.STALE_TOPOLOGY
+                        && each.code() != StreamsStatus.Code.MISSING_CLIENT_TAGS) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
         public StreamsHeartbeatResponse withHeartbeatInterval(int millis) {
             MemberSettings next =
                     new MemberSettings(millis, settings.taskOffsetIntervalMillis(), settings.acceptableRecoveryLag());

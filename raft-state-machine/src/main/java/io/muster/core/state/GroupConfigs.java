@@ -4,6 +4,7 @@ import io.muster.core.assignor.task.TaskAssignors;
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.classic.MigrationPolicy;
@@ -36,6 +37,9 @@ public final class GroupConfigs {
     /** Muster's own: whether the open transaction of a removed member is aborted. */
     public static final String CONSUMER_FENCE_PRODUCERS = "consumer.fence.producers.enable";
 
+    /** Muster's own: whether members may be told a shorter heartbeat interval than the configured one (ADR 28). */
+    public static final String CONSUMER_SHORT_HEARTBEATS = "consumer.short.heartbeats.enable";
+
     public static final String STREAMS_SESSION_TIMEOUT = "streams.session.timeout.ms";
     public static final String STREAMS_HEARTBEAT_INTERVAL = "streams.heartbeat.interval.ms";
     public static final String STREAMS_ASSIGNMENT_INTERVAL = "streams.assignment.interval.ms";
@@ -56,6 +60,14 @@ public final class GroupConfigs {
     public static final String STREAMS_STUCK_AFTER = "streams.stuck.after.ms";
     /** As {@link #CONSUMER_FENCE_PRODUCERS}. */
     public static final String STREAMS_FENCE_PRODUCERS = "streams.fence.producers.enable";
+
+    /** As {@link #CONSUMER_SHORT_HEARTBEATS}. */
+    public static final String STREAMS_SHORT_HEARTBEATS = "streams.short.heartbeats.enable";
+
+    /** The configs that each release since 0.3 has added, the latest first. */
+    public static final List<List<String>> ADDED_BY_RELEASE = List.of(
+            List.of(CONSUMER_SHORT_HEARTBEATS, STREAMS_SHORT_HEARTBEATS),
+            List.of(CONSUMER_STUCK_AFTER, STREAMS_STUCK_AFTER, CONSUMER_FENCE_PRODUCERS, STREAMS_FENCE_PRODUCERS));
 
     /** The types of values, as Kafka names them. */
     public enum ValueType {
@@ -123,6 +135,10 @@ public final class GroupConfigs {
             "false",
             STREAMS_FENCE_PRODUCERS,
             "false",
+            CONSUMER_SHORT_HEARTBEATS,
+            "true",
+            STREAMS_SHORT_HEARTBEATS,
+            "true",
             CONSUMER_MIGRATION_POLICY,
             MigrationPolicy.BIDIRECTIONAL.configValue(),
             STREAMS_TOPOLOGY_UPDATE_POLICY,
@@ -143,6 +159,8 @@ public final class GroupConfigs {
             STREAMS_STUCK_AFTER,
             CONSUMER_FENCE_PRODUCERS,
             STREAMS_FENCE_PRODUCERS,
+            CONSUMER_SHORT_HEARTBEATS,
+            STREAMS_SHORT_HEARTBEATS,
             CONSUMER_MIGRATION_POLICY,
             STREAMS_TOPOLOGY_UPDATE_POLICY);
 
@@ -151,7 +169,9 @@ public final class GroupConfigs {
             CONSUMER_DISCONNECT_GRACE, FeatureLevel.GRACE_TIMES,
             STREAMS_DISCONNECT_GRACE, FeatureLevel.GRACE_TIMES,
             CONSUMER_FENCE_PRODUCERS, FeatureLevel.PRODUCER_FENCES,
-            STREAMS_FENCE_PRODUCERS, FeatureLevel.PRODUCER_FENCES);
+            STREAMS_FENCE_PRODUCERS, FeatureLevel.PRODUCER_FENCES,
+            CONSUMER_SHORT_HEARTBEATS, FeatureLevel.SHORT_HEARTBEAT_CONFIGS,
+            STREAMS_SHORT_HEARTBEATS, FeatureLevel.SHORT_HEARTBEAT_CONFIGS);
 
     /** Kafka's upper bound of the assignment interval, in milliseconds. */
     private static final int MAX_ASSIGNMENT_INTERVAL_MILLIS = 15_000;
@@ -188,6 +208,23 @@ public final class GroupConfigs {
             case CONSUMER -> CONSUMER_DISCONNECT_GRACE;
             case STREAMS -> STREAMS_DISCONNECT_GRACE;
         };
+    }
+
+    /** Whether both the node and the group allow short heartbeat intervals. */
+    public static boolean shortensHeartbeats(Group group, GroupType type, CoordinatorConfig config) {
+        String name = switch (type) {
+            case CONSUMER -> CONSUMER_SHORT_HEARTBEATS;
+            case STREAMS -> STREAMS_SHORT_HEARTBEATS;
+        };
+        return config.shortHeartbeats() && Boolean.parseBoolean(text(group, name));
+    }
+
+    /** Whether the sender may be told a short interval now. An older gateway names 1 s as librdkafka's shortest, which is not safe. */
+    public static boolean allowsShortInterval(
+            Group group, MemberHeartbeat heartbeat, CoordinatorConfig config, int featureLevel) {
+        return heartbeat.delivery().minIntervalMillis() == MemberHeartbeat.Delivery.SHORTEST
+                && featureLevel >= FeatureLevel.SHORT_HEARTBEATS
+                && shortensHeartbeats(group, heartbeat.groupType(), config);
     }
 
     /** Whether the group's large targets may be computed in the background. */
@@ -230,7 +267,9 @@ public final class GroupConfigs {
             case STREAMS_ASSIGNOR_OFFLOAD,
                     CONSUMER_ASSIGNOR_OFFLOAD,
                     STREAMS_FENCE_PRODUCERS,
-                    CONSUMER_FENCE_PRODUCERS -> ValueType.BOOLEAN;
+                    CONSUMER_FENCE_PRODUCERS,
+                    CONSUMER_SHORT_HEARTBEATS,
+                    STREAMS_SHORT_HEARTBEATS -> ValueType.BOOLEAN;
             case STREAMS_ACCEPTABLE_RECOVERY_LAG -> ValueType.LONG;
             default -> ValueType.INT;
         };
@@ -362,11 +401,8 @@ public final class GroupConfigs {
             case CONSUMER_MIGRATION_POLICY -> validateChoice(name, value, MigrationPolicy.configValues());
             case STREAMS_TOPOLOGY_UPDATE_POLICY -> validateChoice(name, value, TopologyPolicy.configValues());
             case STREAMS_RACK_AWARE_TAGS -> validateTags(value);
-            case STREAMS_ASSIGNOR_OFFLOAD,
-                    CONSUMER_ASSIGNOR_OFFLOAD,
-                    STREAMS_FENCE_PRODUCERS,
-                    CONSUMER_FENCE_PRODUCERS -> validateBoolean(name, value);
-            default -> validateNumber(name, value, config);
+            default ->
+                typeOf(name) == ValueType.BOOLEAN ? validateBoolean(name, value) : validateNumber(name, value, config);
         };
     }
 

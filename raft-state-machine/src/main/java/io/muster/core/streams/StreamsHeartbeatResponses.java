@@ -65,8 +65,7 @@ final class StreamsHeartbeatResponses {
         TaskReconciliation.Step step = step(draft, before, heartbeat);
         boolean waits = step.withheld()
                 && arrival.mayWait()
-                && !heartbeat.allowsShortInterval(
-                        draft.context().config(), draft.context().featureLevel())
+                && MemberSteps.mayHold(draft, heartbeat)
                 && isUntouched(draft, before, heartbeat);
         CurrentSet after = TaskEpochs.afterStep(draft, before.current(), step.current());
         if (MemberSteps.take(draft, index, before, after, waits)) {

@@ -9,13 +9,12 @@ import io.muster.runtime.timer.TimerQueue;
 public record CachedKeepAlive(
         MemberHeartbeat heartbeat, Decision.Reply reply, TimerQueue.Armed session, long shardVersion) {
 
-    /** The first keep-alive on another connection needs a decision, because it supersedes the member's older connections. Of the
-     * shortest interval, the core asks only whether there is one. */
+    /** The first keep-alive on another connection needs a decision, because it supersedes the member's older connections. The
+     * shortest interval changes only whether a response is held, and this one was not. */
     public boolean isRepeatedBy(MemberHeartbeat next) {
         Delivery last = heartbeat.delivery();
         return last.connection().id().equals(next.connection().id())
                 && last.repeated() == next.repeated()
-                && (last.minIntervalMillis() > 0) == (next.delivery().minIntervalMillis() > 0)
                 && heartbeat.equals(next.withDelivery(last));
     }
 }

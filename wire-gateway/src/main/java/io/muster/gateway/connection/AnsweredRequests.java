@@ -4,7 +4,7 @@ import io.muster.gateway.channel.EventLoopThread;
 import io.muster.gateway.connection.ConnectionMetrics.Outcome;
 import io.muster.gateway.frame.ResponseOrderer;
 import io.muster.gateway.kafka.ClientSoftware;
-import io.muster.gateway.kafka.HeartbeatDeliveries;
+import io.muster.gateway.kafka.ClientTrait;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.message.ErrorResponses;
 import io.muster.gateway.kafka.message.KafkaRequest;
@@ -33,7 +33,6 @@ final class AnsweredRequests {
     private final ConnectionMetrics metrics;
     private final OwnResponses responses;
     private final Supplier<ClientSoftware> software;
-    private final HeartbeatDeliveries deliveries;
     private final Runnable onAnswered;
     private int unanswered;
 
@@ -43,9 +42,7 @@ final class AnsweredRequests {
             ConnectionCloser closer,
             OwnResponses responses,
             Supplier<ClientSoftware> software,
-            HeartbeatDeliveries deliveries,
             Runnable onAnswered) {
-        this.deliveries = deliveries;
         this.responses = responses;
         this.software = software;
         this.thread = thread;
@@ -90,11 +87,7 @@ final class AnsweredRequests {
                         if (failure == null) {
                             slot.complete(responses.frame(request, body), late);
                             metrics.onAnswered(request, body);
-                            if (request.api() == ApiKeys.CONSUMER_GROUP_HEARTBEAT
-                                    || request.api() == ApiKeys.STREAMS_GROUP_HEARTBEAT) {
-                                reportIfLate(slot, request.deadlineNanos());
-                            }
-                            if (body instanceof ConsumerGroupHeartbeatResponseData heartbeat) {
+                            if (slot.isWaiting() && body instanceof ConsumerGroupHeartbeatResponseData heartbeat) {
                                 sendWhenDue(heartbeat, slot);
                             }
                         } else {
@@ -104,30 +97,12 @@ final class AnsweredRequests {
                 }));
     }
 
-    /** The response is ready, but it may still wait for earlier ones. */
-    private void reportIfLate(ResponseOrderer.Slot slot, long deadlineNanos) {
-        long leftNanos = HeartbeatDeliveries.LATE.toNanos() - slot.ageNanos();
-        if (leftNanos <= 0) {
-            deliveries.onLateResponse(deadlineNanos);
-        } else if (slot.isWaiting()) {
-            var unused = thread.schedule(Duration.ofNanos(leftNanos), () -> {
-                if (slot.isWaiting()) {
-                    deliveries.onLateResponse(deadlineNanos);
-                }
-            });
-        }
-    }
-
     /** Has the requests before a consumer's successful heartbeat refused once its response is due. */
     private void sendWhenDue(ConsumerGroupHeartbeatResponseData heartbeat, ResponseOrderer.Slot slot) {
         if (heartbeat.errorCode() != Errors.NONE.code()) {
             return;
         }
-        long dueNanos = maxDelay(deliveries.replaceInterval(heartbeat.heartbeatIntervalMs()))
-                .toNanos();
-        if (!slot.isWaiting()) {
-            return;
-        }
+        long dueNanos = maxDelay(heartbeat.heartbeatIntervalMs()).toNanos();
         // When the heartbeat was slow itself, the requests before it are usually about to finish too.
         Duration rest = Duration.ofNanos(Math.max(dueNanos / 8, dueNanos - slot.ageNanos()));
         var unused = thread.schedule(rest, () -> closer.guard(ApiKeys.CONSUMER_GROUP_HEARTBEAT, slot::refuseEarlier));
@@ -135,7 +110,7 @@ final class AnsweredRequests {
 
     /** Other clients wait longer than their interval, so a short one need not cost them a commit. */
     private Duration maxDelay(int intervalMillis) {
-        if (software.get() != ClientSoftware.LIBRDKAFKA) {
+        if (!software.get().has(ClientTrait.TIMES_OUT_AFTER_INTERVAL)) {
             return MAX_HEARTBEAT_DELAY;
         }
         long millis = Math.min(MAX_HEARTBEAT_DELAY.toMillis(), intervalMillis * 4L / 5);

@@ -4,6 +4,7 @@ import io.muster.core.value.member.ClientInfo;
 import io.muster.gateway.coordinator.ClientRefusal;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.kafka.ClientTrait;
 import io.muster.gateway.kafka.ConnectedMember;
 import io.muster.gateway.kafka.api.common.GroupErrors;
 import io.muster.gateway.kafka.message.KafkaFrames;
@@ -61,7 +62,7 @@ final class OwnResponses {
         assert channel.eventLoop().inEventLoop();
         reportErrors(request, body);
         if (body instanceof OffsetFetchResponseData offsets
-                && software.get().sending(request.api(), request.version()) == ClientSoftware.LIBRDKAFKA) {
+                && software.get().sending(request.api(), request.version()).has(ClientTrait.RETRIES_BY_PARTITION)) {
             request.decodedBody()
                     .ifPresent(asked -> RetriableOffsetFetch.listPartitions(
                             (OffsetFetchRequestData) asked, request.version(), offsets));

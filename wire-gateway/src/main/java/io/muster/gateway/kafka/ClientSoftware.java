@@ -1,16 +1,54 @@
 package io.muster.gateway.kafka;
 
+import static io.muster.gateway.kafka.ClientTrait.FAILS_ON_STALE_EPOCH;
+import static io.muster.gateway.kafka.ClientTrait.IGNORES_BROKERLESS_METADATA;
+import static io.muster.gateway.kafka.ClientTrait.IGNORES_EMPTY_METADATA;
+import static io.muster.gateway.kafka.ClientTrait.IGNORES_REMOVAL;
+import static io.muster.gateway.kafka.ClientTrait.LISTS_ONLY_CHANGED_TASKS;
+import static io.muster.gateway.kafka.ClientTrait.RETRIES_BY_PARTITION;
+import static io.muster.gateway.kafka.ClientTrait.RETRIES_FETCH_SESSION_ERROR;
+import static io.muster.gateway.kafka.ClientTrait.RETRIES_LEADERLESS_METADATA;
+import static io.muster.gateway.kafka.ClientTrait.STAYS_AT_DEAD_BROKER;
+import static io.muster.gateway.kafka.ClientTrait.STUCK_UNTIL_METADATA;
+import static io.muster.gateway.kafka.ClientTrait.STUCK_UNTIL_REFUSAL;
+import static io.muster.gateway.kafka.ClientTrait.TAKES_ANY_COORDINATOR;
+import static io.muster.gateway.kafka.ClientTrait.TAKES_SHORT_INTERVALS;
+import static io.muster.gateway.kafka.ClientTrait.TIMES_OUT_AFTER_INTERVAL;
+import static io.muster.gateway.kafka.ClientTrait.WARNS_OF_EACH_STATUS;
+
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * The client libraries that are known to need a made-up answer and to survive it (ADR 11), by what they say in ApiVersions (KIP-511). All
- * others get the truth.
+ * All that Muster knows about client libraries, by the name and version that they give in ApiVersions (KIP-511). A client gets a made-up
+ * answer only for a trait that this table lists for it (ADR 11). A version that cannot be read counts as an old one.
  */
 public enum ClientSoftware {
-    LIBRDKAFKA,
-    FRANZ_GO,
-    JAVA,
+    /** Before 4.1. If it leaves while a heartbeat is in flight, its next poll may throw (KAFKA-19335). Short intervals make that common. */
+    OLD_JAVA(
+            FAILS_ON_STALE_EPOCH,
+            LISTS_ONLY_CHANGED_TASKS,
+            TAKES_ANY_COORDINATOR,
+            IGNORES_BROKERLESS_METADATA,
+            RETRIES_FETCH_SESSION_ERROR),
+    JAVA(OLD_JAVA, TAKES_SHORT_INTERVALS, WARNS_OF_EACH_STATUS),
+    /** Before 1.20.7. It confirms a revocation after one interval, even while its callback runs. */
+    OLD_FRANZ_GO(STUCK_UNTIL_METADATA, TAKES_ANY_COORDINATOR, RETRIES_LEADERLESS_METADATA, RETRIES_FETCH_SESSION_ERROR),
+    FRANZ_GO(OLD_FRANZ_GO, TAKES_SHORT_INTERVALS),
+    LIBRDKAFKA(
+            TIMES_OUT_AFTER_INTERVAL,
+            IGNORES_REMOVAL,
+            RETRIES_BY_PARTITION,
+            STUCK_UNTIL_REFUSAL,
+            STAYS_AT_DEAD_BROKER,
+            TAKES_ANY_COORDINATOR,
+            IGNORES_EMPTY_METADATA,
+            RETRIES_FETCH_SESSION_ERROR),
     /** An unknown name in librdkafka's version of ApiVersions. An application may replace both the name and the version of librdkafka. */
     MAYBE_LIBRDKAFKA,
     OTHER;
@@ -22,20 +60,48 @@ public enum ClientSoftware {
     /** Libraries of their own, which share some of librdkafka's versions. */
     private static final Set<String> NOT_LIBRDKAFKA = Set.of("sarama", "kafka-python", "platformatic-kafka");
 
+    private static final Pattern RELEASE = Pattern.compile("v?(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})(-?)");
+
+    @SuppressWarnings("ImmutableEnumChecker") // Only the constructors change it.
+    private final Set<ClientTrait> traits = EnumSet.noneOf(ClientTrait.class);
+
+    ClientSoftware(ClientTrait... traits) {
+        this.traits.addAll(List.of(traits));
+    }
+
+    ClientSoftware(ClientSoftware earlier, ClientTrait... added) {
+        this(added);
+        traits.addAll(earlier.traits);
+    }
+
     /** Bindings of librdkafka give their own name, and librdkafka's in the version. */
     public static ClientSoftware of(String name, String version, short requestVersion) {
         if (name.contains("rdkafka") || version.contains("rdkafka") || name.startsWith("confluent-kafka")) {
             return LIBRDKAFKA;
         }
         if (name.equals("apache-kafka-java")) {
-            return JAVA;
+            // Confluent's builds have numbers of their own: its 8.1 is Kafka 4.1.
+            String unmarked = version.replaceFirst("-(ccs|ce)\\b", "");
+            return isAtLeast(unmarked, unmarked.equals(version) ? 4 : 8, 1, 0) ? JAVA : OLD_JAVA;
         }
         if (name.equals("kgo")) {
-            return FRANZ_GO;
+            return isAtLeast(version, 1, 20, 7) ? FRANZ_GO : OLD_FRANZ_GO;
         }
         return requestVersion == API_VERSIONS_OF_LIBRDKAFKA && !NOT_LIBRDKAFKA.contains(name)
                 ? MAYBE_LIBRDKAFKA
                 : OTHER;
+    }
+
+    /** A hyphen after the numbers marks a build before that release. */
+    private static boolean isAtLeast(String version, int... release) {
+        Matcher found = RELEASE.matcher(version);
+        if (!found.lookingAt()) {
+            return false;
+        }
+        int[] numbers = new int[release.length];
+        Arrays.setAll(numbers, index -> Integer.parseInt(found.group(index + 1)));
+        int order = Arrays.compare(numbers, release);
+        return order > 0 || (order == 0 && found.group(4).isEmpty());
     }
 
     /**
@@ -51,7 +117,7 @@ public enum ClientSoftware {
         return matches ? LIBRDKAFKA : OTHER;
     }
 
-    public boolean isKnown() {
-        return this != MAYBE_LIBRDKAFKA && this != OTHER;
+    public boolean has(ClientTrait trait) {
+        return traits.contains(trait);
     }
 }

@@ -3,78 +3,84 @@ package io.muster.gateway.kafka;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberHeartbeat.Delivery;
 import io.muster.core.message.MemberRequest.Connection;
-import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Tells the coordinator how short a heartbeat interval the client of one connection can bear (ADR 28). If a response takes longer than
- * the interval, librdkafka gives it up and the Java client spins. So a connection with a late response gets the configured interval for
- * a while. All times are the deadlines of requests. Confined to the connection's thread.
+ * Tells the coordinator how short a heartbeat interval the client of one connection can bear (ADR 28). The Java client spins while a
+ * response takes longer than its interval. Wherever the delay is, the next heartbeat then comes late, so a connection whose heartbeats are
+ * late gets the configured interval for a while. All times are the deadlines of requests. Confined to the connection's thread.
  */
 public final class HeartbeatDeliveries {
-    /** A response is late if it has not left this long after its request arrived. */
-    public static final Duration LATE = Duration.ofMillis(750);
+    /** Kafka's default. The leader holds a response for up to 3 s. */
+    private static final int USUAL_INTERVAL_MILLIS = 5_000;
 
-    private static final long PAUSE_NANOS = Duration.ofSeconds(30).toNanos();
-    private static final int MIN_INTERVAL_MILLIS = 100;
+    /** A heartbeat is late only by what it takes beyond its interval and this. The Java client's back-off alone is about 100 ms. */
+    private static final int TOLERANCE_MILLIS = 200;
 
-    /** The interval is also its timeout for the request. */
-    private static final int MIN_LIBRDKAFKA_INTERVAL_MILLIS = 1_000;
+    /** Lateness adds up to this limit, and a twentieth of the time that passes is forgiven. */
+    private static final int MAX_LATE_MILLIS = 750;
 
-    private enum Last {
-        NONE,
-        JOIN,
-        ON_TIME,
-        LATE
-    }
+    private static final int FORGIVEN_ONE_IN = 20;
+    private static final long PAUSE_MILLIS = 30_000;
 
-    private Last last = Last.NONE;
-    private boolean paused;
-    private long pausedAtNanos;
+    private boolean isFirst = true;
+    private boolean afterJoin;
+    private long lastNanos;
+    private long lateMillis;
+    private long pauseLeftMillis;
+    private long noticeDueInMillis;
 
     /** Of the last response; 0 before the first. */
     private int intervalMillis;
 
     /** How to deliver the connection's next heartbeat. */
     public Delivery next(ClientSoftware software, int memberEpoch, long deadlineNanos) {
-        // After a timeout, librdkafka goes on as if no response had been lost. By default it does so on a new
-        // connection.
-        boolean mayHaveTimedOut =
-                software == ClientSoftware.LIBRDKAFKA && memberEpoch > 0 && (last == Last.NONE || last == Last.LATE);
-        paused &= deadlineNanos - pausedAtNanos < PAUSE_NANOS;
-        if (mayHaveTimedOut && last == Last.NONE) {
-            pause(deadlineNanos);
+        boolean timesOut = software.has(ClientTrait.TIMES_OUT_AFTER_INTERVAL);
+        boolean mayHaveTimedOut = timesOut && isFirst && memberEpoch > 0;
+        boolean joins = memberEpoch == MemberHeartbeat.JOIN_EPOCH;
+        if (!isFirst) {
+            // A join comes when it likes, and may wait for the brokers.
+            pass(TimeUnit.NANOSECONDS.toMillis(deadlineNanos - lastNanos), intervalMillis > 0 && !joins && !afterJoin);
         }
-        last = memberEpoch == MemberHeartbeat.JOIN_EPOCH ? Last.JOIN : Last.ON_TIME;
-        int minMillis = minIntervalMillis(software);
-        return new Delivery(
-                Connection.UNKNOWN, mayHaveTimedOut, paused && minMillis > 0 ? Integer.MAX_VALUE : minMillis);
+        isFirst = false;
+        afterJoin = joins;
+        lastNanos = deadlineNanos;
+        return new Delivery(Connection.UNKNOWN, mayHaveTimedOut, minIntervalMillis(software));
     }
 
-    /** A join may wait for the brokers, which says nothing about later heartbeats. */
-    public void onLateResponse(long deadlineNanos) {
-        if (last != Last.JOIN) {
-            last = Last.LATE;
-            pause(deadlineNanos);
+    /** Notes the interval that a response names. */
+    public void onInterval(int millis) {
+        intervalMillis = millis;
+    }
+
+    /** Whether the response may carry a status that the client only logs. If so, the next one is due after the usual interval. */
+    public boolean takeNotice() {
+        if (noticeDueInMillis > 0) {
+            return false;
+        }
+        noticeDueInMillis = USUAL_INTERVAL_MILLIS - TOLERANCE_MILLIS;
+        return true;
+    }
+
+    private void pass(long millis, boolean followsInterval) {
+        pauseLeftMillis -= millis;
+        noticeDueInMillis -= millis;
+        lateMillis = Math.max(0, lateMillis - millis / FORGIVEN_ONE_IN);
+        if (followsInterval) {
+            lateMillis += Math.max(0, millis - intervalMillis - TOLERANCE_MILLIS);
+        }
+        if (lateMillis > MAX_LATE_MILLIS) {
+            lateMillis = 0;
+            pauseLeftMillis = PAUSE_MILLIS;
         }
     }
 
-    /** Notes the interval that a response names. Returns the one with which the client has sent the request. */
-    public int replaceInterval(int nextMillis) {
-        int before = intervalMillis == 0 ? nextMillis : intervalMillis;
-        intervalMillis = nextMillis;
-        return before;
-    }
-
-    private void pause(long deadlineNanos) {
-        paused = true;
-        pausedAtNanos = deadlineNanos;
-    }
-
-    private static int minIntervalMillis(ClientSoftware software) {
-        return switch (software) {
-            case JAVA, FRANZ_GO -> MIN_INTERVAL_MILLIS;
-            case LIBRDKAFKA -> MIN_LIBRDKAFKA_INTERVAL_MILLIS;
-            case MAYBE_LIBRDKAFKA, OTHER -> 0;
-        };
+    private int minIntervalMillis(ClientSoftware software) {
+        if (software.has(ClientTrait.TAKES_SHORT_INTERVALS)) {
+            return pauseLeftMillis > 0 ? Delivery.PROMPT : Delivery.SHORTEST;
+        }
+        boolean mayTimeOut =
+                software.has(ClientTrait.TIMES_OUT_AFTER_INTERVAL) && intervalMillis < USUAL_INTERVAL_MILLIS;
+        return mayTimeOut ? Delivery.PROMPT : 0;
     }
 }

@@ -274,7 +274,7 @@ public final class VirtualBrokers {
      * and librdkafka may not bootstrap again after an answer with nothing but a dead address (ADR 11).
      */
     public Optional<BrokerAddress> advertisedTo(ClientSoftware software, int brokerId) {
-        if (software != ClientSoftware.LIBRDKAFKA || spread.size() != 1) {
+        if (!software.has(ClientTrait.STAYS_AT_DEAD_BROKER) || spread.size() != 1) {
             return advertised(brokerId);
         }
         return ownPort(brokerId)

@@ -4,62 +4,106 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.MemberHeartbeat.Delivery;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class HeartbeatDeliveriesTest {
     private final HeartbeatDeliveries deliveries = new HeartbeatDeliveries();
+    private ClientSoftware software = ClientSoftware.JAVA;
+    private long nowMillis;
 
     @ParameterizedTest
-    @CsvSource({"JAVA,100", "FRANZ_GO,100", "LIBRDKAFKA,1000", "MAYBE_LIBRDKAFKA,0", "OTHER,0"})
-    void onlyKnownClients_getShortIntervals(ClientSoftware software, int minMillis) {
-        assertThat(next(software, 0, 0).minIntervalMillis()).isEqualTo(minMillis);
-        assertThat(next(software, 1, 1).minIntervalMillis()).isEqualTo(minMillis);
+    @CsvSource({
+        "JAVA,100",
+        "FRANZ_GO,100",
+        "OLD_JAVA,0",
+        "OLD_FRANZ_GO,0",
+        "LIBRDKAFKA,0",
+        "MAYBE_LIBRDKAFKA,0",
+        "OTHER,0"
+    })
+    void onlyReleasesThatAreKnownToBeSafe_getShortIntervals(ClientSoftware client, int minMillis) {
+        software = client;
+        join(5_000);
+
+        assertThat(after(5_000, 1).minIntervalMillis()).isEqualTo(minMillis);
     }
 
     @Test
-    void lateResponse_pausesShortIntervals_unlessItAnswersAJoin() {
-        next(ClientSoftware.JAVA, 0, 0);
-        deliveries.onLateResponse(0);
-        assertThat(next(ClientSoftware.JAVA, 1, 0).minIntervalMillis()).isEqualTo(100);
+    void lateHeartbeat_pausesShortIntervals_unlessItFollowsAJoin() {
+        join(500);
+        assertThat(after(3_000, 1).minIntervalMillis()).isEqualTo(Delivery.SHORTEST);
 
-        deliveries.onLateResponse(0);
+        assertThat(after(1_500, 1).minIntervalMillis()).isEqualTo(Delivery.PROMPT);
 
-        assertThat(next(ClientSoftware.JAVA, 1, 29).minIntervalMillis()).isEqualTo(Integer.MAX_VALUE);
-        assertThat(next(ClientSoftware.JAVA, 1, 30).minIntervalMillis()).isEqualTo(100);
+        deliveries.onInterval(5_000);
+        assertThat(series(5, 5_000)).containsOnly(Delivery.PROMPT);
+        assertThat(after(5_000, 1).minIntervalMillis()).isEqualTo(Delivery.SHORTEST);
+    }
+
+    @Test
+    void heartbeats_thatAreAllALittleLate_pauseShortIntervals() {
+        join(500);
+
+        assertThat(series(100, 700)).containsOnly(Delivery.SHORTEST);
+        assertThat(series(10, 900)).startsWith(Delivery.SHORTEST).endsWith(Delivery.PROMPT);
+    }
+
+    @Test
+    void rareDelays_areForgiven() {
+        join(500);
+
+        for (int i = 0; i < 10; i++) {
+            assertThat(series(30, 500)).containsOnly(Delivery.SHORTEST);
+            assertThat(after(1_200, 1).minIntervalMillis()).isEqualTo(Delivery.SHORTEST);
+        }
+    }
+
+    @Test
+    void rejoin_isNotLate() {
+        join(500);
+        series(2, 500);
+
+        assertThat(after(60_000, 0).minIntervalMillis()).isEqualTo(Delivery.SHORTEST);
     }
 
     @Test
     void librdkafka_onANewConnection_mayHaveMissedItsLastAnswer() {
-        Delivery first = next(ClientSoftware.LIBRDKAFKA, 7, 0);
+        software = ClientSoftware.LIBRDKAFKA;
 
-        assertThat(first.repeated()).isTrue();
-        assertThat(first.minIntervalMillis()).isEqualTo(Integer.MAX_VALUE);
-        assertThat(next(ClientSoftware.LIBRDKAFKA, 7, 5).repeated()).isFalse();
+        assertThat(after(0, 7).repeated()).isTrue();
+        assertThat(after(5_000, 7).repeated()).isFalse();
     }
 
     @Test
-    void librdkafka_afterALateResponse_mayHaveMissedIt_andStillHasTheShortInterval() {
-        next(ClientSoftware.LIBRDKAFKA, 0, 0);
-        deliveries.replaceInterval(1_000);
-        assertThat(next(ClientSoftware.LIBRDKAFKA, 7, 1).repeated()).isFalse();
-        deliveries.replaceInterval(1_000);
+    void librdkafka_withALowConfiguredInterval_isNotHeld() {
+        software = ClientSoftware.LIBRDKAFKA;
+        join(1_000);
 
-        deliveries.onLateResponse(Duration.ofSeconds(1).toNanos());
-
-        assertThat(next(ClientSoftware.LIBRDKAFKA, 7, 2).repeated()).isTrue();
-        assertThat(deliveries.replaceInterval(5_000)).isEqualTo(1_000);
-        assertThat(next(ClientSoftware.LIBRDKAFKA, 7, 7).repeated()).isFalse();
-        assertThat(deliveries.replaceInterval(5_000)).isEqualTo(5_000);
+        assertThat(after(1_000, 1).minIntervalMillis()).isEqualTo(Delivery.PROMPT);
     }
 
     @Test
     void javaClient_onANewConnection_saysItselfWhatItOwns() {
-        assertThat(next(ClientSoftware.JAVA, 7, 0).repeated()).isFalse();
+        assertThat(after(0, 7).repeated()).isFalse();
     }
 
-    private Delivery next(ClientSoftware software, int epoch, int atSeconds) {
-        return deliveries.next(software, epoch, Duration.ofSeconds(atSeconds).toNanos());
+    private void join(int intervalMillis) {
+        after(0, 0);
+        deliveries.onInterval(intervalMillis);
+    }
+
+    private List<Integer> series(int count, int gapMillis) {
+        return IntStream.range(0, count)
+                .mapToObj(number -> after(gapMillis, 1).minIntervalMillis())
+                .toList();
+    }
+
+    private Delivery after(int millis, int epoch) {
+        nowMillis += millis;
+        return deliveries.next(software, epoch, Duration.ofMillis(nowMillis).toNanos());
     }
 }

@@ -88,15 +88,17 @@ record GroupConfigChange(
                 group.name(), new TreeMap<>(), false, Optional.of(new Refusal(error.code(), message)));
     }
 
-    /** The legacy AlterConfigs removes every config by name, and a leader of 0.3 refuses the names that it does not know. */
+    /**
+     * The legacy AlterConfigs removes every config by name, and an older leader refuses the names that it does not know. Each call goes
+     * back by one release.
+     */
     GroupConfigChange forOlderLeader() {
         SortedMap<String, Optional<String>> known = new TreeMap<>(own);
-        List.of(
-                        GroupConfigs.CONSUMER_STUCK_AFTER,
-                        GroupConfigs.STREAMS_STUCK_AFTER,
-                        GroupConfigs.CONSUMER_FENCE_PRODUCERS,
-                        GroupConfigs.STREAMS_FENCE_PRODUCERS)
-                .forEach(name -> known.remove(name, Optional.empty()));
+        for (List<String> added : GroupConfigs.ADDED_BY_RELEASE) {
+            if (known.size() == own.size()) {
+                added.forEach(name -> known.remove(name, Optional.empty()));
+            }
+        }
         return new GroupConfigChange(groupId, known, hasUpstreams, refusal);
     }
 

@@ -11,7 +11,7 @@ import io.muster.core.value.member.ClientInfo;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
-import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.kafka.ClientTrait;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.common.Answers;
 import io.muster.gateway.kafka.api.common.KafkaTypes;
@@ -82,6 +82,13 @@ final class ConsumerGroupHeartbeatApi implements Api {
         }
 
         @Override
+        public void onAnswer(Response answer) {
+            if (answer instanceof Response.ConsumerHeartbeatResponse member) {
+                session.member().deliveries().onInterval(member.heartbeatIntervalMillis());
+            }
+        }
+
+        @Override
         public ApiMessage answer(Response answer) {
             return ConsumerGroupHeartbeatApi.answer(
                     answer instanceof Response.Refused refused && wouldReadOnAfter(refused.error())
@@ -96,7 +103,7 @@ final class ConsumerGroupHeartbeatApi implements Api {
         private boolean wouldReadOnAfter(GroupError error) {
             return (error == GroupError.GROUP_ID_NOT_FOUND || error == GroupError.FENCED_INSTANCE_ID)
                     && command.memberEpoch() > 0
-                    && session.software() == ClientSoftware.LIBRDKAFKA;
+                    && session.software().has(ClientTrait.IGNORES_REMOVAL);
         }
 
         @Override

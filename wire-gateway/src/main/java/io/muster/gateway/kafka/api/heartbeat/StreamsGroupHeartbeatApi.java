@@ -9,12 +9,13 @@ import io.muster.core.value.topology.Topology;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
-import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.kafka.ClientTrait;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.order.OrderingKey;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
@@ -59,7 +60,7 @@ final class StreamsGroupHeartbeatApi implements Api {
             return Route.Answer.of(StreamsResponses.heartbeat(excess.get(), request.version()));
         }
         Received received = new Received(command, session, request.deadlineNanos());
-        return session.software() == ClientSoftware.JAVA
+        return session.software().has(ClientTrait.LISTS_ONLY_CHANGED_TASKS)
                         && session.member().listedTasks().mustAskAgain(command, request.deadlineNanos())
                 ? Route.Answer.of(received.refusal(Errors.COORDINATOR_LOAD_IN_PROGRESS))
                 : pipeline.route(received, session, request.deadlineNanos());
@@ -89,12 +90,24 @@ final class StreamsGroupHeartbeatApi implements Api {
         public void onAnswer(Response answer) {
             if (answer instanceof Response.StreamsHeartbeatResponse member) {
                 session.member().listedTasks().onAnswer(command, member.assignment(), deadlineNanos);
+                session.member().deliveries().onInterval(member.settings().heartbeatIntervalMillis());
             }
         }
 
         @Override
         public ApiMessage answer(Response answer) {
-            return StreamsResponses.heartbeat(answer, (short) command.apiVersion());
+            return StreamsResponses.heartbeat(withoutRepeatedNotices(answer), (short) command.apiVersion());
+        }
+
+        /** A short interval must not multiply the client's warnings (ADR 28). */
+        private Response withoutRepeatedNotices(Response answer) {
+            return answer instanceof Response.StreamsHeartbeatResponse member
+                            && !member.status().isEmpty()
+                            && member.hasOnlyNotices()
+                            && session.software().has(ClientTrait.WARNS_OF_EACH_STATUS)
+                            && !session.member().deliveries().takeNotice()
+                    ? member.withStatus(List.of())
+                    : answer;
         }
 
         @Override

@@ -7,6 +7,7 @@ import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.kafka.ClientTrait;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.common.Answers;
 import io.muster.gateway.kafka.api.common.GroupErrors;
@@ -142,7 +143,7 @@ record OffsetFetchApi(Coordinator coordinator) implements Api {
             return Verdict.STRIP_MEMBER;
         }
         if (response instanceof Response.CommitRefused refused) {
-            if (refused.error() == GroupError.STALE_MEMBER_EPOCH && software == ClientSoftware.JAVA) {
+            if (refused.error() == GroupError.STALE_MEMBER_EPOCH && software.has(ClientTrait.FAILS_ON_STALE_EPOCH)) {
                 return Verdict.STRIP_MEMBER;
             }
             return refused.claimed() ? Verdict.refuse(ErrorMapper.errorOf(refused.error())) : Verdict.PASS;

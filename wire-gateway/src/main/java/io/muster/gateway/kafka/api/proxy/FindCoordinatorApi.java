@@ -4,6 +4,7 @@ import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.kafka.ClientTrait;
 import io.muster.gateway.kafka.CoordinatorAlias;
 import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.Route;
@@ -50,7 +51,8 @@ final class FindCoordinatorApi implements Api {
         ClientSoftware software = session.software().sending(ApiKeys.FIND_COORDINATOR, request.version());
         // A known client may be about to start a group of Muster's. For a group that Muster has, a substitute is the
         // truth.
-        Predicate<String> takesSubstitute = key -> group && (software.isKnown() || isOwned.test(key));
+        Predicate<String> takesSubstitute =
+                key -> group && (software.has(ClientTrait.TAKES_ANY_COORDINATOR) || isOwned.test(key));
         Consumer<Coordinator> change = one -> {
             rewrite(one, takesSubstitute.test(one.key()), session);
             if (one.errorCode() == Errors.NONE.code()) {
@@ -140,7 +142,7 @@ final class FindCoordinatorApi implements Api {
             one.setNodeId(alias.id())
                     .setHost(alias.address().host())
                     .setPort(alias.address().port());
-            if (!lookup.isLibrdkafka()) {
+            if (lookup.needsMetadata()) {
                 session.cachedCoordinators().onAlias(alias, System.nanoTime());
             }
         }

@@ -3,6 +3,7 @@ package io.muster.gateway.kafka.api.proxy;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.kafka.ClientTrait;
 import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.VirtualBrokers;
@@ -56,12 +57,14 @@ record SilentBrokerFallback(Api api, Fallback fallback) implements Api {
      */
     private static Optional<ApiMessage> unchangedMetadata(
             KafkaRequest request, ClientSession session, VirtualBrokers brokers) {
-        return switch (session.software()) {
-            case LIBRDKAFKA -> Optional.of(new MetadataResponseData());
-            case FRANZ_GO -> withoutLeaders(request).map(answer -> withBrokers((MetadataResponseData) answer, brokers));
-            case JAVA -> withoutLeaders(request);
-            case MAYBE_LIBRDKAFKA, OTHER -> Optional.empty();
-        };
+        ClientSoftware software = session.software();
+        if (software.has(ClientTrait.IGNORES_EMPTY_METADATA)) {
+            return Optional.of(new MetadataResponseData());
+        }
+        if (software.has(ClientTrait.RETRIES_LEADERLESS_METADATA)) {
+            return withoutLeaders(request).map(answer -> withBrokers((MetadataResponseData) answer, brokers));
+        }
+        return software.has(ClientTrait.IGNORES_BROKERLESS_METADATA) ? withoutLeaders(request) : Optional.empty();
     }
 
     private static ApiMessage withBrokers(MetadataResponseData answer, VirtualBrokers brokers) {
@@ -112,7 +115,7 @@ record SilentBrokerFallback(Api api, Fallback fallback) implements Api {
      * closing the connection has the same effect.
      */
     private static Optional<Route.WhenSilent> topLevelError(short version, ClientSoftware software) {
-        return version < FIRST_FETCH_WITH_TOPIC_IDS || !software.isKnown()
+        return version < FIRST_FETCH_WITH_TOPIC_IDS || !software.has(ClientTrait.RETRIES_FETCH_SESSION_ERROR)
                 ? Optional.empty()
                 : Optional.of(() ->
                         Optional.of(new FetchResponseData().setErrorCode(Errors.FETCH_SESSION_TOPIC_ID_ERROR.code())));

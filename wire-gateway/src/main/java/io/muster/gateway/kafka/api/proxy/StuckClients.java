@@ -5,6 +5,7 @@ import io.muster.core.value.member.ClientInfo;
 import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.CachedCoordinators;
 import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.kafka.ClientTrait;
 import io.muster.gateway.kafka.CoordinatorAlias;
 import io.muster.gateway.kafka.LostGateways;
 import java.time.Duration;
@@ -55,8 +56,12 @@ final class StuckClients {
      * @param ofGroup false for a transactional id
      */
     record Lookup(ClientInfo client, ClientSoftware software, boolean ofGroup, String key, BrokerAddress answer) {
-        boolean isLibrdkafka() {
-            return software == ClientSoftware.LIBRDKAFKA;
+        boolean needsRefusal() {
+            return software.has(ClientTrait.STUCK_UNTIL_REFUSAL);
+        }
+
+        boolean needsMetadata() {
+            return software.has(ClientTrait.STUCK_UNTIL_METADATA);
         }
     }
 
@@ -74,11 +79,11 @@ final class StuckClients {
 
     /** Must be called on the connection's thread. Costs nothing while no gateway is missing. */
     Remedy remedy(Lookup lookup, CachedCoordinators connection, long nowNanos) {
-        if (!lookup.isLibrdkafka() && lookup.software() != ClientSoftware.FRANZ_GO) {
+        if (!lookup.needsRefusal() && !lookup.needsMetadata()) {
             return Remedy.NONE;
         }
         OptionalLong seen = lost.latestLoss(nowNanos);
-        OptionalLong at = seen.isEmpty() && lookup.isLibrdkafka() ? lost.recentStart(nowNanos) : seen;
+        OptionalLong at = seen.isEmpty() && lookup.needsRefusal() ? lost.recentStart(nowNanos) : seen;
         return at.isEmpty()
                 ? Remedy.NONE
                 : afterLoss(lookup, connection, new Loss(at.getAsLong(), seen.isEmpty()), nowNanos);
@@ -90,7 +95,7 @@ final class StuckClients {
         boolean repeats = before != null && !before.aliased() && nowNanos - before.repeatFromNanos() >= 0;
         // Behind a hung gateway, librdkafka repeats a question only after each failed connection attempt, which takes
         // 10 s.
-        boolean suspect = lookup.isLibrdkafka()
+        boolean suspect = lookup.needsRefusal()
                 && !loss.assumed()
                 && connection.wasOpenAt(loss.atNanos())
                 && (lookup.ofGroup() || before == null);
@@ -121,15 +126,15 @@ final class StuckClients {
      */
     private static Remedy choose(
             Lookup lookup, boolean repeats, CachedCoordinators connection, long lossNanos, long nowNanos) {
-        if (lookup.isLibrdkafka() && !lookup.ofGroup()) {
+        if (lookup.needsRefusal() && !lookup.ofGroup()) {
             return Remedy.ALIAS;
         }
-        boolean again = repeats && lookup.isLibrdkafka() && !connection.hasRemedySince(nowNanos - RECONNECT_NANOS);
+        boolean again = repeats && lookup.needsRefusal() && !connection.hasRemedySince(nowNanos - RECONNECT_NANOS);
         if (connection.hasRemedySince(lossNanos) && !again) {
             return Remedy.NONE;
         }
         connection.onRemedy(nowNanos);
-        return lookup.isLibrdkafka() || connection.hasMetadataSince(lossNanos) ? Remedy.REFUSAL : Remedy.ALIAS;
+        return lookup.needsRefusal() || connection.hasMetadataSince(lossNanos) ? Remedy.REFUSAL : Remedy.ALIAS;
     }
 
     /** A refusal does not restart the time: the members of a group often share a host and a client id, and each needs its own. */

@@ -1,0 +1,28 @@
+package io.muster.gateway.kafka.api.configs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.state.GroupConfigs;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+final class GroupConfigChangeTest {
+    @Test
+    void legacyChange_forOlderLeaders_stillRemovesAllThatEachKnows() {
+        SortedMap<String, Optional<String>> removals = new TreeMap<>();
+        GroupConfigs.all().forEach(name -> removals.put(name, Optional.empty()));
+
+        GroupConfigChange last = new GroupConfigChange("g", removals, false, Optional.empty()).forOlderLeader();
+        GroupConfigChange beforeLast = last.forOlderLeader();
+
+        assertThat(last.own())
+                .doesNotContainKey(GroupConfigs.CONSUMER_SHORT_HEARTBEATS)
+                .containsKey(GroupConfigs.CONSUMER_STUCK_AFTER);
+        assertThat(beforeLast.own())
+                .doesNotContainKey(GroupConfigs.CONSUMER_STUCK_AFTER)
+                .containsKey(GroupConfigs.CONSUMER_DISCONNECT_GRACE);
+        assertThat(beforeLast.forOlderLeader()).isEqualTo(beforeLast);
+    }
+}

@@ -1,0 +1,89 @@
+package io.muster.gateway.kafka.api.heartbeat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.message.Command;
+import io.muster.core.message.Response;
+import io.muster.core.message.Response.StreamsStatus;
+import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.api.GroupOwner;
+import io.muster.gateway.kafka.api.OpenSession;
+import io.muster.gateway.kafka.message.KafkaFrames;
+import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.kafka.message.MalformedRequestException;
+import io.muster.gateway.kafka.permissions.RememberedMembers;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Streams logs a warning for each response with a status. */
+class RepeatedNoticesTest {
+    private static final int INTERVAL_MILLIS = 500;
+
+    @ParameterizedTest
+    @CsvSource({
+        "JAVA,  STALE_TOPOLOGY,       2",
+        "JAVA,  MISSING_CLIENT_TAGS,  2",
+        "JAVA,  ASSIGNMENT_DELAYED,   20",
+        "JAVA,  SHUTDOWN_APPLICATION, 20",
+        "OTHER, STALE_TOPOLOGY,       20"
+    })
+    void status_thatTheClientOnlyLogs_comesOnceInFiveSeconds(
+            ClientSoftware client, StreamsStatus.Code code, int expected) throws MalformedRequestException {
+        // Given
+        Response answer = Response.StreamsHeartbeatResponse.left("m", 3)
+                .withHeartbeatInterval(INTERVAL_MILLIS)
+                .withStatus(List.of(new StreamsStatus(code, "the detail")));
+        GroupOwner coordinator = new GroupOwner() {
+            @Override
+            public CompletableFuture<Response> submit(Command command) {
+                return CompletableFuture.completedFuture(answer);
+            }
+        };
+        OpenSession session = new OpenSession(coordinator) {
+            @Override
+            public ClientSoftware software() {
+                return client;
+            }
+
+            @Override
+            public CompletableFuture<ApiMessage> call(ApiKeys api, short version, ApiMessage request) {
+                return CompletableFuture.completedFuture(api.messageType.newResponse());
+            }
+        };
+        StreamsGroupHeartbeatApi api = new StreamsGroupHeartbeatApi(
+                coordinator,
+                new RememberedMembers(10_000, Long.MAX_VALUE, () -> 0L),
+                UnansweredQuestions.runner(coordinator));
+
+        // When
+        int withStatus = 0;
+        for (long i = 0; i < 20; i++) {
+            Route route =
+                    api.route(heartbeat(Duration.ofMillis(i * INTERVAL_MILLIS).plusMinutes(1)), session);
+            var response = (StreamsGroupHeartbeatResponseData)
+                    ((Route.Answer) route).message().getNow(null);
+            withStatus += response.status().size();
+        }
+
+        // Then
+        assertThat(withStatus).isEqualTo(expected);
+    }
+
+    private static KafkaRequest heartbeat(Duration deadline) throws MalformedRequestException {
+        ApiMessage body = new StreamsGroupHeartbeatRequestData()
+                .setGroupId("g")
+                .setMemberId("m")
+                .setMemberEpoch(3);
+        ByteBuffer frame = KafkaFrames.request(ApiKeys.STREAMS_GROUP_HEARTBEAT, (short) 0, "client", 1, body);
+        return KafkaRequest.parse(frame.position(frame.position() + KafkaFrames.LENGTH_BYTES), deadline.toNanos());
+    }
+}
