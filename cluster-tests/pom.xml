@@ -52,7 +52,8 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The jars of older releases of Kafka Streams, for StreamsRelease, and those of Spring Kafka, for OtherClient. They stay off the tests' class path. -->
+      <!-- The jars of older releases of Kafka Streams and of the Java client, for StreamsRelease and OlderJavaClientTest, and those of Spring Kafka, for OtherClient.
+           They stay off the tests' class path. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -63,6 +64,7 @@
             <goals><goal>copy</goal></goals>
             <configuration>
               <artifactItems>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.0.0</version><outputDirectory>${project.build.directory}/clients-4.0</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><version>4.1.1</version><outputDirectory>${project.build.directory}/streams-4.1</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.1.1</version><outputDirectory>${project.build.directory}/streams-4.1</outputDirectory></artifactItem>
                 <!-- The later releases use the same RocksDB as Muster. -->

@@ -17,6 +17,7 @@ import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Readable;
+import org.apache.kafka.common.utils.internals.AppInfoParser;
 
 /** A pipelined connection. Like a client's, it begins with ApiVersions and holds other requests back until that is answered. */
 final class LoadConnection {
@@ -46,8 +47,9 @@ final class LoadConnection {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        ApiVersionsRequestData request =
-                new ApiVersionsRequestData().setClientSoftwareName(software).setClientSoftwareVersion("1");
+        ApiVersionsRequestData request = new ApiVersionsRequestData()
+                .setClientSoftwareName(software)
+                .setClientSoftwareVersion(AppInfoParser.getVersion());
         write(new Call(
                 new EncodedRequest(request, API_VERSIONS_VERSION),
                 body -> {

@@ -27,7 +27,12 @@ public enum StreamsRelease {
 
     /** The tests' class path, with this release in place of all of Kafka's jars. */
     public String classPath() throws IOException {
-        Path directory = Path.of("target", "streams-" + number).toAbsolutePath();
+        return classPathWith("streams-" + number);
+    }
+
+    /** The same for the jars in any directory of {@code target}. */
+    static String classPathWith(String name) throws IOException {
+        Path directory = Path.of("target", name).toAbsolutePath();
         if (!Files.isDirectory(directory)) {
             throw new IOException(directory + " is missing: build with -Pfull or -Psoak");
         }

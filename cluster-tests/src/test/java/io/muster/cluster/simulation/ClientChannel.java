@@ -1,5 +1,6 @@
 package io.muster.cluster.simulation;
 
+import io.muster.gateway.kafka.ClientSoftware;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -29,6 +30,8 @@ final class ClientChannel {
     private final Deque<ClientSocket.Sent> unsent = new ArrayDeque<>();
     private @Nullable ClientSocket socket;
     private long connectNotBefore;
+    private ClientSoftware software = ClientSoftware.JAVA;
+    private long responseDelayMillis;
 
     /** @param backOffMillis how long it waits to reconnect after it has left requests unanswered, except under {@link Deployment#DEFAULTS} */
     ClientChannel(SimulatedCluster cluster, String groupId, long backOffMillis) {
@@ -62,6 +65,10 @@ final class ClientChannel {
 
     private void connect(SimulatedGateway gateway, int brokerId) {
         socket = new ClientSocket(cluster, gateway, brokerId, connectNotBefore, this::onClosing);
+        if (software != ClientSoftware.JAVA) {
+            socket.introduceAs(software);
+        }
+        socket.delayResponses(responseDelayMillis);
         unsent.forEach(socket::send);
         unsent.clear();
     }
@@ -90,6 +97,19 @@ final class ClientChannel {
     void pauseGateway(long millis) {
         if (socket != null) {
             socket.gateway().pause(millis);
+        }
+    }
+
+    /** Applies to the next connection. */
+    void introduceAs(ClientSoftware named) {
+        software = named;
+    }
+
+    /** From now on, the coordinator's responses take this much longer on their way back. */
+    void delayResponses(long millis) {
+        responseDelayMillis = millis;
+        if (socket != null) {
+            socket.delayResponses(millis);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.muster.cluster.simulation;
 
+import io.muster.gateway.kafka.ClientSoftware;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -24,6 +25,7 @@ final class ClientSocket {
     private final Pipe toGateway;
     private final Deque<Sent> unanswered = new ArrayDeque<>();
     private Optional<GatewayConnection> accepted = Optional.empty();
+    private long responseDelayMillis;
     private boolean established;
     private boolean closed;
 
@@ -46,7 +48,14 @@ final class ClientSocket {
         toGateway.stall(connectAt - time.now());
         toGateway.send(() -> {
             accepted = Optional.of(new GatewayConnection(
-                    cluster, gateway, brokerId, response -> toClient.send(() -> onResponse(response)), reset));
+                    cluster,
+                    gateway,
+                    brokerId,
+                    response -> {
+                        toClient.stall(responseDelayMillis);
+                        toClient.send(() -> onResponse(response));
+                    },
+                    reset));
             accepted.ifPresent(gateway.serving()::onConnection);
             toClient.send(() -> {
                 established = true;
@@ -56,6 +65,15 @@ final class ClientSocket {
         if (cluster.deployment().advertises()) {
             closeAfter(SETUP_MILLIS, () -> !established);
         }
+    }
+
+    /** As by ApiVersions. Otherwise the gateway takes it for the current Java client. */
+    void introduceAs(ClientSoftware software) {
+        toGateway.send(() -> accepted.orElseThrow().onSoftware(software));
+    }
+
+    void delayResponses(long millis) {
+        responseDelayMillis = millis;
     }
 
     SimulatedGateway gateway() {
@@ -90,7 +108,7 @@ final class ClientSocket {
 
     @SuppressWarnings("ReferenceEquality") // A repeated request is equal to the first.
     private void startTimeout(Sent sent) {
-        closeAfter(sent.timeoutMillis(), () -> unanswered.peek() == sent);
+        closeAfter(sent.timeoutMillis(), () -> unanswered.stream().anyMatch(each -> each == sent));
     }
 
     private void closeAfter(long millis, BooleanSupplier stillWaits) {

@@ -29,11 +29,13 @@ final class ConsumerClient {
     private final ClientChannel channel;
     private final List<String> topics;
     private final int silencePercent;
+    private final boolean punctual;
     private final boolean transactional;
     private int starts;
     private String memberId;
     private OffsetPositions offsets;
     private int epoch;
+    private int intervals;
     private Partitions<UUID> owned = Partitions.none();
     private boolean sendsAllFields = true;
     private boolean awaitsHeartbeat;
@@ -53,6 +55,7 @@ final class ConsumerClient {
         this.memberId = name;
         this.transactional = time.chance(30);
         this.offsets = new OffsetPositions(groupId, memberId, transactional, channel, cluster);
+        this.punctual = time.chance(30);
         this.silencePercent = 1 + time.pick(3);
         time.after(time.pick(2_000), this::live);
         cluster.prompts().add(groupId, this::commitIfMember);
@@ -186,11 +189,12 @@ final class ConsumerClient {
         });
     }
 
-    /** Half of the time, the member keeps a short interval that it is told, in addition to its irregular heartbeats. */
+    /** A punctual member keeps a short interval that it is told, in addition to its irregular heartbeats. The others lose it for being late. */
     private void keepInterval(int millis) {
-        if (millis > 0 && millis < SimulatedConfig.HEARTBEAT_MILLIS && time.chance(50)) {
+        int turn = ++intervals;
+        if (millis > 0 && millis < SimulatedConfig.HEARTBEAT_MILLIS && punctual) {
             time.after(millis, () -> {
-                if (epoch > 0 && !gone && !awaitsHeartbeat) {
+                if (turn == intervals && epoch > 0 && !gone && !awaitsHeartbeat) {
                     send(heartbeat(epoch, sendsAllFields));
                 }
             });

@@ -66,6 +66,7 @@ final class GatewayConnection implements ClientSession, ClientUpstream {
     private final RequestOrder order;
     private final CachedCoordinators cachedCoordinators;
     private final Deque<CompletableFuture<ApiMessage>> responses = new ArrayDeque<>();
+    private ClientSoftware software = ClientSoftware.JAVA;
     private BrokerSocket upstream;
     private boolean reset;
     private boolean draining;
@@ -312,11 +313,13 @@ final class GatewayConnection implements ClientSession, ClientUpstream {
 
     @Override
     public ClientSoftware software() {
-        return ClientSoftware.JAVA;
+        return software;
     }
 
     @Override
-    public void onSoftware(ClientSoftware software) {}
+    public void onSoftware(ClientSoftware named) {
+        software = named;
+    }
 
     @Override
     public boolean isAnonymous() {

@@ -24,10 +24,12 @@ final class StreamsClient {
     private final Identity identity;
     private final SimulatedTopics topics;
     private final VirtualTime time;
+    private final boolean punctual;
     private final ClientChannel channel;
     private final OffsetPositions offsets;
     private final int rebalanceTimeoutMillis;
     private int epoch;
+    private int intervals;
 
     /** The epoch at which it last got a task. */
     private int gainedAt;
@@ -48,6 +50,7 @@ final class StreamsClient {
         this.identity = identity;
         this.topics = cluster.topics();
         this.time = cluster.time();
+        this.punctual = time.chance(30);
         this.rebalanceTimeoutMillis = cluster.deployment().rebalanceTimeoutMillis();
         this.channel = new ClientChannel(cluster, groupId, 0);
         this.offsets = new OffsetPositions(groupId, id, exactlyOnce, channel, cluster);
@@ -202,11 +205,12 @@ final class StreamsClient {
         });
     }
 
-    /** Half of the time, the member keeps a short interval that it is told, in addition to its irregular heartbeats. */
+    /** A punctual member keeps a short interval that it is told, in addition to its irregular heartbeats. The others lose it for being late. */
     private void keepInterval(int millis) {
-        if (millis > 0 && millis < SimulatedConfig.HEARTBEAT_MILLIS && time.chance(50)) {
+        int turn = ++intervals;
+        if (millis > 0 && millis < SimulatedConfig.HEARTBEAT_MILLIS && punctual) {
             time.after(millis, () -> {
-                if (epoch > 0 && !gone && !awaitsHeartbeat) {
+                if (turn == intervals && epoch > 0 && !gone && !awaitsHeartbeat) {
                     send(heartbeat(epoch));
                 }
             });

@@ -1,6 +1,7 @@
 package io.muster.cluster.simulation;
 
 import io.muster.core.message.CommitCommand;
+import io.muster.gateway.kafka.ClientSoftware;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -12,12 +13,15 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
-/** A healthy consumer at the Java client's pace: it keeps the interval that it is told, acknowledges at once, and commits regularly. */
+/** A healthy consumer at a real client's pace: it keeps the interval that it is told, acknowledges at once, and commits regularly. */
 final class TimedConsumer {
 
     private static final String TOPIC = SimulatedTopics.LASTING.get(0);
     private static final long MIN_BACK_OFF_MILLIS = 100;
     private static final long MAX_BACK_OFF_MILLIS = 1_000;
+
+    /** How long librdkafka waits for a response until one has named an interval. */
+    private static final int FIRST_TIMEOUT_MILLIS = 45_000;
 
     private final String groupId;
     private final String memberId;
@@ -34,6 +38,10 @@ final class TimedConsumer {
     private OptionalLong commitDueSince = OptionalLong.empty();
     private long backOffMillis = MIN_BACK_OFF_MILLIS;
     private int epoch;
+    private int intervalMillis = FIRST_TIMEOUT_MILLIS;
+    private boolean intervalIsTimeout;
+    private int unanswered;
+    private long overdueMillis;
     private boolean committing;
     private boolean commitsNoMore;
     private boolean fenced;
@@ -60,6 +68,29 @@ final class TimedConsumer {
     void start() {
         heartbeat(true);
         time.after(commitIntervalMillis, this::commitNowAndThen);
+    }
+
+    /** Call it before {@link #start}. librdkafka gives a heartbeat up after one interval, and then sends the same one again. */
+    void runAs(ClientSoftware software) {
+        channel.introduceAs(software);
+        intervalIsTimeout = software == ClientSoftware.LIBRDKAFKA;
+    }
+
+    void delayResponses(long millis) {
+        channel.delayResponses(millis);
+    }
+
+    int partitions() {
+        return owned.stream().mapToInt(topic -> topic.partitions().size()).sum();
+    }
+
+    int unansweredHeartbeats() {
+        return unanswered;
+    }
+
+    /** For how long in all its responses have taken longer than its interval. The Java client spins in that time. */
+    long overdueMillis() {
+        return overdueMillis;
     }
 
     void stopCommitting() {
@@ -91,19 +122,25 @@ final class TimedConsumer {
         } else {
             request.setRebalanceTimeoutMs(-1).setSubscribedTopicNames(null).setTopicPartitions(null);
         }
-        channel.send(request, ConsumerGroupHeartbeatResponseData.class, response -> {
+        long dueMillis = time.now() + intervalMillis;
+        long timeoutMillis =
+                intervalIsTimeout ? intervalMillis : cluster.deployment().clientTimeoutMillis();
+        channel.send(request, timeoutMillis, ConsumerGroupHeartbeatResponseData.class, response -> {
+            overdueMillis += Math.max(0, time.now() - dueMillis);
+            unanswered += response.isEmpty() ? 1 : 0;
             Errors error =
                     response.map(found -> Errors.forCode(found.errorCode())).orElse(Errors.NETWORK_EXCEPTION);
             if (error == Errors.NONE) {
                 onResponse(response.orElseThrow());
             } else {
-                onError(error);
+                onError(error, full || response.isPresent() || !intervalIsTimeout);
             }
         });
     }
 
     private void onResponse(ConsumerGroupHeartbeatResponseData response) {
         epoch = response.memberEpoch();
+        intervalMillis = response.heartbeatIntervalMs();
         backOffMillis = MIN_BACK_OFF_MILLIS;
         if (response.assignment() == null
                 || response.assignment().topicPartitions().equals(owned)) {
@@ -114,14 +151,14 @@ final class TimedConsumer {
         }
     }
 
-    private void onError(Errors error) {
+    private void onError(Errors error, boolean nextIsFull) {
         time.trace("%s of %s gets %s", memberId, groupId, error);
         if (error == Errors.UNKNOWN_MEMBER_ID || error == Errors.FENCED_MEMBER_EPOCH) {
             fenced = true;
             epoch = 0;
             take(List.of());
         }
-        time.after(backOffMillis, () -> heartbeat(true));
+        time.after(backOffMillis, () -> heartbeat(nextIsFull));
         backOffMillis = Math.min(MAX_BACK_OFF_MILLIS, 2 * backOffMillis);
     }
 
