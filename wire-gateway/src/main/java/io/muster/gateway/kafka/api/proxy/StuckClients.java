@@ -90,7 +90,11 @@ final class StuckClients {
     }
 
     private synchronized Remedy afterLoss(Lookup lookup, CachedCoordinators connection, Loss loss, long nowNanos) {
-        int asker = Objects.hash(lookup.client(), lookup.ofGroup(), lookup.key(), loss.assumed() ? connection : null);
+        // A new member looks like the others on its host, and checks its coordinator once more as it joins. A refusal
+        // then loses the response with its member id, and the broker holds the rebalance for that id's session timeout.
+        boolean mayBeNew = loss.assumed()
+                || (lookup.needsRefusal() && lookup.ofGroup() && !connection.wasOpenAt(loss.atNanos()));
+        int asker = Objects.hash(lookup.client(), lookup.ofGroup(), lookup.key(), mayBeNew ? connection : null);
         LastAnswer before = take(asker, lookup, nowNanos);
         boolean repeats = before != null && !before.aliased() && nowNanos - before.repeatFromNanos() >= 0;
         // Behind a hung gateway, librdkafka repeats a question only after each failed connection attempt, which takes
@@ -101,10 +105,10 @@ final class StuckClients {
                 && (lookup.ofGroup() || before == null);
         Remedy remedy =
                 repeats || suspect ? choose(lookup, repeats, connection, loss.atNanos(), nowNanos) : Remedy.NONE;
-        lastAnswers.put(
-                asker,
-                new LastAnswer(
-                        lookup.answer(), nowNanos, repeatFrom(lookup, loss, before, nowNanos), remedy == Remedy.ALIAS));
+        long repeatFromNanos = before == null
+                ? nowNanos + (mayBeNew ? RECONNECT_NANOS : REPEAT_NANOS)
+                : repeatFrom(lookup, loss, before, nowNanos);
+        lastAnswers.put(asker, new LastAnswer(lookup.answer(), nowNanos, repeatFromNanos, remedy == Remedy.ALIAS));
         if (lastAnswers.size() > MAX_REMEMBERED) {
             lastAnswers.remove(lastAnswers.keySet().iterator().next());
         }
@@ -138,13 +142,12 @@ final class StuckClients {
     }
 
     /** A refusal does not restart the time: the members of a group often share a host and a client id, and each needs its own. */
-    private static long repeatFrom(Lookup lookup, Loss loss, @Nullable LastAnswer before, long nowNanos) {
-        if (before == null) {
-            return nowNanos + (loss.assumed() ? RECONNECT_NANOS : REPEAT_NANOS);
-        }
+    private static long repeatFrom(Lookup lookup, Loss loss, LastAnswer before, long nowNanos) {
         if (before.aliased()) {
             return nowNanos + (lookup.ofGroup() ? REPEAT_NANOS : RECONNECT_NANOS);
         }
-        return before.repeatFromNanos();
+        // After a known loss, a member that may be new has the longer time for only one check.
+        boolean hasChecked = !loss.assumed() && lookup.ofGroup() && before.repeatFromNanos() - nowNanos > REPEAT_NANOS;
+        return hasChecked ? nowNanos + REPEAT_NANOS : before.repeatFromNanos();
     }
 }

@@ -66,6 +66,29 @@ class StuckClientsTest {
                 .containsExactly(NONE, NONE, REFUSAL, NONE);
     }
 
+    /** It asks its bootstrap server, and then a broker while its first JoinGroup is in flight. */
+    @Test
+    void newLibrdkafkaMember_isNotRefused_forTheRequestsOfOneThatLooksAlike() {
+        // Given
+        assertThat(ask(LIBRDKAFKA_MEMBER, connection, 10, 1_000)).containsExactly(REFUSAL, NONE);
+
+        // Then
+        for (long start = 7_000; start < 30_000; start += 7_000) {
+            assertThat(ask(LIBRDKAFKA_MEMBER, openedAt(start), start + 10)).containsExactly(NONE);
+            assertThat(ask(LIBRDKAFKA_MEMBER, openedAt(start + 20), start + 50)).containsExactly(NONE);
+        }
+    }
+
+    @Test
+    void librdkafkaMemberOnANewConnection_mayCheckASlowAnswerOnce() {
+        assertThat(ask(LIBRDKAFKA_MEMBER, openedAt(5), 1_000, 2_000, 3_000)).containsExactly(NONE, NONE, REFUSAL);
+    }
+
+    @Test
+    void librdkafkaMemberOnANewConnection_behindAHungGateway_isRefusedAtItsSecondRequest() {
+        assertThat(ask(LIBRDKAFKA_MEMBER, openedAt(5), 10, 10_000)).containsExactly(NONE, REFUSAL);
+    }
+
     @Test
     void librdkafkaMember_isRefusedAgain_onlyIfItStaysStuck() {
         assertThat(ask(LIBRDKAFKA_MEMBER, connection, 10, 1_000, 5_000, 6_000, 6_500, 600_000))
