@@ -90,11 +90,15 @@ public record OtherClient(String name, boolean modern, List<String> command) {
         return !command.contains("MODE=committed");
     }
 
-    /** Its log goes to {@code target/GROUP.log}. */
+    /** Its log goes to {@link #logOf} its group. */
     public ProcessBuilder process(String bootstrap, String group, String topic) {
         return new ProcessBuilder(Stream.concat(command.stream(), Stream.of(bootstrap, group, topic))
                         .toList())
-                .redirectError(Path.of("target", group + ".log").toFile());
+                .redirectError(logOf(group).toFile());
+    }
+
+    public static Path logOf(String group) {
+        return Path.of("target", group + ".log");
     }
 
     private static OtherClient librdkafka(String python, boolean modern) {

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.cluster.clients.OtherClient;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +32,11 @@ final class OtherClientGroup implements AutoCloseable {
      */
     private static final Duration MAX_PAUSE = Duration.ofSeconds(40);
 
+    /** During a longer pause, the group is described this often for its {@link #history}. */
+    private static final Duration LONG_PAUSE = Duration.ofSeconds(15);
+
+    private static final int HISTORY_LINES = 15;
+
     /** kafka-python waits only 2 s for its first answer, and its admin client passes on what a broker says while it takes over a group. */
     private static final String ORDINARY_ERRORS =
             "kafka-python.*(NoBrokersAvailable|NotCoordinatorError|CoordinatorLoadInProgress|valid ACLOperation).*";
@@ -50,6 +58,8 @@ final class OtherClientGroup implements AutoCloseable {
     private final List<String> errors = new CopyOnWriteArrayList<>();
     private final List<ProcessReader> members = new ArrayList<>();
     private final List<Exporter> exporters = new ArrayList<>();
+    private final List<String> events = new CopyOnWriteArrayList<>();
+    private volatile long describedAtNanos = System.nanoTime();
 
     /** @param offsets the committed offsets that it has printed */
     private record Exporter(ProcessReader process, ReadRecords offsets) {}
@@ -113,9 +123,41 @@ final class OtherClientGroup implements AutoCloseable {
     void assertShortPauses(String step) {
         Duration pause = read.takeLongestPause();
         LOG.warn("{}, {}: longest pause {} ms", id, step, pause.toMillis());
+        note("the step '" + step + "' ends");
         if (!client.modern()) {
             assertThat(pause).as("the longest pause").isLessThan(MAX_PAUSE);
         }
+    }
+
+    /** The latest events and the end of the clients' log, for a failure's message. A failed build may keep no files. */
+    String history() {
+        try {
+            return tail(events) + "\nThe clients' log ends with:\n" + tail(Files.readAllLines(OtherClient.logOf(id)));
+        } catch (IOException e) {
+            return tail(events) + "\nThe clients' log cannot be read: " + e;
+        }
+    }
+
+    private static String tail(List<String> lines) {
+        List<String> copy = List.copyOf(lines);
+        return String.join("\n", copy.subList(Math.max(0, copy.size() - HISTORY_LINES), copy.size()));
+    }
+
+    private void note(String event) {
+        events.add(Instant.now() + " " + event);
+    }
+
+    /** Shows whether a pause is a rebalance that waits, and for whom, or a stable member that does not fetch. */
+    private void describeIfPaused() {
+        List<Integer> paused = read.pausedFor(LONG_PAUSE);
+        if (paused.isEmpty() || System.nanoTime() - describedAtNanos < LONG_PAUSE.toNanos()) {
+            return;
+        }
+        describedAtNanos = System.nanoTime();
+        var unused = admin.describeConsumerGroups(List.of(id))
+                .all()
+                .whenComplete((groups, failure) ->
+                        note("the partitions " + paused + " pause: " + (failure == null ? groups.get(id) : failure)));
     }
 
     private void startInstance() {
@@ -129,9 +171,11 @@ final class OtherClientGroup implements AutoCloseable {
     }
 
     private ProcessReader start(OtherClient kind, ReadRecords records) {
+        note(kind.name() + " starts");
         return ProcessReader.atDefaults(kind.process(bootstrap, id, topic), records, error -> {
             LOG.warn("{}: {} reports {}", id, kind.name(), error);
             errors.add(kind.name() + ": " + error);
+            note(kind.name() + " reports " + error);
         });
     }
 
@@ -171,10 +215,12 @@ final class OtherClientGroup implements AutoCloseable {
     }
 
     private ConditionFactory until(String what) {
+        note("waiting until the group " + what);
         return await("the group " + what)
                 .atMost(LIMIT)
                 .pollInterval(Duration.ofMillis(250))
                 .failFast(() -> {
+                    describeIfPaused();
                     members.forEach(ProcessReader::assertWell);
                     exporters.forEach(exporter -> exporter.process().assertWell());
                 });

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -66,6 +67,15 @@ final class ReadRecords {
 
     synchronized long repeated() {
         return repeated;
+    }
+
+    /** The partitions whose last record was read longer ago than this. */
+    synchronized List<Integer> pausedFor(Duration time) {
+        long now = System.nanoTime();
+        return last.entrySet().stream()
+                .filter(one -> now - one.getValue().nanos() > time.toNanos())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** The longest time without a record of some partition that has ended since the last call. */
