@@ -112,6 +112,20 @@ class TopologyCheckCallsTest {
         assertThatThrownBy(() -> approve("no spaces")).hasMessageContainingAll("INVALID_ARGUMENT", "not valid");
     }
 
+    @Test
+    void check_withoutADescriptionOfTheGroup_saysThatGlobalStoresAreNotCompared() {
+        assertThat(check("foo", "counts").getGapsList()).anyMatch(gap -> gap.contains("global stores are not compared"));
+    }
+
+    @Test
+    void release_ofGlobalStoresOnly_joinsNoGroup() {
+        DescribedTopologyRequest.Builder release = release("foo", "counts").toBuilder();
+        release.setDescription(release.getDescription().replace(": 0", ": 0 for global store"));
+
+        assertThatThrownBy(() -> node.stub().approveDescribedTopology(release.build()))
+                .hasMessageContainingAll("INVALID_ARGUMENT", "only global stores");
+    }
+
     private TopologyCheck check(String topics, String stores) {
         return node.stub().checkTopology(release(topics, stores));
     }

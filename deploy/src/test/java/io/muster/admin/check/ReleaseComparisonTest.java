@@ -96,6 +96,43 @@ class ReleaseComparisonTest {
         assertThat(check.getVerdict()).isEqualTo(Verdict.VERDICT_SAME);
     }
 
+    @Test
+    void globalStore_thatIsReplaced_isNotTheSame() throws IOException {
+        CommandRun run = check(globalTable("rates", "rates"), globalTable("prices", "prices"), "json");
+
+        run.assertSucceeded();
+        assertThat(run.output()).contains("COMPATIBLE", "rates is removed", "prices is added");
+        assertThat(check(globalTable("rates", "rates"), globalTable("rates", "rates"), "json")
+                        .output())
+                .contains("SAME");
+    }
+
+    @Test
+    void globalStore_thatKeepsItsNameForAnotherTopic_isUnsafe() throws IOException {
+        check(globalTable("rates", "latest"), globalTable("prices", "latest"), "json")
+                .assertFailed(3, "may keep the records of rates");
+    }
+
+    @Test
+    void release_ofGlobalStoresOnly_isComparedWithOneThatHasTasks() throws IOException {
+        check(globalTable("rates", "rates"), COUNTS, "json").assertSucceeded();
+        check(COUNTS, globalTable("rates", "rates"), "json").assertFailed(3, "left behind");
+    }
+
+    @Test
+    void store_whoseNameNoTopicCanHave_hasNoChangelogInTheOldRelease() throws IOException {
+        String spaces = COUNTS.replaceFirst("stores: \\[K", "stores: [seen (today) K");
+
+        check(spaces, spaces, "json").assertSucceeded();
+        check(COUNTS, spaces, "json").assertFailed(2, "not valid topic names");
+    }
+
+    private static String globalTable(String topic, String store) {
+        StreamsBuilder dsl = new StreamsBuilder();
+        dsl.globalTable(topic, Materialized.as(store));
+        return dsl.build().describe().toString();
+    }
+
     private CommandRun check(String from, String to, String format) throws IOException {
         return CommandRun.of(
                 "groups topology check %s %s -o %s",

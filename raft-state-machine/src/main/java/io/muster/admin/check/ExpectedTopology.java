@@ -53,6 +53,11 @@ final class ExpectedTopology {
         }
     }
 
+    /** Whether the name is one that the DSL gives to a repartition topic. */
+    static boolean isRepartition(String topic) {
+        return REPARTITION.matcher(topic).find();
+    }
+
     /** The graph with its topics named as at the brokers. The text omits the prefix of repartition topics. */
     ProcessorGraph withPrefixes(ProcessorGraph graph) {
         Set<String> repartitions = repartitionTopics(graph);
@@ -88,8 +93,7 @@ final class ExpectedTopology {
     private Set<String> repartitionTopics(ProcessorGraph graph) {
         Set<String> topics = graph.all(Node::reads);
         topics.retainAll(graph.all(Node::writes));
-        topics.removeIf(topic ->
-                currentExternal.contains(topic) || !REPARTITION.matcher(topic).find());
+        topics.removeIf(topic -> currentExternal.contains(topic) || !isRepartition(topic));
         return topics;
     }
 

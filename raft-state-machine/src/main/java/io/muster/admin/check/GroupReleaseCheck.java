@@ -31,6 +31,10 @@ public final class GroupReleaseCheck {
      * @throws IllegalArgumentException if no client could join with the release
      */
     public GroupReleaseCheck(GroupSnapshot snapshot, TopologyOverview overview, ProcessorGraph release) {
+        if (release.nodes().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "The release has only global stores, so it joins no group. Compare the files of the two releases.");
+        }
         TopologyOverview.Entry entry =
                 overview.find(overview.current().orElseThrow()).orElseThrow();
         Optional<ProcessorGraph> running = overview.description().flatMap(PushedDescriptionCodec::decode);
@@ -87,7 +91,7 @@ public final class GroupReleaseCheck {
                 .ifPresent(warning -> check.addGaps(Phrases.sentence("some offsets could not be read: " + warning)));
         if (!knowsProcessors) {
             check.addGaps(
-                    "No member has described the current version, so the processors are not compared. Compare the files of the two releases too.");
+                    "No member has described the current version, so the processors and global stores are not compared. Compare the files of the two releases too.");
         }
         return withOutcome(check, join).build();
     }

@@ -2,6 +2,7 @@ package io.muster.admin.check;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -15,10 +16,20 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** The sources, processors and sinks of a Streams topology. Global stores are left out, because they have no tasks. */
-public record ProcessorGraph(List<Node> nodes) {
+/**
+ * The sources, processors and sinks of a Streams topology.
+ *
+ * @param nodes those that run in tasks
+ * @param globalStores the topic of each global store
+ */
+public record ProcessorGraph(List<Node> nodes, SortedMap<String, String> globalStores) {
     public ProcessorGraph {
         nodes = nodes.stream().sorted(Comparator.comparing(Node::name)).toList();
+        globalStores = Collections.unmodifiableSortedMap(new TreeMap<>(globalStores));
+    }
+
+    ProcessorGraph(List<Node> nodes) {
+        this(nodes, new TreeMap<>());
     }
 
     /** A source reads, a sink writes, and a processor has stores. A sink that chooses a topic per record names none. */
@@ -34,10 +45,6 @@ public record ProcessorGraph(List<Node> nodes) {
             writes = List.copyOf(writes);
             stores = List.copyOf(new TreeSet<>(stores));
             successors = List.copyOf(new TreeSet<>(successors));
-        }
-
-        Node withSuccessors(List<String> next) {
-            return new Node(subtopologyId, name, reads, writes, stores, next);
         }
     }
 
@@ -116,7 +123,7 @@ public record ProcessorGraph(List<Node> nodes) {
     }
 
     ProcessorGraph withTopicNames(UnaryOperator<String> rename) {
-        return new ProcessorGraph(nodes.stream()
+        List<Node> renamed = nodes.stream()
                 .map(node -> new Node(
                         node.subtopologyId(),
                         node.name(),
@@ -124,6 +131,7 @@ public record ProcessorGraph(List<Node> nodes) {
                         node.writes().stream().map(rename).toList(),
                         node.stores(),
                         node.successors()))
-                .toList());
+                .toList();
+        return new ProcessorGraph(renamed, globalStores);
     }
 }

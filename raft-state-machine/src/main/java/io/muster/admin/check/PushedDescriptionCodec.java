@@ -8,6 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Reads the description that a member has pushed. It is stored as Kafka serializes it: version 0 of KIP-1331's TopologyDescription. */
 final class PushedDescriptionCodec {
@@ -25,7 +27,13 @@ final class PushedDescriptionCodec {
                 }
                 skipTaggedFields(in);
             }
-            return Optional.of(new ProcessorGraph(nodes));
+            SortedMap<String, String> globalStores = new TreeMap<>();
+            for (int left = length(in); left > 0; left--) {
+                String topic = String.join(", ", node("", in).reads());
+                globalStores.put(String.join(", ", node("", in).stores()), topic);
+                skipTaggedFields(in);
+            }
+            return Optional.of(new ProcessorGraph(nodes, globalStores));
         } catch (IOException malformed) {
             return Optional.empty();
         }

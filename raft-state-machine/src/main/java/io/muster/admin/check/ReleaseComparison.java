@@ -6,6 +6,7 @@ import io.muster.core.limit.ClientText;
 import io.muster.core.message.Response;
 import io.muster.core.topology.TopologyDifference;
 import io.muster.core.topology.TopologyValidation;
+import io.muster.core.value.topic.TopicInfo;
 import io.muster.core.value.topology.TopicFacts;
 import io.muster.core.value.topology.Topology;
 import io.muster.core.versions.TopologyVerdict;
@@ -26,6 +27,7 @@ public final class ReleaseComparison {
     private final Optional<ProcessorGraph> running;
     private final ProcessorGraph next;
     private final Topology topology;
+    private final GlobalStoreChanges globalStores;
 
     /** @throws IllegalArgumentException if no client could join with the release */
     ReleaseComparison(String prefix, Topology current, Optional<ProcessorGraph> running, ProcessorGraph next) {
@@ -34,6 +36,7 @@ public final class ReleaseComparison {
         this.running = running.map(expected::withPrefixes);
         this.next = expected.withPrefixes(next);
         this.topology = expected.of(this.next);
+        this.globalStores = new GlobalStoreChanges(running.orElse(next).globalStores(), next.globalStores());
         TopologyValidation.namesRefusal(topology)
                 .map(Response.Refused::message)
                 .or(() -> TopologyValidation.structuralError(topology))
@@ -49,13 +52,21 @@ public final class ReleaseComparison {
      */
     public static TopologyCheck between(ProcessorGraph from, ProcessorGraph to) {
         Topology current =
-                new ReleaseComparison(UNKNOWN_PREFIX, new Topology(0, List.of()), Optional.empty(), from).topology;
+                new ReleaseComparison(UNKNOWN_PREFIX, new Topology(0, List.of()), unloggedStores(from), from).topology;
         ReleaseComparison comparison = new ReleaseComparison(UNKNOWN_PREFIX, current, Optional.of(from), to);
         return comparison
                 .report(TopologyVerdict.between(current, comparison.topology), TopicFacts.NONE)
                 .addGaps(
                         "No cluster was asked. The group's policy, missing topics, partition counts and state left by earlier releases are not checked.")
                 .build();
+    }
+
+    /** The old release has run, so a store whose name no topic can have is without a changelog. */
+    private static Optional<ProcessorGraph> unloggedStores(ProcessorGraph graph) {
+        List<String> stores = graph.all(Node::stores).stream()
+                .filter(store -> !TopicInfo.isLegalName(store))
+                .toList();
+        return Optional.of(new ProcessorGraph(List.of(new Node("", "", List.of(), List.of(), stores, List.of()))));
     }
 
     /** What the release is expected to send with its join. */
@@ -80,7 +91,8 @@ public final class ReleaseComparison {
                 .addAllObstacles(sentences(ofJoin.obstacles()))
                 .addAllCosts(sentences(ofJoin.costs()))
                 .addGaps(
-                        "A description does not show serdes, window sizes, the code of operators, the settings of internal topics, or whether a store has a changelog.");
+                        "A description does not show serdes, window sizes, the code of operators, the settings of internal topics, or whether a store has a changelog.")
+                .addAllGaps(sentences(globalStores.gaps()));
         if (ofJoin.verdict().compareTo(TopologyDifference.Verdict.COMPATIBLE) > 0) {
             return check.setVerdict(Verdict.VERDICT_NEEDS_APPROVAL).setReason("it can lose state or records");
         }
@@ -90,13 +102,14 @@ public final class ReleaseComparison {
         }
         return check.setVerdict(
                 ofJoin.verdict() == TopologyDifference.Verdict.SAME
+                                && globalStores.changes().isEmpty()
                         ? Verdict.VERDICT_SAME
                         : Verdict.VERDICT_COMPATIBLE);
     }
 
     private List<String> lossesOfProcessors(TopicFacts facts) {
-        List<String> losses = new ArrayList<>();
-        running.filter(graph -> !graph.equals(next))
+        List<String> losses = new ArrayList<>(globalStores.losses());
+        running.filter(graph -> !graph.nodes().equals(next.nodes()))
                 .ifPresent(graph -> losses.addAll(OperatorPositions.losses(
                         graph, next, name -> !facts.isAbsent(name) && !facts.isAbsent(prefix + name + "-changelog"))));
         expected.removedUnloggedStores(next)
@@ -110,7 +123,7 @@ public final class ReleaseComparison {
     }
 
     private List<String> changesOfProcessors(ProcessorGraph before, TopologyDifference ofJoin) {
-        List<String> changes = new ArrayList<>();
+        List<String> changes = new ArrayList<>(globalStores.changes());
         Set<String> was = outputs(before);
         Set<String> is = outputs(next);
         was.stream()
