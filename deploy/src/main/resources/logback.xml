@@ -20,6 +20,8 @@
   <!-- It warns of each offset whose transaction is still open. check-broker asks again, and reports what fails. -->
   <logger name="org.apache.kafka.clients.admin.internals.ListConsumerGroupOffsetsHandler" level="ERROR"/>
   <logger name="io.grpc" level="WARN"/>
+  <!-- It logs a stack trace when a caller cancels a call whose response is being sent. -->
+  <logger name="io.grpc.netty.NettyServerHandler" level="ERROR"/>
   <logger name="io.netty" level="WARN"/>
   <logger name="io.muster.gateway.netty.ConnectionLog" level="${muster.loglevel.connections:-INHERITED}"/>
   <root level="${muster.loglevel:-INFO}">

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Streams backups, one at a time, as fast as the caller reads them. */
 final class BackupCalls {
@@ -52,7 +53,9 @@ final class BackupCalls {
                 call.onError(AdminErrors.errorOf(
                         Status.UNAVAILABLE.withDescription(e.getMessage()).asRuntimeException()));
             } catch (IOException | RuntimeException e) {
-                LOG.atWarn().addKeyValue("reason", e.toString()).log("a backup was not completed");
+                LOG.atLevel(call.isCancelled() ? Level.INFO : Level.WARN)
+                        .addKeyValue("reason", e.toString())
+                        .log("a backup was not completed");
                 call.onError(AdminErrors.errorOf(Status.ABORTED
                         .withDescription("the backup failed on the node: " + e.getMessage())
                         .asRuntimeException()));

@@ -5,6 +5,7 @@ import io.muster.gateway.channel.ReadGate;
 import io.muster.gateway.channel.Sockets;
 import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.message.KafkaFrames;
+import io.muster.gateway.kafka.offsets.ClientClosedException;
 import io.muster.gateway.tls.ScramLogin;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -327,7 +328,7 @@ public final class ProxyConnection {
 
     /** Closes for good; requests in flight are lost. */
     public void close() {
-        abort(new IOException("the connection was closed"));
+        abort(new ClientClosedException());
     }
 
     /**
@@ -409,7 +410,7 @@ public final class ProxyConnection {
             var unused = open.channel().writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
         }
         if (!(state instanceof State.Closed)) {
-            state = new State.Closed(new IOException("the connection was closed"));
+            state = new State.Closed(new ClientClosedException());
             listener.onClosed();
         }
     }

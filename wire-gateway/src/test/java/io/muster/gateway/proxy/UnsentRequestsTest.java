@@ -1,10 +1,13 @@
 package io.muster.gateway.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.gateway.channel.HostNames;
 import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.kafka.UpstreamVersions;
+import io.muster.gateway.kafka.offsets.ClientClosedException;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
@@ -20,6 +23,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +91,15 @@ class UnsentRequestsTest {
 
         // Then
         assertThat(reads).isTrue();
+    }
+
+    @Test
+    void ownCall_afterTheClientHasClosed_saysSo() throws Exception {
+        ClientCalls calls = new ClientCalls(upstream, loop, new UpstreamVersions(), 0);
+        loop.submit(upstream::closeOnceIdle).get();
+
+        assertThatThrownBy(calls.call(ApiKeys.METADATA, (short) 12, new MetadataRequestData())::join)
+                .hasCauseInstanceOf(ClientClosedException.class);
     }
 
     private int sendWhileRead(int frameBytes) throws Exception {

@@ -4,11 +4,15 @@ import io.muster.core.collection.NameSet;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
+import io.muster.gateway.broker.UpstreamException;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.TopicList;
 import io.muster.gateway.kafka.api.heartbeat.PastLookups.Lookup;
+import io.muster.gateway.kafka.offsets.ClientClosedException;
 import io.muster.support.DaemonThreads;
+import io.muster.support.Futures;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -96,9 +100,19 @@ final class PatternLookup {
                         : report(groupId, command.apply(groupId, visible)))
                 .whenComplete((done, failure) -> {
                     if (failure != null) {
-                        warning(groupId).setCause(failure).log(NOT_RESOLVED);
+                        logFailure(groupId, Futures.unwrap(failure));
                     }
                 });
+    }
+
+    private static void logFailure(String groupId, Throwable cause) {
+        if (cause instanceof ClientClosedException) {
+            LOG.atDebug().addKeyValue("groupId", groupId).log(NOT_RESOLVED);
+        } else if (cause instanceof IOException || cause instanceof UpstreamException) {
+            warning(groupId).addKeyValue("reason", cause.getMessage()).log(NOT_RESOLVED);
+        } else {
+            warning(groupId).setCause(cause).log(NOT_RESOLVED);
+        }
     }
 
     /** Leaves out the patterns that could not be matched. They keep their matches, and the coordinator asks again after a while. */

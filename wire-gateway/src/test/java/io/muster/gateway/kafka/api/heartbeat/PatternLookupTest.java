@@ -2,12 +2,18 @@ package io.muster.gateway.kafka.api.heartbeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.muster.core.collection.NameSet;
 import io.muster.core.message.Command;
 import io.muster.core.message.ConsumerCommand.PatternsResolved;
 import io.muster.core.message.Response;
 import io.muster.gateway.NoGroups;
 import io.muster.gateway.kafka.api.OpenSession;
+import io.muster.gateway.kafka.offsets.ClientClosedException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,6 +32,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class PatternLookupTest {
     private static final Duration PERMISSION_REFRESH = Duration.ofMinutes(1);
@@ -215,6 +222,27 @@ class PatternLookupTest {
         assertThat(reports).isEmpty();
         client.starting = false;
         assertThat(resolve("orders-.*")).containsExactly("orders-eu", "orders-us");
+    }
+
+    @Test
+    void client_thatCloses_isNoWarning_andALostBrokerHasNoStackTrace() {
+        assertThat(warningsAfter(new ClientClosedException())).isEmpty();
+        assertThat(warningsAfter(new IOException("upstream closed the connection")))
+                .singleElement()
+                .matches(warning -> warning.getThrowableProxy() == null);
+    }
+
+    private List<ILoggingEvent> warningsAfter(IOException failure) {
+        Logger logger = (Logger) LoggerFactory.getLogger(PatternLookup.class);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        logger.addAppender(log);
+        client.mayAnswer = CompletableFuture.failedFuture(failure);
+        lookup.resolve("g", new TreeSet<>(List.of("orders-.*")), client, PatternsResolved::new);
+        logger.detachAppender(log);
+        return log.list.stream()
+                .filter(event -> event.getLevel().isGreaterOrEqual(Level.WARN))
+                .toList();
     }
 
     private List<String> resolve(String... patterns) {
