@@ -108,6 +108,14 @@ groups:
           summary: "{{ $labels.instance }} steps aside, because it is cut off from {{ $labels.reason }}."
           description: "Other gateways serve in its place. Check the network of its machine, and stop no other node until it is back."
 
+      - alert: MusterGatewayCutOffFromClients
+        expr: muster_gateway_clients_cut_off == 1
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: "Most clients of {{ $labels.instance }} seem not to reach it."
+          description: "Clients are still sent to it. muster doctor names their addresses. If they stall, repair the network or stop that gateway."
+
       - alert: MusterGatewayAtLimit
         expr: rate(muster_gateway_client_disconnects_total{reason=~"max_connections.*|.*_memory_full"}[5m]) > 0
         for: 10m

@@ -18,6 +18,13 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'muster_gateway_clients_cut_off{job="muster",instance="a"}', values: 0x20 1x40}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterGatewayCutOffFromClients",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
       - {series: 'muster_raft_peer_reachable{job="muster",instance="a",peer="b"}', values: 1x20 0x40}
       - {series: 'muster_raft_peer_reachable{job="muster",instance="c",peer="b"}', values: 1x60}
       - {series: 'muster_raft_peer_reachable{job="muster",instance="a",peer="down"}', values: 0x60}

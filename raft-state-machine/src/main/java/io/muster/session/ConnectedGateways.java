@@ -25,12 +25,12 @@ public final class ConnectedGateways implements ShardAnnouncements {
     /** Begins the problem of a gateway that leaves its clients to others. Part of the protocol: {@code doctor} looks for it. */
     public static final String STEPS_ASIDE = "steps aside";
 
+    /** Begins the problem of a gateway that may be cut off from clients. Part of the protocol: {@code doctor} looks for it. */
+    public static final String SILENT_CLIENTS = "client addresses are silent here, but reach other gateways";
+
     /** How long it takes to notice a silent gateway. */
     private static final Duration SILENCE_NOTICED_AFTER =
             Duration.ofMillis(GatewayIdleDetector.LOST_TICKS * GatewayIdleDetector.TICK_MILLIS);
-
-    /** The longest that a gateway takes to notice that its clients are cut off. */
-    private static final Duration CLIENTS_MISSED_AFTER = Duration.ofSeconds(25);
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectedGateways.class);
 
@@ -197,9 +197,6 @@ public final class ConnectedGateways implements ShardAnnouncements {
         }
         if (report.missesBrokers()) {
             topics.leaseAll();
-        }
-        if (report.missesClients() && before.filter(ReachReport::missesClients).isEmpty()) {
-            shards.gatewayLost(CLIENTS_MISSED_AFTER);
         }
     }
 

@@ -14,8 +14,6 @@ import java.util.stream.Collectors;
  * @param brokerIds the brokers that answer it
  * @param silentClients the addresses of client hosts that have stopped acknowledging its packets
  * @param connectedClients those among another gateway's silent clients that it still exchanges packets with
- * @param soughtBrokerIds the brokers that clients keep looking up as their coordinator, without connecting to any gateway for them
- * @param usedBrokerIds the brokers whose ports have clients
  * @param complete whether it leaves nothing to other gateways
  */
 public record Reach(
@@ -24,17 +22,13 @@ public record Reach(
         Set<Integer> brokerIds,
         Set<String> silentClients,
         Set<String> connectedClients,
-        Set<Integer> soughtBrokerIds,
-        Set<Integer> usedBrokerIds,
         boolean complete) {
-    public static final Reach NONE = new Reach(0, false, Set.of(), Set.of(), Set.of(), Set.of(), Set.of(), false);
+    public static final Reach NONE = new Reach(0, false, Set.of(), Set.of(), Set.of(), false);
 
     public Reach {
         brokerIds = SafeCopies.setOf(brokerIds);
         silentClients = SafeCopies.setOf(silentClients);
         connectedClients = SafeCopies.setOf(connectedClients);
-        soughtBrokerIds = SafeCopies.setOf(soughtBrokerIds);
-        usedBrokerIds = SafeCopies.setOf(usedBrokerIds);
     }
 
     /** What at least one of these can serve. */
@@ -45,8 +39,6 @@ public record Reach(
                 union(all, Reach::brokerIds),
                 union(all, Reach::silentClients),
                 union(all, Reach::connectedClients),
-                union(all, Reach::soughtBrokerIds),
-                union(all, Reach::usedBrokerIds),
                 all.stream().anyMatch(Reach::complete));
     }
 

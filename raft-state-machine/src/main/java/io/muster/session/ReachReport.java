@@ -5,6 +5,5 @@ package io.muster.session;
  *
  * @param pool the same for all gateways that can take each other's clients
  * @param missesBrokers whether it leaves a broker to other gateways
- * @param missesClients whether clients that reach other gateways do not reach it
  */
-public record ReachReport(String pool, Reach reach, boolean missesBrokers, boolean missesClients) {}
+public record ReachReport(String pool, Reach reach, boolean missesBrokers) {}

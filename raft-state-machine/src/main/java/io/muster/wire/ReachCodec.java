@@ -15,7 +15,6 @@ public final class ReachCodec {
                 .setPool(report.pool())
                 .setReach(encode(report.reach()))
                 .setMissesBrokers(report.missesBrokers())
-                .setMissesClients(report.missesClients())
                 .build();
     }
 
@@ -26,15 +25,14 @@ public final class ReachCodec {
                 .addAllBrokerIds(new TreeSet<>(reach.brokerIds()))
                 .addAllSilentClients(new TreeSet<>(reach.silentClients()))
                 .addAllConnectedClients(new TreeSet<>(reach.connectedClients()))
-                .addAllSoughtBrokerIds(new TreeSet<>(reach.soughtBrokerIds()))
-                .addAllUsedBrokerIds(new TreeSet<>(reach.usedBrokerIds()))
+                // A gateway of 0.4 steps aside if clients look up a broker that no gateway reports as used.
+                .addAllUsedBrokerIds(new TreeSet<>(reach.brokerIds()))
                 .setComplete(reach.complete())
                 .build();
     }
 
     public static ReachReport decode(Wire.ReachReport message) {
-        return new ReachReport(
-                message.getPool(), decode(message.getReach()), message.getMissesBrokers(), message.getMissesClients());
+        return new ReachReport(message.getPool(), decode(message.getReach()), message.getMissesBrokers());
     }
 
     public static Reach decode(Wire.Reach message) {
@@ -44,8 +42,6 @@ public final class ReachCodec {
                 SafeCopies.setOf(message.getBrokerIdsList()),
                 SafeCopies.setOf(message.getSilentClientsList()),
                 SafeCopies.setOf(message.getConnectedClientsList()),
-                SafeCopies.setOf(message.getSoughtBrokerIdsList()),
-                SafeCopies.setOf(message.getUsedBrokerIdsList()),
                 message.getComplete());
     }
 }

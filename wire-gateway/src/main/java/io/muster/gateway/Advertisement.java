@@ -68,7 +68,7 @@ final class Advertisement implements AdvertisedGateway {
 
     @Override
     public GatewayPresence presence(boolean cutOff) {
-        return offer(withdrawn ? Set.of() : shortfall.keptOf(brokers.ids()), cutOff || shortfall.isCutOff());
+        return offer(withdrawn ? Set.of() : shortfall.keptOf(brokers.ids()), cutOff || shortfall.leaders());
     }
 
     /** The open ports, by broker id. */

@@ -1,11 +1,12 @@
 package io.muster.gateway;
 
 import io.muster.gateway.channel.CloseReason;
-import io.muster.gateway.serving.ServingCheck;
+import io.muster.gateway.serving.SilentClients;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.epoll.EpollTcpInfo;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,9 +15,9 @@ import java.util.stream.Stream;
 
 /**
  * Asks the kernel which hosts of clients still acknowledge packets. A client that is idle or stopped still does, so silence means a dead
- * host or a broken link. Needs epoll; without it no host is ever silent. Thread-safe, but only one thread may ask.
+ * host or a broken link. Needs epoll; without it no host is ever silent. Thread-safe, but only one thread may search.
  */
-final class ClientHosts implements ServingCheck.Clients {
+final class ClientHosts implements SilentClients.Addresses {
     /** Above the default heartbeat interval, so that members' connections need no keep-alive packets. */
     private static final int KEEP_ALIVE_IDLE_SECONDS = 6;
 
@@ -41,36 +42,20 @@ final class ClientHosts implements ServingCheck.Clients {
     /** A silent host is forgotten after 20 s without a connection at any gateway. */
     private static final int REMEMBERED_TICKS = 40;
 
+    /** Behind NAT, other hosts can keep an address connected elsewhere for ever. So it is forgotten 10 minutes after its last connection here. */
+    private static final int MAX_REMEMBERED_TICKS = 1_200;
+
     private final Map<String, Set<EpollSocketChannel>> byHost = new ConcurrentHashMap<>();
 
-    /** The silent hosts, each with the last tick at which it had a connection here or elsewhere. */
-    private final Map<String, Long> silent = new ConcurrentHashMap<>();
-
-    private final Map<Integer, Set<Channel>> byPort = new ConcurrentHashMap<>();
+    private final Map<String, LastSeen> silent = new ConcurrentHashMap<>();
 
     private long tick;
 
-    /** Watches a client's connection to this broker's port until it closes. */
-    void watch(Channel client, int brokerId) {
-        Set<Channel> ofPort = byPort.computeIfAbsent(brokerId, id -> ConcurrentHashMap.newKeySet());
-        ofPort.add(client);
-        var unused = client.closeFuture().addListener(closed -> ofPort.remove(client));
-        watchHost(client);
-    }
+    /** The last ticks at which a silent host had a connection. */
+    private record LastSeen(long here, long anywhere) {}
 
-    /** The brokers whose ports have a connection that is not known to be silent. */
-    Set<Integer> connectedBrokerIds() {
-        return byPort.entrySet().stream()
-                .filter(port -> port.getValue().stream().anyMatch(ClientHosts::mayBeAlive))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
-    }
-
-    private static boolean mayBeAlive(Channel client) {
-        return !(client instanceof EpollSocketChannel socket) || !isSilent(Set.of(socket));
-    }
-
-    private void watchHost(Channel client) {
+    /** Watches a client's connection until it closes. */
+    void watch(Channel client) {
         if (!(client instanceof EpollSocketChannel socket)
                 || socket.remoteAddress() == null
                 || socket.remoteAddress().getAddress().isLoopbackAddress()) {
@@ -113,17 +98,27 @@ final class ClientHosts implements ServingCheck.Clients {
             silent.keySet().stream().filter(this::isWhollyConnected).forEach(this::onPacket);
             byHost.forEach((host, sockets) -> {
                 if (isSilent(sockets)) {
-                    silent.put(host, now);
+                    silent.put(host, new LastSeen(now, now));
                 }
             });
         }
-        connectedElsewhere.forEach(host -> silent.replace(host, now + 1));
-        silent.values().removeIf(seen -> now - seen > REMEMBERED_TICKS);
+        connectedElsewhere.forEach(
+                host -> silent.computeIfPresent(host, (key, seen) -> new LastSeen(seen.here(), now + 1)));
+        silent.values()
+                .removeIf(seen -> now - seen.anywhere() > REMEMBERED_TICKS || now - seen.here() > MAX_REMEMBERED_TICKS);
         return silent.entrySet().stream()
-                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .sorted(Comparator.comparingLong(host -> -host.getValue().anywhere()))
                 .limit(MAX_SILENT)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
+    }
+
+    /** Whether the silent hosts outnumber the others. Any thread. */
+    boolean areMostSilent() {
+        return silent.size()
+                > byHost.keySet().stream()
+                        .filter(host -> !silent.containsKey(host))
+                        .count();
     }
 
     @Override

@@ -46,7 +46,6 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -344,10 +343,7 @@ public final class Gateway implements AutoCloseable {
         ClientConnection connection = ClientConnection.serve(channel, brokerId, login, services, freshness);
         unfinished.add(connection);
         var unused = connection.finished().thenRun(() -> unfinished.remove(connection));
-        serving.onConnection(
-                channel,
-                connection,
-                channel.localAddress() instanceof InetSocketAddress local && local.getPort() == ports.bootstrapPort());
+        serving.onConnection(channel, connection);
     }
 
     private final class BrokerListeners implements VirtualBrokers.Listeners {

@@ -24,6 +24,7 @@ final class GatewayWarnings implements BrokerWatch.Listener {
     @GuardedBy("this")
     private Shortfall shortfall = Shortfall.NONE;
 
+    private volatile List<String> silentClients = List.of();
     private volatile boolean upstreamReachable;
 
     /** The brokers count as unreachable until one has answered. */
@@ -61,6 +62,15 @@ final class GatewayWarnings implements BrokerWatch.Listener {
         reportAll();
     }
 
+    synchronized void onSilentClients(List<String> addresses) {
+        silentClients = addresses;
+        reportAll();
+    }
+
+    boolean hasSilentClients() {
+        return !silentClients.isEmpty();
+    }
+
     boolean isUpstreamReachable() {
         return upstreamReachable;
     }
@@ -75,6 +85,9 @@ final class GatewayWarnings implements BrokerWatch.Listener {
             }
         });
         shortfall.reasons().forEach(reason -> lines.add(ConnectedGateways.STEPS_ASIDE + ": " + reason));
+        if (hasSilentClients()) {
+            lines.add(ConnectedGateways.SILENT_CLIENTS + ": " + String.join(", ", silentClients));
+        }
         if (!upstreamReachable) {
             lines.add(ConnectedGateways.UPSTREAM_UNREACHABLE);
         }

@@ -12,14 +12,14 @@ import io.muster.gateway.metrics.Meters;
 import io.muster.gateway.serving.BrokerProbes;
 import io.muster.gateway.serving.ServingCheck;
 import io.muster.gateway.serving.Shortfall;
-import io.muster.gateway.serving.UnreachedPorts;
+import io.muster.gateway.serving.SilentClients;
 import io.muster.gateway.serving.WitnessGroup;
 import io.netty.channel.Channel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.Node;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +42,6 @@ final class Serving {
     private final GatewayWarnings warnings;
     private final Set<ClientConnection> connections;
     private final ClientHosts hosts = new ClientHosts();
-    private final UnreachedPorts unreached;
     private final ServingCheck check;
     private volatile Shortfall shortfall = Shortfall.NONE;
 
@@ -61,24 +60,11 @@ final class Serving {
         String pool = advertisesItself()
                 ? config.location().host() + ":" + config.location().basePort()
                 : "";
-        this.unreached = new UnreachedPorts(
-                hosts::connectedBrokerIds,
-                id -> !advertisesItself()
-                        && brokers.advertisedHere(id).isPresent()
-                        && brokers.advertisedHere(id).equals(brokers.advertised(id)));
-        // After the loss of a gateway, clients also keep asking because they hold on to its address.
-        brokers.watchLookups((host, id) -> {
-            if (!GatewayLocation.isLoopback(host)
-                    && brokers.lostGateways().latestLoss(System.nanoTime()).isEmpty()) {
-                unreached.onLookup(id);
-            }
-        });
         this.check = new ServingCheck(
                 pool,
                 new BrokerProbes(client, () -> withPorts(brokers)),
                 new WitnessGroup(client, client.brokers(), client.config().claimName(), pool),
-                hosts,
-                unreached,
+                new SilentClients(hosts, warnings::onSilentClients),
                 this::onChange);
     }
 
@@ -109,10 +95,8 @@ final class Serving {
     }
 
     /** Must be called for each new connection, after it was added to the others. */
-    void onConnection(Channel channel, ClientConnection connection, boolean bootstraps) {
-        int port = bootstraps ? UnreachedPorts.BOOTSTRAP : connection.brokerId();
-        hosts.watch(channel, port);
-        unreached.onConnection(port);
+    void onConnection(Channel channel, ClientConnection connection) {
+        hosts.watch(channel);
         Shortfall now = shortfall;
         if (now.sendsAway(connection.brokerId())) {
             connection.sendAwayAfter(lifetime(now, connection.brokerId()));
@@ -150,17 +134,17 @@ final class Serving {
     }
 
     void publishGauges(Meters target) {
-        Map<String, Predicate<Shortfall>> reasons = Map.of(
-                "leaders",
-                Shortfall::leaders,
-                "brokers",
-                Shortfall::missesBrokers,
-                "clients",
-                Shortfall::missesClients);
+        // The series "clients" was released, so it stays.
+        Map<String, BooleanSupplier> reasons =
+                Map.of("leaders", () -> shortfall.leaders(), "brokers", () -> shortfall.missesBrokers(), "clients", () -> false);
         reasons.forEach((reason, holds) -> target.with("reason", reason)
                 .flag(
                         "muster.gateway.stepped.aside",
-                        "Whether the gateway leaves clients to other gateways, because it is cut off from leaders, brokers or clients",
-                        () -> holds.test(shortfall)));
+                        "Whether the gateway leaves clients to other gateways, because it is cut off from leaders or brokers",
+                        holds));
+        target.flag(
+                "muster.gateway.clients.cut.off",
+                "Whether most client addresses have fallen silent at this gateway, while one of them reaches another",
+                () -> warnings.hasSilentClients() && hosts.areMostSilent());
     }
 }

@@ -42,12 +42,16 @@ final class ClientLedger {
                     .map(ClientEvent::key)
                     .allMatch(byKey(kind)::containsKey);
         }
-        return kind.flows
-                == of(kind).stream()
-                        .filter(event -> event.millis() > time.toEpochMilli())
-                        .map(ClientEvent::key)
-                        .distinct()
-                        .count();
+        return kind.flows == advancedSince(kind, time);
+    }
+
+    /** How many flows of this kind have advanced since then. */
+    long advancedSince(Kind kind, Instant time) {
+        return of(kind).stream()
+                .filter(event -> event.millis() > time.toEpochMilli())
+                .map(ClientEvent::key)
+                .distinct()
+                .count();
     }
 
     /** The longest time within this period in which one flow of this kind did not advance. */

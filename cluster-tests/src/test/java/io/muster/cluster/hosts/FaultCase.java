@@ -23,8 +23,16 @@ record FaultCase(HostFault fault, ClientRoute route) {
                 .toList();
     }
 
+    /** Whether the clients of one gateway stall until the fault ends. Only a load balancer could move them. */
+    boolean onlyWarns() {
+        return fault.cutsOffClients() && route != ClientRoute.BALANCER;
+    }
+
     /** The kinds of events that must go on while the fault lasts, and the mishaps that must not happen. */
     Set<Kind> promised() {
+        if (onlyWarns()) {
+            return EnumSet.noneOf(Kind.class);
+        }
         Set<Kind> kinds = switch (fault.promise) {
             case BRIEF_STALL, LIKE_KAFKA -> EnumSet.allOf(Kind.class);
             case RECORDS_FLOW -> EnumSet.of(Kind.SENT, Kind.SEND_FAILED);

@@ -12,7 +12,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import org.apache.kafka.common.utils.Utils;
@@ -21,6 +23,13 @@ import org.apache.kafka.common.utils.Utils;
 final class FaultTrial {
     private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(90);
     private static final Duration DOCTOR_TIME = Duration.ofSeconds(15);
+
+    /** Longer than a session, and well below the 120 s after which a producer gives its records up. */
+    private static final Duration MAX_STALL = Duration.ofSeconds(60);
+
+    /** Of 3 partitions, each in 1 or 3 flows: those whose leader, and whose group's coordinator, are behind the other two gateways. */
+    private static final Map<Kind, Integer> BESIDE_A_CUT =
+            Map.of(Kind.SENT, 2, Kind.JAVA_READ, 4, Kind.LIBRDKAFKA_READ, 4);
 
     private final Lab lab;
     private final FaultCase row;
@@ -44,7 +53,7 @@ final class FaultTrial {
         note("starting the clients");
         try (ChildProcess java = startJava();
                 ChildProcess librdkafka = startLibrdkafka(java)) {
-            FaultOutcome outcome = measure(length);
+            FaultOutcome outcome = measure(row.onlyWarns() ? Collections.min(List.of(length, MAX_STALL)) : length);
             plan.announce(Step.CLOSE);
             Waits.holdsWithin(Duration.ofSeconds(5), () -> !java.isAlive() && !librdkafka.isAlive());
             return outcome;
@@ -100,6 +109,9 @@ final class FaultTrial {
         List<String> findings = new ArrayList<>(observeUntil(begin.plus(length)));
         findings.removeAll(earlierFindings);
         awaitProgressSince(begin.plus(length));
+        if (row.onlyWarns()) {
+            checkThatOthersStay(begin.plus(length));
+        }
         Instant end = recover();
 
         plan.announce(Step.STOP_PRODUCING);
@@ -153,6 +165,22 @@ final class FaultTrial {
                 .filter(row.promised()::contains)
                 .filter(kind -> !ledger.flowsSince(kind, time))
                 .toList();
+    }
+
+    /** Each gateway is still advertised for its broker, and the flows that do not need the one that is cut off go on. */
+    private void checkThatOthersStay(Instant time) throws IOException {
+        if (!Waits.holdsWithin(RECOVERY_LIMIT, () -> flowBesideTheCutSince(time))) {
+            violations.add("clients stood still that do not need the gateway that is cut off");
+        }
+        if (ledger().flowsSince(Kind.SENT, time)) {
+            violations.add("one address has moved a broker to another gateway");
+        }
+    }
+
+    private boolean flowBesideTheCutSince(Instant time) throws IOException {
+        ClientLedger ledger = ledger();
+        return BESIDE_A_CUT.entrySet().stream()
+                .allMatch(flows -> ledger.advancedSince(flows.getKey(), time) >= flows.getValue());
     }
 
     /** Ends the fault, and returns the time at which all was well again. */

@@ -57,6 +57,10 @@ enum HostFault {
         return name().startsWith("LEADER_");
     }
 
+    boolean cutsOffClients() {
+        return name().contains("CLIENTS");
+    }
+
     boolean movesNode() {
         return this == NEW_ADDRESS || this == LEADER_NEW_ADDRESS;
     }

@@ -1,5 +1,8 @@
 package io.muster.cluster.simulation;
 
+import java.util.HashSet;
+import java.util.Set;
+
 /** Every member commits again within a bound, and none loses its session. */
 final class ProgressChecks {
     private static final long CHECK_MILLIS = 500;
@@ -10,6 +13,7 @@ final class ProgressChecks {
     private final VirtualTime time;
     private final Checks checks;
     private final long boundMillis;
+    private final Set<String> excusedGroups = new HashSet<>();
     private long longestStallMillis;
 
     ProgressChecks(SimulatedCluster cluster, long boundMillis) {
@@ -23,11 +27,19 @@ final class ProgressChecks {
         check(groupId, memberId, 0, time.now() + JOIN_MILLIS);
     }
 
+    /** Ends the checks of this group's members. */
+    void excuse(String groupId) {
+        excusedGroups.add(groupId);
+    }
+
     long longestStallMillis() {
         return longestStallMillis;
     }
 
     private void check(String groupId, String memberId, int storedBefore, long since) {
+        if (excusedGroups.contains(groupId)) {
+            return;
+        }
         long stallMillis = time.now() - since;
         longestStallMillis = Math.max(longestStallMillis, stallMillis);
         if (checks.groups().wasRemovedBetween(groupId, memberId, 0, time.now())) {

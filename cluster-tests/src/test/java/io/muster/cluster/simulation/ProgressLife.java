@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** One life at the default timeouts, in which one fault lasts for two sessions and nothing else goes wrong. */
@@ -66,7 +67,11 @@ final class ProgressLife {
 
         fault.strike(cluster, variant);
         JOINED.forEach(groupId -> join(groupId, groupId + "-new"));
-        time.run(FAULT_MILLIS);
+        if (fault == LastingFault.GATEWAY_FROM_CLIENTS) {
+            runWithAWarningOnly();
+        } else {
+            time.run(FAULT_MILLIS);
+        }
         assertThat(shortfalls())
                 .as("at most one gateway is aside")
                 .filteredOn(Shortfall.NONE::equals)
@@ -75,7 +80,24 @@ final class ProgressLife {
         LastingFault.heal(cluster);
         time.run(HEALED_MILLIS);
         assertThat(shortfalls()).as("all gateways serve again").containsOnly(Shortfall.NONE);
+        assertThat(cluster.gateways()).noneMatch(gateway -> gateway.serving().warnsOfSilentClients());
         cluster.settled();
+    }
+
+    /** The clients' one address moves nobody, so the groups that are coordinated behind the cut stall. All others go on. */
+    private void runWithAWarningOnly() {
+        Predicate<String> isCut = host -> !cluster.links().worksBothWays(host, Links.CLIENTS);
+        Stream.concat(RUNNING.stream(), JOINED.stream())
+                .filter(groupId -> isCut.test(
+                        cluster.gateways().get(0).advertisedHost(cluster.broker().coordinatorOf(groupId))))
+                .forEach(progress::excuse);
+        time.run(FAULT_MILLIS);
+        assertThat(cluster.checks().stepsAside())
+                .as("times a gateway stepped aside for one address")
+                .isZero();
+        assertThat(cluster.gateways())
+                .as("only the gateway that is cut off warns")
+                .allMatch(gateway -> gateway.serving().warnsOfSilentClients() == isCut.test(gateway.host()));
     }
 
     private List<Shortfall> shortfalls() {

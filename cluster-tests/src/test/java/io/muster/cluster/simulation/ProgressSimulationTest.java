@@ -7,7 +7,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** No single fault stops a group or costs a session; see docs/testing.md. */
+/** No single fault stops a group or costs a session, unless its clients are cut off from their gateway; see docs/testing.md. */
 final class ProgressSimulationTest {
     @TempDir
     private Path directory;

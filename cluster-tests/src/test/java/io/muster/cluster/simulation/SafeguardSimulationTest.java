@@ -42,15 +42,14 @@ final class SafeguardSimulationTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "(GATEWAY|MACHINE)_FROM_.*")
+    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "(GATEWAY|MACHINE)_FROM_(?!CLIENTS).*")
     void withoutSteppingAside_aCutStopsAMember(LastingFault fault) {
         assertFinds("no progress", lifeWithout(Safeguard.STEPPING_ASIDE, fault));
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"VANISHED_MACHINE", "GATEWAY_FROM_CLIENTS"})
-    void withoutSessionExtension_aSilentGatewayCostsASession(LastingFault fault) {
-        assertFinds("loses its session", lifeWithout(Safeguard.SESSION_EXTENSION, fault));
+    @Test
+    void withoutSessionExtension_aSilentGatewayCostsASession() {
+        assertFinds("loses its session", lifeWithout(Safeguard.SESSION_EXTENSION, LastingFault.VANISHED_MACHINE));
     }
 
     @Test

@@ -8,7 +8,7 @@ import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.serving.BrokerProbes;
 import io.muster.gateway.serving.ServingCheck;
 import io.muster.gateway.serving.Shortfall;
-import io.muster.gateway.serving.UnreachedPorts;
+import io.muster.gateway.serving.SilentClients;
 import io.muster.gateway.serving.WitnessGroup;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /** Stands in for {@code Serving} and {@code ClientHosts}, which need sockets. The product decides when to step aside (ADR 27). */
-final class SimulatedServing implements ServingCheck.Clients {
+final class SimulatedServing implements SilentClients.Addresses {
     private static final Duration ANNOUNCEMENT_TIME = Duration.ofMillis(100);
     private static final Duration METADATA_TIME = Duration.ofMillis(700);
 
@@ -29,6 +29,7 @@ final class SimulatedServing implements ServingCheck.Clients {
     private final DrivenAdvertisement advertisement;
     private final Set<GatewayConnection> connections = new LinkedHashSet<>();
     private Shortfall shortfall = Shortfall.NONE;
+    private boolean warns;
     private OptionalLong clientsHeardAt = OptionalLong.empty();
 
     SimulatedServing(SimulatedCluster cluster, String host, VirtualBrokers brokers, Coordinator coordinator) {
@@ -44,13 +45,16 @@ final class SimulatedServing implements ServingCheck.Clients {
                 "",
                 new BrokerProbes(network, known::brokers),
                 new WitnessGroup(network, known, SimulatedConfig.CLAIM_NAME, ""),
-                this,
-                new UnreachedPorts(Set::of, brokerId -> false),
+                new SilentClients(this, addresses -> warns = !addresses.isEmpty()),
                 this::onChange));
     }
 
     Shortfall shortfall() {
         return shortfall;
+    }
+
+    boolean warnsOfSilentClients() {
+        return warns;
     }
 
     void onConnection(GatewayConnection connection) {

@@ -177,8 +177,12 @@ final class ClusterChecks {
             } else if (warning.contains(ConnectedGateways.STEPS_ASIDE)) {
                 results.warning(
                         "gateway " + warning,
-                        "Other gateways serve in its place. Check the network of its machine, and stop no other node until it is back."
-                                + " A gateway that its clients missed is back once one of them connects to it, or after a restart.");
+                        "Other gateways serve in its place. Check the network of its machine, and stop no other node until it is back.");
+            } else if (warning.contains(ConnectedGateways.SILENT_CLIENTS)) {
+                results.warning(
+                        "gateway " + warning,
+                        "Clients are still sent to it. If those clients stall, repair the network or stop that gateway."
+                                + " Behind NAT, this may only be a host that was switched off.");
             } else {
                 results.warning("gateway " + warning, "See that gateway's log. It tries again every 10 seconds.");
             }

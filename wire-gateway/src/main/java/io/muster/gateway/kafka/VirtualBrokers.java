@@ -19,7 +19,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
-import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +46,6 @@ public final class VirtualBrokers {
     private volatile Map<Integer, BrokerAddress> spread = Map.of();
     private volatile Set<Integer> listed = Set.of();
     private volatile @Nullable String clusterId;
-    private volatile ObjIntConsumer<String> lookups = (host, brokerId) -> {};
 
     /** For a gateway on which each broker has {@code basePort} plus its id. */
     public VirtualBrokers(
@@ -247,16 +245,6 @@ public final class VirtualBrokers {
     /** Shows these brokers at these gateway addresses from now on, and all others at this gateway. */
     public void advertiseAt(Map<Integer, BrokerAddress> addresses) {
         spread = SafeCopies.mapOf(addresses);
-    }
-
-    /** Sets who learns of each {@link #onLookup}. It must not block. */
-    public void watchLookups(ObjIntConsumer<String> watcher) {
-        lookups = watcher;
-    }
-
-    /** A client at this address was told that the broker is its coordinator. */
-    public void onLookup(String clientAddress, int brokerId) {
-        lookups.accept(clientAddress, brokerId);
     }
 
     /** The gateways at which brokers may have been shown before. */

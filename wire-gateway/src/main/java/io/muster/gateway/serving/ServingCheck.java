@@ -10,16 +10,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The one judgement of what a gateway can serve. It steps aside only for a gateway that is known to do better, so an outage of the
- * brokers or of the quorum moves no client (ADR 27).
+ * brokers or of the quorum moves no client. Nothing that clients do makes it step aside (ADR 27).
  */
 public final class ServingCheck implements ComparedGateway {
-    /** A dead host must have gone silent at the other gateways too. */
-    static final int CLIENTS_LEAVE_TICKS = 10;
-
     /** The nodes of a cluster do not start together, so one that has yet to see a leader waits 30 s before it asks the witness. */
     static final int STARTING_TICKS = 60;
 
@@ -29,11 +25,9 @@ public final class ServingCheck implements ComparedGateway {
     private final String pool;
     private final Brokers brokers;
     private final Witness witness;
-    private final Clients clients;
-    private final UnreachedPorts ports;
+    private final SilentClients clients;
     private final Consumer<Shortfall> onChange;
-    private final StepAside forLeaders = new StepAside(StepAside.LEAVE_TICKS);
-    private final StepAside forClients = new StepAside(CLIENTS_LEAVE_TICKS);
+    private final StepAside forLeaders = new StepAside();
     private final Map<Integer, StepAside> forBrokers = new HashMap<>();
     private Shortfall shortfall = Shortfall.NONE;
     private int mostOthers;
@@ -57,34 +51,16 @@ public final class ServingCheck implements ComparedGateway {
         void answer();
     }
 
-    /** The state of the network between this gateway and the hosts of its clients. */
-    public interface Clients {
-        /**
-         * The hosts that have stopped acknowledging packets.
-         *
-         * @param connectedElsewhere those of them that are known to be alive
-         */
-        Set<String> silent(Set<String> connectedElsewhere);
-
-        boolean isConnected(String host);
-    }
-
     /**
      * @param pool the same for all gateways that can take each other's clients
      * @param onChange must not block
      */
     public ServingCheck(
-            String pool,
-            Brokers brokers,
-            Witness witness,
-            Clients clients,
-            UnreachedPorts ports,
-            Consumer<Shortfall> onChange) {
+            String pool, Brokers brokers, Witness witness, SilentClients clients, Consumer<Shortfall> onChange) {
         this.pool = pool;
         this.brokers = brokers;
         this.witness = witness;
         this.clients = clients;
-        this.ports = ports;
         this.onChange = onChange;
     }
 
@@ -104,9 +80,8 @@ public final class ServingCheck implements ComparedGateway {
                 .filter(Map.Entry::getValue)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
-        Set<String> silent = mostOthers > 0 ? clients.silent(others.connectedClients()) : Set.of();
-        Shortfall next = new Shortfall(
-                missesLeaders(answers, reached), missedBrokers(probed, others), missedClients(silent, answers));
+        Set<String> silent = mostOthers > 0 ? clients.tick(others) : Set.of();
+        Shortfall next = new Shortfall(missesLeaders(answers, reached), missedBrokers(probed, others));
         if (!next.equals(shortfall)) {
             shortfall = next;
             onChange.accept(next);
@@ -116,33 +91,25 @@ public final class ServingCheck implements ComparedGateway {
         if (own.leaders() && (answers.answering() < answers.nodes() || others.gateways() < mostOthers)) {
             witness.answer();
         }
-        return new ReachReport(pool, own, next.missesBrokers(), next.missesClients());
+        return new ReachReport(pool, own, next.missesBrokers());
     }
 
-    /**
-     * Whether a load balancer should avoid this gateway. That never holds for all gateways, even if each misses another broker. Missing
-     * clients do not count, because they could not come back then. Any thread.
-     */
+    /** Whether a load balancer should avoid this gateway. That never holds for all gateways, even if each misses another broker. Any thread. */
     public boolean isReplaced() {
         return replaced;
     }
 
     /** A gateway that has withdrawn offers nothing, so that no other steps aside for it. */
     private Reach offer(NodeAnswers answers, Set<Integer> reached, Set<String> silent) {
-        if (stopping || shortfall.isCutOff()) {
-            return new Reach(1, false, Set.of(), silent, Set.of(), Set.of(), ports.used(), false);
+        if (stopping || shortfall.leaders()) {
+            return new Reach(1, false, Set.of(), silent, Set.of(), false);
         }
-        Set<String> connected = answers.others().silentClients().stream()
-                .filter(clients::isConnected)
-                .collect(Collectors.toSet());
         return new Reach(
                 1,
                 answers.leaders(),
                 shortfall.keptOf(reached),
                 silent,
-                connected,
-                ports.sought(),
-                ports.used(),
+                clients.connected(answers.others()),
                 !shortfall.missesBrokers());
     }
 
@@ -168,27 +135,11 @@ public final class ServingCheck implements ComparedGateway {
         forBrokers.keySet().retainAll(probed.keySet());
         List<Integer> missed = new ArrayList<>();
         probed.forEach((id, answers) -> {
-            StepAside duty = forBrokers.computeIfAbsent(id, added -> new StepAside(StepAside.LEAVE_TICKS));
+            StepAside duty = forBrokers.computeIfAbsent(id, added -> new StepAside());
             if (duty.tick(answers, others.brokerIds().contains(id))) {
                 missed.add(id);
             }
         });
         return missed;
-    }
-
-    /** The clients that made it step aside stay the reason until it returns. */
-    private List<String> missedClients(Set<String> silent, NodeAnswers answers) {
-        Reach others = answers.others();
-        List<String> cutOff = Stream.concat(
-                        silent.stream()
-                                .filter(others.connectedClients()::contains)
-                                .map(host -> "at " + host),
-                        ports.tick(others, shortfall.missesClients()).stream().map(id -> "of broker " + id))
-                .toList();
-        boolean anotherServes = !others.brokerIds().isEmpty() && (others.leaders() || !answers.leaders());
-        if (!forClients.tick(cutOff.isEmpty(), anotherServes)) {
-            return List.of();
-        }
-        return shortfall.missesClients() ? shortfall.clients() : cutOff;
     }
 }

@@ -10,27 +10,16 @@ import java.util.stream.Collectors;
  *
  * @param leaders whether it misses the leader of some shard; it then takes no client at all
  * @param brokerIds the brokers that it misses
- * @param clients which clients miss it, such as "at 192.0.2.7"; it is then not advertised, but keeps the clients that it has
  */
-public record Shortfall(boolean leaders, List<Integer> brokerIds, List<String> clients) {
-    public static final Shortfall NONE = new Shortfall(false, List.of(), List.of());
+public record Shortfall(boolean leaders, List<Integer> brokerIds) {
+    public static final Shortfall NONE = new Shortfall(false, List.of());
 
     public Shortfall {
         brokerIds = brokerIds.stream().sorted().toList();
-        clients = clients.stream().sorted().toList();
-    }
-
-    /** Whether the other gateways are advertised for all brokers. */
-    public boolean isCutOff() {
-        return leaders || missesClients();
     }
 
     public boolean missesBrokers() {
         return !brokerIds.isEmpty();
-    }
-
-    public boolean missesClients() {
-        return !clients.isEmpty();
     }
 
     /** Whether the clients of this broker must go to another gateway. */
@@ -52,9 +41,6 @@ public record Shortfall(boolean leaders, List<Integer> brokerIds, List<String> c
         if (missesBrokers()) {
             reasons.add("it does not reach broker "
                     + brokerIds.stream().map(String::valueOf).collect(Collectors.joining(", ")));
-        }
-        if (missesClients()) {
-            reasons.add("the clients " + String.join(" and ", clients) + " do not reach it");
         }
         return reasons;
     }

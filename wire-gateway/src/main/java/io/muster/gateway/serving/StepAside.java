@@ -11,7 +11,6 @@ final class StepAside {
     /** A busy gateway's report can be late, and in an election no gateway has a leader. */
     static final int ALONE_TICKS = 8;
 
-    private final int leaveTicks;
     private boolean aside;
 
     /** A gateway that is only starting, or the last to see an outage end, need not show that it is stable. */
@@ -19,10 +18,6 @@ final class StepAside {
 
     private int ticks;
     private int aloneTicks;
-
-    StepAside(int leaveTicks) {
-        this.leaveTicks = leaveTicks;
-    }
 
     /** Returns whether the gateway is aside now. */
     boolean tick(boolean able, boolean anotherIsAble) {
@@ -37,7 +32,7 @@ final class StepAside {
             } else if (anotherIsAble) {
                 ticks++;
             }
-            set(ticks >= leaveTicks);
+            set(ticks >= LEAVE_TICKS);
         }
         return aside;
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ReachExchangeTest {
-    private static final Reach OTHERS = new Reach(2, true, Set.of(1), Set.of(), Set.of(), Set.of(), Set.of(), true);
+    private static final Reach OTHERS = new Reach(2, true, Set.of(1), Set.of(), Set.of(), true);
 
     private final ListeningNode node = new ListeningNode();
     private final ReachExchange.NodeAnswer answer = new ReachExchange.NodeAnswer(node);
@@ -22,7 +22,7 @@ class ReachExchangeTest {
         exchange.onOpened(answer);
         exchange.compare(answers -> {
             seen = answers.others();
-            return new ReachReport("", Reach.NONE, false, false);
+            return new ReachReport("", Reach.NONE, false);
         });
     }
 

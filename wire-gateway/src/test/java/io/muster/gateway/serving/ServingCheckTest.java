@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.gateway.coordinator.ComparedGateway.NodeAnswers;
 import io.muster.session.Reach;
 import io.muster.session.ReachReport;
+import io.muster.wire.ReachCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +20,9 @@ class ServingCheckTest {
 
     private final List<Shortfall> changes = new ArrayList<>();
     private final Surroundings around = new Surroundings();
-    private final UnreachedPorts ports = new UnreachedPorts(Set::of, id -> id == 1);
-    private final ServingCheck check = new ServingCheck("", around, around, around, ports, changes::add);
+    private final List<List<String>> warnings = new ArrayList<>();
+    private final ServingCheck check =
+            new ServingCheck("", around, around, new SilentClients(around, warnings::add), changes::add);
     private boolean leaders = true;
     private int answering = 3;
     private Reach others = others(true, BOTH);
@@ -72,7 +74,7 @@ class ServingCheckTest {
         others = others(true, Set.of(1));
         pass(StepAside.ALONE_TICKS);
 
-        assertThat(changes).containsExactly(new Shortfall(false, List.of(2), List.of()), Shortfall.NONE);
+        assertThat(changes).containsExactly(new Shortfall(false, List.of(2)), Shortfall.NONE);
     }
 
     @Test
@@ -120,14 +122,35 @@ class ServingCheckTest {
     }
 
     @Test
-    void silentHost_countsOnlyIfAnotherGatewayIsConnectedToIt() {
-        around.silent = Set.of("dead", "cut");
+    void silentAddresses_thatReachAnotherGateway_areWarnedOf_andMoveNobody() {
+        around.silent = Set.of("dead", "cut", "nat");
         pass(LONG);
-        assertThat(changes).isEmpty();
+        assertThat(warnings).isEmpty();
 
-        others = new Reach(2, true, BOTH, Set.of(), Set.of("cut"), Set.of(), Set.of(), true);
-        assertThat(pass(ServingCheck.CLIENTS_LEAVE_TICKS).missesClients()).isTrue();
-        assertThat(changes).containsExactly(new Shortfall(false, List.of(), List.of("at cut")));
+        others = othersConnectedTo("cut", "nat");
+        assertThat(pass(LONG).reach().brokerIds()).isEqualTo(BOTH);
+        assertThat(warnings).containsExactly(List.of("cut", "nat"));
+
+        around.silent = Set.of();
+        pass(SilentClients.SETTLE_TICKS);
+        assertThat(warnings).endsWith(List.of());
+        assertThat(changes).isEmpty();
+    }
+
+    @Test
+    void deadHost_thatAnotherGatewayNoticesLater_isNotWarnedOf() {
+        around.silent = Set.of("laptop");
+        others = othersConnectedTo("laptop");
+        pass(SilentClients.SETTLE_TICKS - 1);
+        others = othersConnectedTo();
+        pass(LONG);
+
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void gatewayOfRelease04_isToldThatEveryBrokerIsUsed_soThatLookupsDoNotMoveIt() {
+        assertThat(ReachCodec.encode(pass(1)).getReach().getUsedBrokerIdsList()).containsExactly(1, 2);
     }
 
     @Test
@@ -144,7 +167,7 @@ class ServingCheckTest {
         pass(LONG);
         assertThat(check.isReplaced()).isTrue();
 
-        others = new Reach(2, true, BOTH, Set.of(), Set.of(), Set.of(), Set.of(), false);
+        others = new Reach(2, true, BOTH, Set.of(), Set.of(), false);
         pass(1);
         assertThat(check.isReplaced()).isFalse();
     }
@@ -156,36 +179,6 @@ class ServingCheckTest {
         pass(StepAside.LEAVE_TICKS - 1);
 
         assertThat(changes).isEmpty();
-    }
-
-    @Test
-    void port_thatClientsSeekInVain_withdrawsTheGateway_untilAClientConnects() {
-        lookUp(1);
-        pass(LONG);
-        assertThat(changes).containsExactly(new Shortfall(false, List.of(), List.of("of broker 1")));
-
-        ports.onConnection(UnreachedPorts.BOOTSTRAP);
-        pass(StepAside.RETURN_TICKS);
-        assertThat(changes).endsWith(Shortfall.NONE);
-    }
-
-    @Test
-    void lookups_ofABrokerThatIsUsedOrAdvertisedElsewhere_moveNobody() {
-        others = new Reach(2, true, BOTH, Set.of(), Set.of(), Set.of(), Set.of(1), true);
-        lookUp(1);
-        lookUp(2);
-
-        assertThat(pass(1).reach().soughtBrokerIds()).containsExactly(2);
-        assertThat(pass(UnreachedPorts.REMEMBERED_TICKS).reach().soughtBrokerIds())
-                .isEmpty();
-        assertThat(changes).isEmpty();
-    }
-
-    private void lookUp(int brokerId) {
-        for (int i = 0; i < UnreachedPorts.MIN_LOOKUPS; i++) {
-            ports.onLookup(brokerId);
-            pass(1);
-        }
     }
 
     private void isolate() {
@@ -202,11 +195,15 @@ class ServingCheckTest {
     }
 
     private static Reach others(boolean leaders, Set<Integer> brokerIds) {
-        return new Reach(2, leaders, brokerIds, Set.of(), Set.of(), Set.of(), Set.of(), true);
+        return new Reach(2, leaders, brokerIds, Set.of(), Set.of(), true);
+    }
+
+    private static Reach othersConnectedTo(String... addresses) {
+        return new Reach(2, true, BOTH, Set.of(), Set.of(addresses), true);
     }
 
     private static final class Surroundings
-            implements ServingCheck.Brokers, ServingCheck.Witness, ServingCheck.Clients {
+            implements ServingCheck.Brokers, ServingCheck.Witness, SilentClients.Addresses {
         Set<Integer> reached = BOTH;
         Set<String> silent = Set.of();
         boolean confirms;

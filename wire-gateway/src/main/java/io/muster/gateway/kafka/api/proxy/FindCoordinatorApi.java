@@ -55,9 +55,6 @@ final class FindCoordinatorApi implements Api {
                 key -> group && (software.has(ClientTrait.TAKES_ANY_COORDINATOR) || isOwned.test(key));
         Consumer<Coordinator> change = one -> {
             rewrite(one, takesSubstitute.test(one.key()), session);
-            if (one.errorCode() == Errors.NONE.code()) {
-                brokers.onLookup(session.client(request).clientHost().replace("/", ""), one.nodeId());
-            }
             // Only tools ask for several keys at once.
             if (one.errorCode() == Errors.NONE.code()
                     && asked.coordinatorKeys().size() <= 1
