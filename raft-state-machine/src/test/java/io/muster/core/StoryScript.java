@@ -155,7 +155,8 @@ public abstract class StoryScript {
         String group = GroupStory.GROUP;
         Map<String, String> options = options(words);
         return switch (words.get(0)) {
-            case "join", "beat", "leave", "away" -> heartbeat(words, options, epoch(words, options));
+            case "join", "beat", "leave", "away" ->
+                delivered((MemberHeartbeat) heartbeat(words, options, epoch(words, options)), words);
             case "describe" -> new GroupCommand.Describe(group, type);
             case "inspect" -> new OperatorCommand.Inspect(group);
             case "config" -> config(words.get(1));
@@ -200,6 +201,13 @@ public abstract class StoryScript {
             case "release" -> new GroupCommand.Release(group);
             default -> ownCommand(words);
         };
+    }
+
+    /** With the word {@code short}, the heartbeat is from a client that may get short intervals. */
+    private static Command delivered(MemberHeartbeat heartbeat, List<String> words) {
+        return words.contains("short")
+                ? heartbeat.withDelivery(new MemberHeartbeat.Delivery(MemberRequest.Connection.UNKNOWN, false, 100))
+                : heartbeat;
     }
 
     /** The epoch that the member was told last, unless the step says another. */

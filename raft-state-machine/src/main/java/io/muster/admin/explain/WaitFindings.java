@@ -12,7 +12,9 @@ import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.GroupDescription.DescribedStreamsMember;
 import io.muster.core.message.Response;
 import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.GroupMember;
 import io.muster.core.state.LeaderMemory;
+import io.muster.core.state.Turnover;
 import io.muster.core.streams.TaskFootprints;
 import io.muster.core.value.Durations;
 import io.muster.core.value.GroupState;
@@ -49,7 +51,7 @@ record WaitFindings(GroupFacts facts) {
         return Stream.of(
                         claim().stream(),
                         topology(),
-                        new AssignorFindings(facts).failure().or(this::target).stream(),
+                        new AssignorFindings(facts).failure().or(this::newcomerDelay).or(this::target).stream(),
                         revocations(),
                         away(),
                         nextHeartbeats(),
@@ -114,6 +116,27 @@ record WaitFindings(GroupFacts facts) {
             return "Give joined topics the same number of partitions. If a source topic has grown, reset the application so that its internal topics are created anew.";
         }
         return "Finish the rollout of the new topology, or start an instance of the one that is in force.";
+    }
+
+    private Optional<Finding.Builder> newcomerDelay() {
+        Turnover turnover = facts.snapshot().context().memory().turnover();
+        long leftMillis = turnover.delay().untilMillis() - facts.snapshot().monotonicMillis();
+        if (!turnover.delay().appliesTo(facts.typed()) || leftMillis <= 0) {
+            return Optional.empty();
+        }
+        List<MemberOrigin> waiting = turnover.newcomers().stream()
+                .filter(newcomer -> newcomer.waitsIn(facts.typed()))
+                .flatMap(newcomer -> facts.typed().find(newcomer.memberId()).stream())
+                .map(GroupMember::origin)
+                .toList();
+        String left = Durations.text(leftMillis);
+        String text = turnover.delay().holdsTasks()
+                ? "The tasks of the last thread that left get their next owner in " + left
+                : Phrases.names(waiting) + " must wait another " + left + " before others give up " + facts.units();
+        return Optional.of(FindingKind.NEWCOMER
+                .info(text + ", because the group's new members keep leaving soon after they join.")
+                .setAdvice("See which ones, and read their logs: muster groups history " + facts.groupArgument())
+                .addAllMemberIds(FindingKind.ids(waiting)));
     }
 
     private Optional<Finding.Builder> target() {

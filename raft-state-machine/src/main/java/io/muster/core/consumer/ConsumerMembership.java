@@ -7,6 +7,7 @@ import io.muster.core.group.EpochRecords;
 import io.muster.core.group.Freezes;
 import io.muster.core.group.GroupValidation;
 import io.muster.core.group.MemberRemoval;
+import io.muster.core.group.NewcomerDelay;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.ConsumerGroupRecord.CurrentSet;
@@ -111,6 +112,7 @@ record ConsumerMembership(ClaimRules claims) {
                 || PatternSubscriptions.isResolved(draft, profile.subscribedTopicRegex())) {
             ConsumerGroupEpoch.raise(
                     draft, Reason.JOINED, report.memberId(), HistoryMessages.ofFirst(createsGroup, wasEmpty));
+            NewcomerDelay.onJoin(draft, report.memberId());
         } else if (!profile.subscribedTopicRegex().isEmpty()) {
             String detail = "pattern " + profile.subscribedTopicRegex() + " is looked up";
             EpochRecords.note(draft, Reason.JOINED, report.memberId(), detail);

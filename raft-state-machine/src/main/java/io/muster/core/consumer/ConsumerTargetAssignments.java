@@ -4,6 +4,7 @@ import io.muster.core.assignor.partition.PartitionAssignor;
 import io.muster.core.assignor.partition.PartitionAssignors;
 import io.muster.core.collection.PersistentMap;
 import io.muster.core.group.LargeTargets;
+import io.muster.core.group.NewcomerDelay;
 import io.muster.core.group.TargetAssignment;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.ConsumerGroupRecord.GroupSet;
@@ -34,12 +35,14 @@ final class ConsumerTargetAssignments {
     private ConsumerTargetAssignments() {}
 
     /**
-     * Computes and records the target if it is out of date and the assignment interval has passed. Large targets, and those of
+     * Computes and records the target if it is out of date and nothing delays it. Large targets, and those of
      * custom assignors, are computed in the background.
      */
     static void computeIfDue(GroupDraft draft) {
         ConsumerGroup group = ConsumerGroup.of(draft);
-        if (group.assignmentEpoch() < group.groupEpoch() && intervalIsOver(draft, group)) {
+        if (group.assignmentEpoch() < group.groupEpoch()
+                && !NewcomerDelay.isRunning(draft)
+                && intervalIsOver(draft, group)) {
             PartitionAssignor assignor = assignorOf(draft);
             ConsumerTargetComputation computation = new ConsumerTargetComputation(draft.group(), assignor);
             if (!LargeTargets.offloadIfNeeded(draft, assignor, computation.shares(), () -> computation)) {

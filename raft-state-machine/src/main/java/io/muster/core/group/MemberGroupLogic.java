@@ -79,6 +79,7 @@ public abstract class MemberGroupLogic<C extends Command, R extends GroupRecord>
             Freezes.thawIfDue(draft, removal.epoch(), accepted.values());
             steering.endIfDue(draft, accepted.values());
             Quarantines.endForPolling(draft, removal.epoch(), open.values());
+            NewcomerDelay.onHeartbeats(draft, open.values());
             removal.expire(draft, accepted);
             Disconnects.expireIfDue(draft, removal, accepted.values());
             answerOpen(draft, open, accepted.values());

@@ -33,6 +33,7 @@ import java.util.TreeMap;
  * @param derived values computed from the topics and configs
  * @param seek the step that a running seek is at
  * @param producers the members' transactional producers, if the group fences them
+ * @param turnover the members that have joined lately, and whether such members keep leaving
  */
 public record LeaderMemory(
         CommitLedger commits,
@@ -43,7 +44,8 @@ public record LeaderMemory(
         LargeTarget largeTarget,
         CachedDerivation.Results derived,
         SeekProgress seek,
-        KnownProducers producers) {
+        KnownProducers producers,
+        Turnover turnover) {
     /** A time before any clock reading, far enough from the minimum to avoid overflow. */
     public static final long NEVER = Long.MIN_VALUE / 2;
 
@@ -60,7 +62,8 @@ public record LeaderMemory(
             LargeTarget.NONE,
             CachedDerivation.Results.NONE,
             SeekProgress.IDLE,
-            KnownProducers.NONE);
+            KnownProducers.NONE,
+            Turnover.NONE);
 
     /** Whether the two differ only in what the keep-alive of a reconciled member ignores: commits, connections, derived values, the seek and producers. */
     public boolean answersKeepAlivesLike(LeaderMemory other) {
@@ -73,7 +76,8 @@ public record LeaderMemory(
                 largeTarget,
                 other.derived,
                 other.seek,
-                other.producers));
+                other.producers,
+                other.turnover));
     }
 
     /** Whether nothing is under way or wanted, and only the {@code TimerKey.RELEASE} timer is awaited. */
@@ -88,39 +92,53 @@ public record LeaderMemory(
     }
 
     public LeaderMemory withCommits(CommitLedger next) {
-        return new LeaderMemory(next, connections, claim, streams, patterns, largeTarget, derived, seek, producers);
+        return new LeaderMemory(
+                next, connections, claim, streams, patterns, largeTarget, derived, seek, producers, turnover);
     }
 
     public LeaderMemory withConnections(KnownConnections next) {
-        return new LeaderMemory(commits, next, claim, streams, patterns, largeTarget, derived, seek, producers);
+        return new LeaderMemory(
+                commits, next, claim, streams, patterns, largeTarget, derived, seek, producers, turnover);
     }
 
     public LeaderMemory withClaim(ClaimProgress next) {
-        return new LeaderMemory(commits, connections, next, streams, patterns, largeTarget, derived, seek, producers);
+        return new LeaderMemory(
+                commits, connections, next, streams, patterns, largeTarget, derived, seek, producers, turnover);
     }
 
     public LeaderMemory withStreams(StreamsMemory next) {
-        return new LeaderMemory(commits, connections, claim, next, patterns, largeTarget, derived, seek, producers);
+        return new LeaderMemory(
+                commits, connections, claim, next, patterns, largeTarget, derived, seek, producers, turnover);
     }
 
     public LeaderMemory withPatterns(PatternRequest next) {
-        return new LeaderMemory(commits, connections, claim, streams, next, largeTarget, derived, seek, producers);
+        return new LeaderMemory(
+                commits, connections, claim, streams, next, largeTarget, derived, seek, producers, turnover);
     }
 
     public LeaderMemory withLargeTarget(LargeTarget next) {
-        return new LeaderMemory(commits, connections, claim, streams, patterns, next, derived, seek, producers);
+        return new LeaderMemory(
+                commits, connections, claim, streams, patterns, next, derived, seek, producers, turnover);
     }
 
     public LeaderMemory withDerived(CachedDerivation.Results next) {
-        return new LeaderMemory(commits, connections, claim, streams, patterns, largeTarget, next, seek, producers);
+        return new LeaderMemory(
+                commits, connections, claim, streams, patterns, largeTarget, next, seek, producers, turnover);
     }
 
     public LeaderMemory withSeek(SeekProgress next) {
-        return new LeaderMemory(commits, connections, claim, streams, patterns, largeTarget, derived, next, producers);
+        return new LeaderMemory(
+                commits, connections, claim, streams, patterns, largeTarget, derived, next, producers, turnover);
     }
 
     public LeaderMemory withProducers(KnownProducers next) {
-        return new LeaderMemory(commits, connections, claim, streams, patterns, largeTarget, derived, seek, next);
+        return new LeaderMemory(
+                commits, connections, claim, streams, patterns, largeTarget, derived, seek, next, turnover);
+    }
+
+    public LeaderMemory withTurnover(Turnover next) {
+        return new LeaderMemory(
+                commits, connections, claim, streams, patterns, largeTarget, derived, seek, producers, next);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.muster.core.streams;
 
+import io.muster.core.group.NewcomerDelay;
 import io.muster.core.message.Response.StreamsStatus;
 import io.muster.core.message.Response.StreamsStatus.Code;
 import io.muster.core.message.StreamsHeartbeat;
@@ -61,11 +62,12 @@ final class HeartbeatStatus {
         }
     }
 
+    /** A delay for newcomers has no status: Kafka has no such delay, and every thread would log a warning for each response. */
     private static void addDelay(List<StreamsStatus> status, GroupDraft draft) {
         if (InitialDelay.isRunning(draft)) {
             status.add(new StreamsStatus(
                     Code.ASSIGNMENT_DELAYED, "Assignment delayed due to the configured initial rebalance delay."));
-        } else if (StreamsTargetAssignments.isBehind(draft)) {
+        } else if (StreamsTargetAssignments.isBehind(draft) && !NewcomerDelay.isRunning(draft)) {
             LargeTarget target = draft.memory().largeTarget();
             String cause = target.retry().isPresent()
                     ? "a failure of assignor " + target.assignor()

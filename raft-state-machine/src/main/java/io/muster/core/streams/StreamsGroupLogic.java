@@ -1,6 +1,7 @@
 package io.muster.core.streams;
 
 import io.muster.core.group.MemberGroupLogic;
+import io.muster.core.group.NewcomerDelay;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.GroupCommand.RemoveMembers;
 import io.muster.core.message.GroupDescription;
@@ -200,6 +201,7 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
     private static void assign(GroupDraft draft, ConfiguredTopology configured) {
         if (StreamsTargetAssignments.isBehind(draft)
                 && !InitialDelay.isRunning(draft)
+                && !NewcomerDelay.isRunning(draft)
                 && StreamsTargetAssignments.intervalIsOver(draft)) {
             StreamsTargetAssignments.compute(draft, configured);
         }

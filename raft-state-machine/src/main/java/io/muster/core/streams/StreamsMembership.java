@@ -5,6 +5,7 @@ import io.muster.core.group.EpochRecords;
 import io.muster.core.group.Freezes;
 import io.muster.core.group.GroupValidation;
 import io.muster.core.group.MemberRemoval;
+import io.muster.core.group.NewcomerDelay;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.message.Response.StreamsHeartbeatResponse;
@@ -167,6 +168,7 @@ record StreamsMembership(ClaimRules claims) {
             boolean createsGroup = !draft.before().exists() && wasEmpty;
             StreamsGroupEpoch.raise(
                     draft, Reason.JOINED, heartbeat.memberId(), HistoryMessages.ofFirst(createsGroup, wasEmpty));
+            NewcomerDelay.onJoin(draft, heartbeat.memberId());
             ReplacedThreads.onJoin(draft, heartbeat.memberId());
         } else {
             change(draft, heartbeat, known.get().profile(), profile);
