@@ -36,7 +36,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData.TopicPartitions;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.Assignment;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -50,6 +52,7 @@ import org.apache.kafka.streams.processor.StateRestoreListener;
 import org.apache.kafka.streams.state.Stores;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -330,8 +333,19 @@ class GroupHealthTest {
             request.setMemberEpoch(response.memberEpoch())
                     .setRebalanceTimeoutMs(-1)
                     .setSubscribedTopicNames(null)
-                    .setTopicPartitions(null);
+                    .setTopicPartitions(confirmed(response.assignment()));
         }
+    }
+
+    /** A healthy member lists the partitions that it was sent. */
+    private static @Nullable List<TopicPartitions> confirmed(@Nullable Assignment assignment) {
+        return assignment == null
+                ? null
+                : assignment.topicPartitions().stream()
+                        .map(topic -> new TopicPartitions()
+                                .setTopicId(topic.topicId())
+                                .setPartitions(topic.partitions()))
+                        .toList();
     }
 
     private static void commitZero(KafkaConsumer<String, String> consumer, String topic) {

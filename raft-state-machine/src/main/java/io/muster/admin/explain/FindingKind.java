@@ -25,6 +25,7 @@ enum FindingKind {
     QUARANTINED,
     SEEK,
     SILENT,
+    NOT_TAKEN_UP,
     DISCONNECTED,
     FLAPPING,
     TRANSACTION_FENCED,

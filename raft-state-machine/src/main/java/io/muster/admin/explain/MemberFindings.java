@@ -26,6 +26,7 @@ record MemberFindings(GroupFacts facts) {
     List<Finding.Builder> all() {
         return Stream.of(
                         silent(),
+                        new UnconfirmedFindings(facts).all(),
                         missingTopics().stream(),
                         new UnreadFindings(facts).finding().stream(),
                         idle().stream(),

@@ -12,10 +12,10 @@ import java.util.stream.Stream;
  * An explanation reduced to what a list or an alert needs. Only problems set the three flags.
  *
  * @param worst the first of the most severe waits and findings; empty unless it is a warning or a problem
- * @param stuck whether a member has stopped committing or sending heartbeats, or a rebalance cannot go on
+ * @param stuck whether a member has stopped committing or sending heartbeats, or does not take up its assignment, or a rebalance cannot go on
  * @param flapping whether members keep leaving and coming back
  * @param readsNothing whether topics or partitions are left without a reader
- * @param stuckPartitions how many partitions stand still; if no lag shows any, those that members do not give up
+ * @param stuckPartitions how many partitions stand still; if no lag shows any, those that members do not give up or take up
  */
 public record Symptoms(
         Optional<Finding> worst, boolean stuck, boolean flapping, boolean readsNothing, int stuckPartitions) {
@@ -37,6 +37,7 @@ public record Symptoms(
                         FindingKind.STUCK,
                         FindingKind.REVOCATION,
                         FindingKind.SILENT,
+                        FindingKind.NOT_TAKEN_UP,
                         FindingKind.OPEN_TRANSACTION,
                         FindingKind.CLAIM,
                         FindingKind.SEEK,
@@ -56,7 +57,7 @@ public record Symptoms(
                                 FindingKind.UNREAD,
                                 FindingKind.NO_MEMBERS)
                         || (has(problems, FindingKind.REFUSED) && RefusalFindings.hasNoMembers(explanation)),
-                standing > 0 ? standing : partitions(problems, FindingKind.REVOCATION));
+                standing > 0 ? standing : partitions(problems, FindingKind.REVOCATION, FindingKind.NOT_TAKEN_UP));
     }
 
     private static boolean has(List<Finding> findings, FindingKind... kinds) {

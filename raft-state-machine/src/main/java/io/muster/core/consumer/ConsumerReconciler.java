@@ -13,6 +13,7 @@ import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.migration.Downgrade;
 import io.muster.core.state.ClaimRules;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.state.UnconfirmedAssignments;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -39,6 +40,13 @@ record ConsumerReconciler(ClaimRules claims) {
                 && hasSameProfileAsBefore(draft, before);
         ConsumerMember member = waits ? before : UnstoredSteps.takeIfUnstored(draft, before, step.current());
         if (MemberSteps.take(draft, index, member, step.current(), waits)) {
+            UnconfirmedAssignments.onHeartbeat(
+                    draft,
+                    before,
+                    before.current().assigned(),
+                    step.current().assigned(),
+                    heartbeat.ownedPartitions(),
+                    partitions -> NamedPartitions.of(draft).named(partitions).active());
             draft.reply(index, answer(draft, heartbeat, before, step.current()));
         }
     }

@@ -24,6 +24,10 @@ record NamedPartitions(Map<String, TopicInfo> basis, Map<UUID, String> names) {
         return new NamedPartitions(group.topicBasis(), names);
     }
 
+    static NamedPartitions of(GroupDraft draft) {
+        return new NamedPartitions(draft.group().topicBasis(), topicNames(draft));
+    }
+
     /** The names of the topics in the group's basis, by id. */
     static Map<UUID, String> topicNames(GroupDraft draft) {
         return NAMES.of(draft, draft.group().topicBasis());

@@ -11,6 +11,7 @@ import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.state.TypedGroup;
+import io.muster.core.state.UnconfirmedAssignments;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.history.HistoryDetail;
@@ -69,6 +70,7 @@ public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember
     private static void drop(GroupDraft draft, GroupMember member) {
         ConstraintRecords.dropParked(draft, member.id());
         ProducerFences.forget(draft, member.id());
+        UnconfirmedAssignments.forget(draft, member.id());
         draft.emit(member.removal());
         MemberTimers.cancelAll(draft, member);
     }

@@ -34,6 +34,7 @@ import java.util.TreeMap;
  * @param seek the step that a running seek is at
  * @param producers the members' transactional producers, if the group fences them
  * @param turnover the members that have joined lately, and whether such members keep leaving
+ * @param unconfirmed the members that have yet to list what they were assigned
  */
 public record LeaderMemory(
         CommitLedger commits,
@@ -45,7 +46,8 @@ public record LeaderMemory(
         CachedDerivation.Results derived,
         SeekProgress seek,
         KnownProducers producers,
-        Turnover turnover) {
+        Turnover turnover,
+        UnconfirmedAssignments unconfirmed) {
     /** A time before any clock reading, far enough from the minimum to avoid overflow. */
     public static final long NEVER = Long.MIN_VALUE / 2;
 
@@ -63,9 +65,13 @@ public record LeaderMemory(
             CachedDerivation.Results.NONE,
             SeekProgress.IDLE,
             KnownProducers.NONE,
-            Turnover.NONE);
+            Turnover.NONE,
+            UnconfirmedAssignments.NONE);
 
-    /** Whether the two differ only in what the keep-alive of a reconciled member ignores: commits, connections, derived values, the seek and producers. */
+    /**
+     * Whether the two differ only in what the keep-alive of a reconciled member ignores: commits, connections, derived values, the seek,
+     * producers and unconfirmed assignments. The turnover's delay changes only with the group epoch.
+     */
     public boolean answersKeepAlivesLike(LeaderMemory other) {
         return other.equals(new LeaderMemory(
                 other.commits,
@@ -77,7 +83,8 @@ public record LeaderMemory(
                 other.derived,
                 other.seek,
                 other.producers,
-                other.turnover));
+                other.turnover,
+                other.unconfirmed));
     }
 
     /** Whether nothing is under way or wanted, and only the {@code TimerKey.RELEASE} timer is awaited. */
@@ -93,52 +100,57 @@ public record LeaderMemory(
 
     public LeaderMemory withCommits(CommitLedger next) {
         return new LeaderMemory(
-                next, connections, claim, streams, patterns, largeTarget, derived, seek, producers, turnover);
+                next, connections, claim, streams, patterns, largeTarget, derived, seek, producers, turnover, unconfirmed);
     }
 
     public LeaderMemory withConnections(KnownConnections next) {
         return new LeaderMemory(
-                commits, next, claim, streams, patterns, largeTarget, derived, seek, producers, turnover);
+                commits, next, claim, streams, patterns, largeTarget, derived, seek, producers, turnover, unconfirmed);
     }
 
     public LeaderMemory withClaim(ClaimProgress next) {
         return new LeaderMemory(
-                commits, connections, next, streams, patterns, largeTarget, derived, seek, producers, turnover);
+                commits, connections, next, streams, patterns, largeTarget, derived, seek, producers, turnover, unconfirmed);
     }
 
     public LeaderMemory withStreams(StreamsMemory next) {
         return new LeaderMemory(
-                commits, connections, claim, next, patterns, largeTarget, derived, seek, producers, turnover);
+                commits, connections, claim, next, patterns, largeTarget, derived, seek, producers, turnover, unconfirmed);
     }
 
     public LeaderMemory withPatterns(PatternRequest next) {
         return new LeaderMemory(
-                commits, connections, claim, streams, next, largeTarget, derived, seek, producers, turnover);
+                commits, connections, claim, streams, next, largeTarget, derived, seek, producers, turnover, unconfirmed);
     }
 
     public LeaderMemory withLargeTarget(LargeTarget next) {
         return new LeaderMemory(
-                commits, connections, claim, streams, patterns, next, derived, seek, producers, turnover);
+                commits, connections, claim, streams, patterns, next, derived, seek, producers, turnover, unconfirmed);
     }
 
     public LeaderMemory withDerived(CachedDerivation.Results next) {
         return new LeaderMemory(
-                commits, connections, claim, streams, patterns, largeTarget, next, seek, producers, turnover);
+                commits, connections, claim, streams, patterns, largeTarget, next, seek, producers, turnover, unconfirmed);
     }
 
     public LeaderMemory withSeek(SeekProgress next) {
         return new LeaderMemory(
-                commits, connections, claim, streams, patterns, largeTarget, derived, next, producers, turnover);
+                commits, connections, claim, streams, patterns, largeTarget, derived, next, producers, turnover, unconfirmed);
     }
 
     public LeaderMemory withProducers(KnownProducers next) {
         return new LeaderMemory(
-                commits, connections, claim, streams, patterns, largeTarget, derived, seek, next, turnover);
+                commits, connections, claim, streams, patterns, largeTarget, derived, seek, next, turnover, unconfirmed);
     }
 
     public LeaderMemory withTurnover(Turnover next) {
         return new LeaderMemory(
-                commits, connections, claim, streams, patterns, largeTarget, derived, seek, producers, next);
+                commits, connections, claim, streams, patterns, largeTarget, derived, seek, producers, next, unconfirmed);
+    }
+
+    public LeaderMemory withUnconfirmed(UnconfirmedAssignments next) {
+        return new LeaderMemory(
+                commits, connections, claim, streams, patterns, largeTarget, derived, seek, producers, turnover, next);
     }
 
     /**

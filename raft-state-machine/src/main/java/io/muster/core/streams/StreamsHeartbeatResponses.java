@@ -13,6 +13,7 @@ import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.ClaimRules;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.state.UnconfirmedAssignments;
 import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.topology.Topology.InternalTopic;
 import io.muster.core.versions.LeftoverRecords;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.function.Function;
 
 /** Moves members that sent heartbeats towards their targets, and answers them. Lives within one decision. */
 final class StreamsHeartbeatResponses {
@@ -69,8 +71,21 @@ final class StreamsHeartbeatResponses {
                 && isUntouched(draft, before, heartbeat);
         CurrentSet after = TaskEpochs.afterStep(draft, before.current(), step.current());
         if (MemberSteps.take(draft, index, before, after, waits)) {
+            noteUnconfirmed(draft, heartbeat, before, after.assigned().active());
             prepared.add(new Prepared(index, heartbeat, response(draft, heartbeat, before, topologies)));
         }
+    }
+
+    /**
+     * A thread lists its tasks only if they differ from its last list, and that may be from before it left and joined again. So the tasks
+     * of its join count as confirmed, until it lists others or repeats the join.
+     */
+    private static void noteUnconfirmed(
+            GroupDraft draft, StreamsHeartbeat heartbeat, StreamsMember before, Partitions<String> active) {
+        Partitions<String> listed =
+                before.epoch() == 0 ? active : heartbeat.tasks().active();
+        UnconfirmedAssignments.onHeartbeat(
+                draft, before, before.current().assigned().active(), active, listed, Function.identity());
     }
 
     private TaskReconciliation.Step step(GroupDraft draft, StreamsMember found, StreamsHeartbeat heartbeat) {

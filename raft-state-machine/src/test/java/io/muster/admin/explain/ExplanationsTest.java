@@ -2,6 +2,7 @@ package io.muster.admin.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.consumer.ConsumerStoryScript;
 import io.muster.core.state.NoGroup;
 import io.muster.core.streams.StreamsStoryScript;
 import io.muster.core.value.history.HistoryEntry;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -74,6 +76,21 @@ final class ExplanationsTest {
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.getText()).startsWith("7 members have stopped committing"));
         assertThat(Symptoms.of(explanation).stuckPartitions()).isEqualTo(14);
+    }
+
+    @Test
+    void manyMembers_thatTakeUpNothing_makeTheGroupStuck_onAllTheirPartitions() {
+        ConsumerStoryScript script = new ConsumerStoryScript();
+        List<String> ids = List.of("a", "b", "c", "d", "e", "f", "g");
+        String joins = ids.stream().map(id -> "join " + id + " topics=foo").collect(Collectors.joining(" & "));
+        String beats = ids.stream().map(id -> "beat " + id).collect(Collectors.joining(" & "));
+        var unused = script.play("> topics foo=14\n> " + joins + ("\n> time 31000\n> " + beats).repeat(2));
+
+        GroupExplanation explanation = Explanations.of(script.story().snapshot());
+
+        assertThat(kinds(explanation)).hasSize(6).containsOnly("NOT_TAKEN_UP SEVERITY_PROBLEM");
+        assertThat(Symptoms.of(explanation))
+                .isEqualTo(new Symptoms(Optional.of(explanation.getFindings(0)), true, false, false, 14));
     }
 
     @Test
