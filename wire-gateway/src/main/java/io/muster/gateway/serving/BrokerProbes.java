@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Node;
@@ -26,6 +27,9 @@ public final class BrokerProbes implements ServingCheck.Brokers {
 
     /** TCP repeats a lost packet ever more rarely, so a longer wait would notice a broker's return late. */
     private static final int TIMEOUT_MILLIS = 4_000;
+
+    /** The first whose response says for how long a quota mutes the connection (KIP-219). The answer counts for that much longer. */
+    private static final short VERSION = 2;
 
     private final BrokerNetwork network;
     private final Supplier<List<Node>> known;
@@ -71,11 +75,12 @@ public final class BrokerProbes implements ServingCheck.Brokers {
             waiting = true;
             dueNanos = network.nanoTime() + INTERVAL_NANOS;
             var unused = connect()
-                    .thenCompose(open -> open.call(new ApiVersionsRequest.Builder((short) 0), TIMEOUT_MILLIS))
+                    .thenCompose(open -> open.call(new ApiVersionsRequest.Builder(VERSION), TIMEOUT_MILLIS))
                     .whenComplete((response, failure) -> {
                         waiting = false;
                         if (failure == null) {
-                            answeredNanos.put(broker.id(), network.nanoTime());
+                            long mutedNanos = TimeUnit.MILLISECONDS.toNanos(response.throttleTimeMs());
+                            answeredNanos.put(broker.id(), network.nanoTime() + mutedNanos);
                         }
                     });
         }
