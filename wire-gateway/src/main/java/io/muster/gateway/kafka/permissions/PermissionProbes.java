@@ -42,6 +42,7 @@ final class PermissionProbes {
     /** The last version that names topics by name. */
     private static final short FETCH = 12;
 
+    private static final int MAX_FETCHES = 3;
     private static final int NO_PARTITION = -1;
     private static final int CONTROLLER_TIMEOUT_MILLIS = 3_000;
 
@@ -83,12 +84,26 @@ final class PermissionProbes {
                     .setTopics(batch.stream()
                             .map(name -> new FetchTopic().setTopic(name).setPartitions(none))
                             .toList());
-            return upstream.call(ApiKeys.FETCH, (short) Math.min(FETCH, upstream.maxVersion(ApiKeys.FETCH)), request)
-                    .thenApply(answer -> ((FetchResponseData) answer)
-                            .responses().stream()
-                                    .filter(PermissionProbes::isReadable)
-                                    .map(FetchableTopicResponse::topic));
+            return fetch(request, MAX_FETCHES)
+                    .thenApply(answer -> answer.responses().stream()
+                            .filter(PermissionProbes::isReadable)
+                            .map(FetchableTopicResponse::topic));
         });
+    }
+
+    /** A client that is over a quota gets no topics, which denies nothing. The broker reads the repetition once the throttle time is over. */
+    private CompletableFuture<FetchResponseData> fetch(FetchRequestData request, int tries) {
+        return upstream.call(ApiKeys.FETCH, (short) Math.min(FETCH, upstream.maxVersion(ApiKeys.FETCH)), request)
+                .thenApply(FetchResponseData.class::cast)
+                .thenCompose(answer -> {
+                    if (!answer.responses().isEmpty() || answer.throttleTimeMs() == 0) {
+                        return CompletableFuture.completedFuture(answer);
+                    }
+                    if (tries == 1) {
+                        throw new IllegalStateException("the client's quota keeps throttling a permission check");
+                    }
+                    return fetch(request, tries - 1);
+                });
     }
 
     /** Whether the client may DELETE the group. Deletes the offsets of no topic. */

@@ -18,6 +18,9 @@ import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
@@ -311,6 +314,27 @@ class PermissionsTest {
         assertThat(hidden.join()).containsExactly("a");
         assertThat(uncreatable.join()).containsExactly("a");
         assertThat(unreadable.join()).containsEntry("a", Errors.TOPIC_AUTHORIZATION_FAILED);
+    }
+
+    @Test
+    void readProbe_thatAQuotaEmpties_isRepeated_andDeniesNothing() {
+        // Given
+        FetchResponseData throttled = new FetchResponseData().setThrottleTimeMs(500);
+        PartitionData allowed = new PartitionData().setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+
+        // When
+        var once = permissions.readErrors(List.of("a"));
+        broker.answer(metadata(0, hidden("a")));
+        broker.answer(throttled);
+        broker.answer(new FetchResponseData()
+                .setResponses(List.of(new FetchableTopicResponse().setTopic("a").setPartitions(List.of(allowed)))));
+        var always = permissions.readErrors(List.of("a"));
+        broker.answer(metadata(0, hidden("a")));
+        List.of(throttled, throttled, throttled).forEach(broker::answer);
+
+        // Then
+        assertThat(once.join()).isEmpty();
+        assertThat(always).isCompletedExceptionally();
     }
 
     @Test
