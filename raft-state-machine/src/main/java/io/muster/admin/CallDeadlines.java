@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -17,8 +18,13 @@ final class CallDeadlines {
 
     /** What is left of the caller's time, or {@code otherwiseMillis} if it set no deadline. */
     static long remainingMillis(long otherwiseMillis) {
+        return countdown(otherwiseMillis).getAsLong();
+    }
+
+    /** As {@link #remainingMillis}, for later steps on any thread. */
+    static LongSupplier countdown(long otherwiseMillis) {
         Deadline deadline = Context.current().getDeadline();
-        return deadline == null ? otherwiseMillis : deadline.timeRemaining(TimeUnit.MILLISECONDS);
+        return () -> deadline == null ? otherwiseMillis : deadline.timeRemaining(TimeUnit.MILLISECONDS);
     }
 
     /** How long to wait for a part that the answer can do without. Leaves a fifth of the caller's time for the answer. */

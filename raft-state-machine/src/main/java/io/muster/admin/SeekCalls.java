@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 
 /**
  * Answers the calls that preview, start, follow and control a seek.
@@ -37,6 +38,8 @@ import java.util.concurrent.Executor;
  */
 record SeekCalls(LocalGroups groups, StartOffsets startOffsets, UpstreamClaims brokers, Executor thread) {
     private static final long MAX_SEARCH_MILLIS = 300_000;
+    private static final int FIRST_COUNT_PERCENT = 75;
+    private static final int SECOND_COUNT_PERCENT = 50;
 
     void addTo(MethodTable methods) {
         methods.addSigned(AdminServiceGrpc.getSeekGroupMethod(), this::seek)
@@ -68,9 +71,8 @@ record SeekCalls(LocalGroups groups, StartOffsets startOffsets, UpstreamClaims b
     }
 
     private CompletableFuture<SeekReport> begin(SeekGroupRequest request, SeekPosition position, SeekGuard guard) {
-        int searchMillis = position.kind() == SeekPosition.Kind.TIME
-                ? (int) Math.min(MAX_SEARCH_MILLIS, CallDeadlines.remainingMillis(0))
-                : 0;
+        long timeoutMillis = CallDeadlines.remainingMillis(0);
+        LongSupplier left = CallDeadlines.countdown(LeaderCalls.TIMEOUT_MILLIS);
         return snapshot(request.getGroupId()).thenCompose(leader -> {
             Group group = leader.snapshot().group();
             if (request.getExecute() && latestId(group).equals(Optional.of(request.getSeekId()))) {
@@ -84,16 +86,28 @@ record SeekCalls(LocalGroups groups, StartOffsets startOffsets, UpstreamClaims b
                     position.timestampMillis(),
                     false,
                     hasLevel ? position.skippedOffset() : PartitionOffsets.NONE,
-                    searchMillis);
+                    searchMillis(position, timeoutMillis, left.getAsLong(), FIRST_COUNT_PERCENT));
             return read(group.id(), read)
                     .thenComposeAsync(
                             offsets -> {
+                                int searchMillis = searchMillis(position, timeoutMillis, left.getAsLong(), SECOND_COUNT_PERCENT);
                                 SeekRequest seek = SeekArguments.request(
                                         request, position, guard, hasLevel ? searchMillis : 0, offsets.partitions());
                                 return previewOrStart(request, seek, leader, offsets);
                             },
                             thread);
         });
+    }
+
+    /**
+     * A skip counts before it starts and again after the fence, and goes on with what it has by then. Each count takes a part of the time
+     * that is left, so that the caller sees the end.
+     */
+    private static int searchMillis(SeekPosition position, long timeoutMillis, long leftMillis, int countPercent) {
+        if (position.kind() == SeekPosition.Kind.SKIP) {
+            return (int) Math.max(1, Math.min(MAX_SEARCH_MILLIS, leftMillis / 100 * countPercent));
+        }
+        return position.kind() == SeekPosition.Kind.TIME ? (int) Math.min(MAX_SEARCH_MILLIS, timeoutMillis) : 0;
     }
 
     /** A seek that would fail or do nothing at the present offsets does not start, so it disturbs no member. */

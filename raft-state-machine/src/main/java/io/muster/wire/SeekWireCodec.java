@@ -75,7 +75,8 @@ final class SeekWireCodec {
                         .setRecords(preceding.records())
                         .setAborted(preceding.aborted())
                         .setUnchecked(preceding.unchecked())
-                        .setTargetAbsent(preceding.targetAbsent()));
+                        .setTargetAbsent(preceding.targetAbsent())
+                        .setThrottled(preceding.throttled()));
         return message.build();
     }
 
@@ -96,6 +97,10 @@ final class SeekWireCodec {
 
     private static PrecedingRecords decode(Wire.OffsetsRead.Preceding message) {
         return new PrecedingRecords(
-                message.getRecords(), message.getAborted(), message.getUnchecked(), message.getTargetAbsent());
+                message.getRecords(),
+                message.getAborted(),
+                message.getUnchecked(),
+                message.getTargetAbsent(),
+                message.getThrottled());
     }
 }

@@ -99,7 +99,9 @@ public record SeekPlan(Action action, List<OffsetMove> moves, String text) {
                 preceding.atMost() == 0 ? "no other." : count(preceding.atMost(), "uncommitted record") + " before it.";
         if (preceding.unchecked() > 0) {
             text = "up to " + text + " Muster could not check " + count(preceding.unchecked(), "offset")
-                    + ", because a transaction is open or there is too much to read.";
+                    + (preceding.throttled()
+                            ? " in time, because a broker's quota throttles its fetches. A longer --timeout checks more."
+                            : ", because a transaction is open or there is too much to read.");
         }
         return preceding.aborted() == 0
                 ? text

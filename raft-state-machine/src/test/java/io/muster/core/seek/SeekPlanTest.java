@@ -11,6 +11,7 @@ import io.muster.core.value.steering.SeekPosition;
 import io.muster.core.value.steering.SeekRequest;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,11 +36,23 @@ class SeekPlanTest {
         assertThat(plan.text()).contains(reason);
     }
 
+    @Test
+    void skip_whoseCountAQuotaHasEnded_namesIt_andCountsTheRestAsRecords() {
+        SeekPlan plan = skip(10, 50, new PrecedingRecords(8, 2, 30, false, true));
+
+        assertThat(plan.action()).isEqualTo(SeekPlan.Action.ASK);
+        assertThat(plan.text()).contains("could not check 30 offsets", "quota", "--drop-preceding 38");
+    }
+
     private static SeekPlan skip(long committed, long offset, boolean absent) {
+        return skip(committed, offset, new PrecedingRecords(0, 0, 0, absent));
+    }
+
+    private static SeekPlan skip(long committed, long offset, PrecedingRecords preceding) {
         SeekPosition position = new SeekPosition(SeekPosition.Kind.SKIP, offset);
         PartitionOffsets log = new PartitionOffsets("t", 0, committed, 5, 100, PartitionOffsets.NONE);
         return SeekPlan.of(
                 new SeekRequest("s", Partitions.of("t", 0), position, false, "ops", ""),
-                new ClaimOutcome.OffsetsRead(List.of(log), Optional.of(new PrecedingRecords(0, 0, 0, absent))));
+                new ClaimOutcome.OffsetsRead(List.of(log), Optional.of(preceding)));
     }
 }

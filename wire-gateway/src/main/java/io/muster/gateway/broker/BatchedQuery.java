@@ -11,13 +11,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import org.apache.kafka.common.errors.ThrottlingQuotaExceededException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Asks one question about many groups in one request. One request is in flight at a time; the groups that come meanwhile go into the
  * next one, so no timer delays a group and no answer is older than its question. A batch that
- * fails for another reason than the broker's silence is halved, until the group that causes it fails alone. Confined to the network's
+ * fails for another reason than the broker's silence or quota is halved, until the group that causes it fails alone. Confined to the network's
  * thread.
  */
 public final class BatchedQuery<T> {
@@ -86,8 +87,8 @@ public final class BatchedQuery<T> {
             // The broker has no version of the request for several groups.
             maxGroups = 1;
             batch.forEach(this::askAgain);
-        } else if (failure instanceof UpstreamException) {
-            // Each further batch would wait out a silent broker's timeout again.
+        } else if (failure instanceof UpstreamException || failure instanceof ThrottlingQuotaExceededException) {
+            // Each further batch would wait out a silent broker's timeout again, or add to what is over the quota.
             List<CompletableFuture<T>> all = new ArrayList<>(batch.values());
             halves.forEach(half -> all.addAll(half.values()));
             all.addAll(waiting.values());

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The Kafka client for Muster's own requests; a process shares one. Its thread drives every connection, so whatever depends on its
- * futures must not block. Thread-safe, except where {@link BrokerNetwork} says otherwise.
+ * futures must not block. It honours the brokers' quotas, as {@link BrokerConnection#call} and {@link RecordFetcher} say.
+ * Thread-safe, except where {@link BrokerNetwork} says otherwise.
  */
 public final class BrokerClient implements BrokerNetwork, AutoCloseable {
     /** Kafka's client notices a timeout only between polls. */

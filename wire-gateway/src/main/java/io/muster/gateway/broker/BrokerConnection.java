@@ -9,6 +9,9 @@ public interface BrokerConnection {
     /**
      * Sends a request in the newest version that the broker has. Fails with Kafka's {@code UnsupportedVersionException} if there is none.
      * Without a response in time it fails with {@link UpstreamException}, and the connection ends.
+     *
+     * <p>While the broker throttles the connection (KIP-219), the request waits and its timeout does not run. If that would take more
+     * than ten seconds, it fails unsent with Kafka's {@code ThrottlingQuotaExceededException}, and the connection ends.
      */
     CompletableFuture<AbstractResponse> call(AbstractRequest.Builder<?> request, int timeoutMillis);
 

@@ -9,6 +9,13 @@ import org.apache.kafka.common.Node;
 public interface BrokerNetwork extends Executor {
     void schedule(long delayMillis, Runnable task);
 
+    /** Completes after the delay. Needs the network's thread. */
+    default CompletableFuture<Void> after(long delayMillis) {
+        CompletableFuture<Void> due = new CompletableFuture<>();
+        schedule(delayMillis, () -> due.complete(null));
+        return due;
+    }
+
     /** The clock of {@link #schedule}. */
     long nanoTime();
 

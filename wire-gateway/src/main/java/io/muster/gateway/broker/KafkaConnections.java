@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.ApiVersions;
 import org.apache.kafka.clients.BootstrapConfiguration;
@@ -50,12 +49,16 @@ final class KafkaConnections implements AutoCloseable {
     /** For the requests that Kafka's client sends by itself. */
     private static final int HANDSHAKE_TIMEOUT_MILLIS = 10_000;
 
+    /** A request quota mutes a connection for one quota window at most, a second by default. Other quotas have no bound. */
+    private static final int MAX_THROTTLE_MILLIS = 10_000;
+
     private final Metrics metrics = new Metrics();
     private final LogThrottle warnings = LogThrottle.oncePer(Duration.ofMinutes(1));
+    private final LogThrottle quotaWarnings = LogThrottle.oncePer(Duration.ofMinutes(10));
     private final Map<String, Connection> byId = new HashMap<>();
     private final Queue<NotReady> notReady = new ArrayDeque<>();
     private final HostNames names;
-    private final Executor thread;
+    private final BrokerNetwork thread;
     private final Selector selector;
     private final NetworkClient client;
     private int lastId;
@@ -66,7 +69,7 @@ final class KafkaConnections implements AutoCloseable {
     private record NotReady(Connection connection, long deadlineNanos, CompletableFuture<BrokerConnection> ready) {}
 
     /** @throws IllegalArgumentException with one line, if the client properties are unusable or the login fails */
-    KafkaConnections(UpstreamConfig config, HostNames names, Executor thread, int maxResponseBytes) {
+    KafkaConnections(UpstreamConfig config, HostNames names, BrokerNetwork thread, int maxResponseBytes) {
         this.names = names;
         this.thread = thread;
         LogContext log = new LogContext();
@@ -177,7 +180,7 @@ final class KafkaConnections implements AutoCloseable {
     private void check(NotReady waiting) {
         Connection connection = waiting.connection();
         boolean open = connection.isOpen();
-        if (open && client.isReady(connection.node, Time.SYSTEM.milliseconds())) {
+        if (open && connection.hasShakenHands()) {
             waiting.ready().complete(connection);
         } else if (open && System.nanoTime() - waiting.deadlineNanos() < 0) {
             notReady.add(waiting);
@@ -204,13 +207,27 @@ final class KafkaConnections implements AutoCloseable {
         public CompletableFuture<AbstractResponse> call(AbstractRequest.Builder<?> request, int timeoutMillis) {
             return ready(timeoutMillis).thenCompose(ready -> {
                 long now = Time.SYSTEM.milliseconds();
+                int throttleMillis = (int) client.throttleDelayMs(node, now);
+                if (throttleMillis > MAX_THROTTLE_MILLIS) {
+                    // A later call gets a new connection, because the quota may have been raised by then.
+                    close();
+                    return failedFuture(UpstreamException.throttled(node, throttleMillis));
+                }
+                if (throttleMillis > 0) {
+                    return thread.after(throttleMillis).thenCompose(over -> call(request, timeoutMillis));
+                }
                 client.send(client.newClientRequest(node.idString(), request, now, true, timeoutMillis, null), now);
                 response = new CompletableFuture<>();
                 return response;
             });
         }
 
-        /** Even an open connection is not ready while the broker throttles it. */
+        /** Kafka's client calls a throttled connection not ready, although the broker has answered on it. */
+        boolean hasShakenHands() {
+            long now = Time.SYSTEM.milliseconds();
+            return client.isReady(node, now) || client.throttleDelayMs(node, now) > 0;
+        }
+
         CompletableFuture<BrokerConnection> ready(int timeoutMillis) {
             CompletableFuture<BrokerConnection> ready = new CompletableFuture<>();
             check(new NotReady(this, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis), ready));
@@ -228,7 +245,19 @@ final class KafkaConnections implements AutoCloseable {
                 closeAsFailed();
                 waiting.completeExceptionally(failure);
             } else {
+                warnIfThrottled(received.responseBody());
                 waiting.complete(received.responseBody());
+            }
+        }
+
+        private void warnIfThrottled(AbstractResponse body) {
+            if (body.throttleTimeMs() > 0) {
+                quotaWarnings
+                        .at(LOG, Level.WARN)
+                        .addKeyValue("broker", node.host() + ":" + node.port())
+                        .addKeyValue("request", body.apiKey().name)
+                        .addKeyValue("throttleMillis", body.throttleTimeMs())
+                        .log("a broker's quota slows Muster's own requests; raise it for Muster's principal or the client id muster");
             }
         }
 

@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.ThrottlingQuotaExceededException;
 import org.apache.kafka.common.protocol.Errors;
 
 /** The upstream cluster could not be asked, or did not answer in time; whether it did what was asked is unknown. */
@@ -28,6 +29,14 @@ public final class UpstreamException extends Exception {
 
     static UpstreamException answered(Errors error) {
         return new UpstreamException("the broker answers " + error.name(), error.exception());
+    }
+
+    /** A broker that throttles does answer, so this is no {@code UpstreamException}. */
+    static ThrottlingQuotaExceededException throttled(Node broker, int throttleMillis) {
+        return new ThrottlingQuotaExceededException(
+                throttleMillis,
+                nameOf(broker) + " throttles Muster's own requests for " + throttleMillis
+                        + " ms; raise the quota of Muster's principal or of the client id muster");
     }
 
     static UpstreamException refusedLogin(Node broker, AuthenticationException refusal) {

@@ -71,6 +71,43 @@ class BrokerClientTest {
     }
 
     @Test
+    void call_onAThrottledConnection_isSentAfterwards_howeverShortItsTimeout() {
+        // Given
+        throttleHeartbeats(500);
+
+        // When
+        var second = calls.use(node, connection -> connection
+                .call(request(), TIMEOUT_MILLIS)
+                .thenCompose(throttled -> {
+                    ignoreHeartbeats(broker);
+                    return connection.call(request(), 50);
+                }));
+
+        // Then
+        assertFails(second, "did not answer Heartbeat");
+    }
+
+    @Test
+    void call_onAConnectionThatIsThrottledForLong_namesTheQuota_andMarksNoBrokerAsFailed() {
+        // Given
+        throttleHeartbeats(3_600_000);
+        AtomicInteger asked = new AtomicInteger();
+
+        // When
+        var second = client.brokers().askAny(List.of(node, node), to -> {
+            asked.incrementAndGet();
+            return calls.use(to, connection -> connection
+                    .call(request(), TIMEOUT_MILLIS)
+                    .thenCompose(throttled -> connection.call(request(), TIMEOUT_MILLIS)));
+        });
+
+        // Then
+        assertFails(second, "raise the quota");
+        assertThat(asked).hasValue(1);
+        assertThat(heartbeat(calls, node)).succeedsWithin(LIMIT);
+    }
+
+    @Test
     void hungBrokerAndSilentNameServer_holdUpNoOtherCall() throws IOException {
         try (StandInBroker hung = new StandInBroker()) {
             // Given
@@ -180,6 +217,11 @@ class BrokerClientTest {
 
     private void answerHeartbeats() {
         broker.answers(ApiKeys.HEARTBEAT, request -> Optional.of(new HeartbeatResponseData()));
+    }
+
+    private void throttleHeartbeats(int millis) {
+        broker.answers(
+                ApiKeys.HEARTBEAT, request -> Optional.of(new HeartbeatResponseData().setThrottleTimeMs(millis)));
     }
 
     private void ignoreHeartbeats(StandInBroker silent) {

@@ -9,7 +9,7 @@ import io.muster.core.collection.Partitions;
  * @param partitions by topic name
  * @param force whether members that do not revoke the partitions in time are removed
  * @param note for the history; may be empty
- * @param searchMillis how long the brokers may search for a time; 0 for the default
+ * @param searchMillis how long the brokers may search for a time, or a quota may delay a skip's count; 0 for the default
  */
 public record SeekRequest(
         String id,

@@ -1,30 +1,27 @@
 package io.muster.gateway.broker.claim;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
 import io.muster.core.value.steering.PrecedingRecords;
 import io.muster.gateway.broker.AbortedBatches;
-import io.muster.gateway.broker.BrokerCalls;
+import io.muster.gateway.broker.RecordFetcher;
+import io.muster.support.Futures;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.ThrottlingQuotaExceededException;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.RecordBatch;
-import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 
 /** Counts the records of a partition from one offset up to a record that is to be skipped. For one use. */
 final class RecordCounter {
-    private static final int FETCH_BYTES = 1024 * 1024;
     private static final int MAX_FETCHES = 64;
-    /** The last version that names topics. */
-    private static final short FETCH_VERSION = 12;
-
     private final TopicPartition partition;
     private final long target;
     /** All offsets before it are counted. */
@@ -33,6 +30,7 @@ final class RecordCounter {
     private long records;
     private long aborted;
     private boolean targetFound;
+    private boolean throttled;
     private int fetches;
 
     RecordCounter(TopicPartition partition, long from, long target) {
@@ -41,21 +39,23 @@ final class RecordCounter {
         this.target = target;
     }
 
-    CompletableFuture<PrecedingRecords> count(BrokerCalls calls, Node leader) {
-        FetchRequest.PartitionData start = new FetchRequest.PartitionData(
-                Uuid.ZERO_UUID, next, FetchRequest.INVALID_LOG_START_OFFSET, FETCH_BYTES, Optional.empty());
-        FetchRequest.Builder request = FetchRequest.Builder.forConsumer(
-                        FETCH_VERSION, /* maxWait= */ 0, /* minBytes= */ 0, Map.of(partition, start))
-                .isolationLevel(IsolationLevel.READ_COMMITTED)
-                .setMaxBytes(FETCH_BYTES);
-        return calls.call(leader, request, FetchResponse.class).thenCompose(response -> {
-            FetchResponseData.PartitionData fetched =
-                    response.responseData(Map.of(), FETCH_VERSION).get(partition);
-            if (fetched == null) {
-                throw SeekPartitions.unavailable("the brokers said nothing of " + partition);
-            }
-            return add(fetched) ? count(calls, leader) : CompletableFuture.completedFuture(result());
+    /** What a quota still holds back at the deadline stays unchecked. */
+    CompletableFuture<PrecedingRecords> count(RecordFetcher fetcher, Node leader, long deadlineNanos) {
+        return fetchRest(fetcher, leader, deadlineNanos).exceptionallyCompose(failure -> {
+            throttled = Futures.unwrap(failure) instanceof ThrottlingQuotaExceededException;
+            return throttled ? completedFuture(result()) : failedFuture(failure);
         });
+    }
+
+    private CompletableFuture<PrecedingRecords> fetchRest(RecordFetcher fetcher, Node leader, long deadlineNanos) {
+        return fetcher.fetch(leader, Map.of(partition, next), RecordFetcher.MAX_BYTES, deadlineNanos)
+                .thenCompose(partitions -> {
+                    FetchResponseData.PartitionData fetched = partitions.get(partition);
+                    if (fetched == null) {
+                        throw SeekPartitions.unavailable("the brokers said nothing of " + partition);
+                    }
+                    return add(fetched) ? fetchRest(fetcher, leader, deadlineNanos) : completedFuture(result());
+                });
     }
 
     /** Returns whether to fetch again. A fetch at an open transaction has no batches. */
@@ -80,7 +80,8 @@ final class RecordCounter {
     }
 
     PrecedingRecords result() {
-        return new PrecedingRecords(records, aborted, Math.max(0, target - next), next > target && !targetFound);
+        return new PrecedingRecords(
+                records, aborted, Math.max(0, target - next), next > target && !targetFound, throttled);
     }
 
     /** The header is enough, unless the range cuts a batch that compaction has thinned. {@code to} is exclusive. */

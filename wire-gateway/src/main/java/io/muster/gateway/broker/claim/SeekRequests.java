@@ -13,6 +13,7 @@ import io.muster.gateway.broker.BrokerNetwork;
 import io.muster.gateway.broker.ConnectionPool;
 import io.muster.gateway.broker.KnownBrokers;
 import io.muster.gateway.broker.OffsetReader;
+import io.muster.gateway.broker.RecordFetcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -44,20 +46,26 @@ final class SeekRequests {
     /** Short, because the leader and the command repeat the whole operation, and show why it failed. */
     private static final long RETRY_MILLIS = 1_000;
 
+    private final BrokerNetwork network;
     private final BrokerCalls calls;
+    private final RecordFetcher fetcher;
     private final OffsetReader offsets;
 
     SeekRequests(BrokerNetwork network, KnownBrokers brokers) {
+        this.network = network;
         this.calls = new BrokerCalls(network, brokers, ConnectionPool.TIMEOUT_MILLIS, Long.MAX_VALUE);
+        this.fetcher = new RecordFetcher(network, brokers, ConnectionPool.TIMEOUT_MILLIS, Long.MAX_VALUE);
         this.offsets = new OffsetReader(network, brokers, ConnectionPool.TIMEOUT_MILLIS);
     }
 
     /** The logs are read after the commits, so that no commit lies past an end. */
     CompletableFuture<ClaimOutcome> read(Node coordinator, String groupId, ClaimOperation.ReadOffsets read) {
+        int searchMillis = read.searchMillis() > 0 ? read.searchMillis() : ConnectionPool.TIMEOUT_MILLIS;
+        long deadlineNanos = network.nanoTime() + TimeUnit.MILLISECONDS.toNanos(searchMillis);
         return resolve(groupId, read.scope())
                 .thenCompose(scope -> partitions(coordinator, scope))
                 .thenCompose(partitions -> committed(groupId, partitions, read.requireStable())
-                        .thenCompose(committed -> withLogs(read, partitions, committed)))
+                        .thenCompose(committed -> withLogs(read, partitions, committed, deadlineNanos)))
                 .exceptionallyCompose(SeekRefusal::toOutcome);
     }
 
@@ -91,7 +99,8 @@ final class SeekRequests {
     private CompletableFuture<ClaimOutcome> withLogs(
             ClaimOperation.ReadOffsets read,
             List<TopicPartition> partitions,
-            Map<TopicPartition, OffsetAndMetadata> committed) {
+            Map<TopicPartition, OffsetAndMetadata> committed,
+            long deadlineNanos) {
         return offsets.logs(partitions, read.timestampMillis(), read.searchMillis(), RETRY_MILLIS)
                 .thenApply(SeekRequests::complete)
                 .thenCompose(logs -> {
@@ -105,7 +114,7 @@ final class SeekRequests {
                         return completedFuture(new ClaimOutcome.OffsetsRead(all));
                     }
                     return new RecordCounter(partitions.get(0), all.get(0).firstUncommitted(), skipped)
-                            .count(calls, logs.values().iterator().next().leader())
+                            .count(fetcher, logs.values().iterator().next().leader(), deadlineNanos)
                             .thenApply(preceding -> new ClaimOutcome.OffsetsRead(all, Optional.of(preceding)));
                 });
     }

@@ -7,6 +7,7 @@ import io.muster.core.value.topology.TopicFacts;
 import io.muster.gateway.broker.AbortedBatches;
 import io.muster.gateway.broker.BrokerCalls;
 import io.muster.gateway.broker.BrokerClient;
+import io.muster.gateway.broker.RecordFetcher;
 import io.muster.gateway.kafka.PartitionBacklogs;
 import io.muster.session.BatchedOffsets;
 import io.muster.session.BrokerOffsets;
@@ -18,22 +19,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.record.internal.RecordBatch;
-import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.MetadataResponse;
 
@@ -46,13 +44,11 @@ public final class BacklogReader implements PartitionBacklogs {
     private static final int TIMEOUT_MILLIS = 3_000;
     private static final long MAX_QUEUED_MILLIS = 5_000;
     private static final int MAX_PARTITION_BYTES = 256 * 1024;
-    private static final int MAX_RESPONSE_BYTES = 1024 * 1024;
 
-    /** The last version that names topics. */
-    private static final short FETCH_VERSION = 12;
-
+    private final BrokerClient client;
     private final BrokerOffsets offsets;
     private final BrokerCalls calls;
+    private final RecordFetcher fetcher;
 
     /** The offsets from {@code from} to just before {@code to}. */
     record Range(long from, long to) {
@@ -81,8 +77,10 @@ public final class BacklogReader implements PartitionBacklogs {
     }
 
     BacklogReader(BrokerClient client, BrokerOffsets offsets) {
+        this.client = client;
         this.offsets = offsets;
         this.calls = new BrokerCalls(client, TIMEOUT_MILLIS, MAX_QUEUED_MILLIS);
+        this.fetcher = new RecordFetcher(client, client.brokers(), TIMEOUT_MILLIS, MAX_QUEUED_MILLIS);
     }
 
     @Override
@@ -130,7 +128,7 @@ public final class BacklogReader implements PartitionBacklogs {
                                 Map.Entry::getValue, each -> skipped.getOrDefault(each.getKey(), 0L))));
     }
 
-    /** Never fails. Lacks the partitions whose leader fails, and those that found no room in its response. */
+    /** Never fails. Lacks the partitions whose leader fails or keeps throttling, and those that found no room in its response. */
     private CompletableFuture<Map<TopicPartition, Long>> skippedIn(
             Map<TopicPartition, Range> unread, OffsetCounter counter) {
         return calls.metadataInParts(unread.keySet().stream()
@@ -168,21 +166,11 @@ public final class BacklogReader implements PartitionBacklogs {
 
     private CompletableFuture<Map<TopicPartition, Long>> skippedAt(
             Node leader, Map<TopicPartition, Range> unread, OffsetCounter counter) {
-        Map<TopicPartition, FetchRequest.PartitionData> starts = new LinkedHashMap<>();
-        unread.forEach((partition, range) -> starts.put(
-                partition,
-                new FetchRequest.PartitionData(
-                        Uuid.ZERO_UUID,
-                        range.from(),
-                        FetchRequest.INVALID_LOG_START_OFFSET,
-                        MAX_PARTITION_BYTES,
-                        Optional.empty())));
-        FetchRequest.Builder request = FetchRequest.Builder.forConsumer(
-                        FETCH_VERSION, /* maxWait= */ 0, /* minBytes= */ 0, starts)
-                .isolationLevel(IsolationLevel.READ_COMMITTED)
-                .setMaxBytes(MAX_RESPONSE_BYTES);
-        return calls.call(leader, request, FetchResponse.class)
-                .thenApply(response -> skipped(response.responseData(Map.of(), FETCH_VERSION), unread, counter));
+        Map<TopicPartition, Long> starts = new LinkedHashMap<>();
+        unread.forEach((partition, range) -> starts.put(partition, range.from()));
+        long deadlineNanos = client.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
+        return fetcher.fetch(leader, starts, MAX_PARTITION_BYTES, deadlineNanos)
+                .thenApply(fetched -> skipped(fetched, unread, counter));
     }
 
     private static Map<TopicPartition, Long> skipped(
@@ -191,7 +179,7 @@ public final class BacklogReader implements PartitionBacklogs {
             OffsetCounter counter) {
         boolean full =
                 fetched.values().stream().mapToLong(FetchResponse::recordsSize).sum()
-                        > MAX_RESPONSE_BYTES - MAX_PARTITION_BYTES;
+                        > RecordFetcher.MAX_BYTES - MAX_PARTITION_BYTES;
         Map<TopicPartition, Long> skipped = new HashMap<>();
         fetched.forEach((partition, data) -> {
             if (!full || FetchResponse.recordsOrFail(data).batches().iterator().hasNext()) {
