@@ -51,6 +51,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,6 +69,7 @@ class SampledShardTest {
     private final List<String> askedOfGateways = new ArrayList<>();
     private HealthSampler sampler = sampler(true);
     private boolean behind;
+    private boolean joinUnanswered;
 
     @BeforeEach
     void lead() {
@@ -187,9 +189,49 @@ class SampledShardTest {
         tick(TICKS_PER_INTERVAL);
         assertThat(only().getMigration().getVerdict()).isEqualTo(Verdict.VERDICT_READY);
 
+        brokers.classicMembers = null;
+        tick(TICKS_PER_INTERVAL);
+        assertThat(samples.all()).isEmpty();
+    }
+
+    @Test
+    void classicGroup_whoseMemberIsNeverThereAtASample_isListedUntilTheBrokerDeletesIt() {
         brokers.classicMembers = List.of();
         tick(TICKS_PER_INTERVAL);
         assertThat(samples.all()).isEmpty();
+
+        seenByGateways.add(new ObservedGroup.Member("crashed", 1, null, null, false));
+        tick(TICKS_PER_INTERVAL);
+        assertThat(only().getState()).isEqualTo("EMPTY");
+
+        seenByGateways.clear();
+        tick(TICKS_PER_INTERVAL);
+        assertThat(only().getState()).isEqualTo("EMPTY");
+
+        brokers.classicMembers = null;
+        tick(TICKS_PER_INTERVAL);
+        assertThat(samples.all()).isEmpty();
+    }
+
+    @Test
+    void classicGroup_whoseMemberCrashesBeforeItsJoinIsAnswered_isListed() {
+        brokers.classicMembers = List.of("static");
+        joinUnanswered = true;
+
+        tick(TICKS_PER_INTERVAL);
+
+        assertThat(only().getMigration().getVerdict()).isEqualTo(Verdict.VERDICT_UNKNOWN);
+    }
+
+    @Test
+    void emptyClassicGroups_takeTurnsOfTheirOwn() {
+        brokers.foreign = List.of("live");
+        brokers.abandoned =
+                IntStream.range(0, 700).mapToObj(number -> "abandoned" + number).toList();
+
+        tick(3 * TICKS_PER_INTERVAL);
+
+        assertThat(askedOfGateways).hasSize(753).containsAll(brokers.abandoned);
     }
 
     @Test
@@ -240,7 +282,7 @@ class SampledShardTest {
                 number -> new RunningLeader(),
                 (groupId, question, report) -> {
                     askedOfGateways.add(groupId);
-                    report.accept(new ClaimOutcome.Observed(new ObservedGroup(seenByGateways, true)));
+                    report.accept(new ClaimOutcome.Observed(new ObservedGroup(seenByGateways, !joinUnanswered)));
                 },
                 new RefusalTable(),
                 new LagHistory(setup, clock),
@@ -312,7 +354,11 @@ class SampledShardTest {
     private static final class Brokers implements BatchedOffsets, BrokerClassicGroups {
         final List<Integer> batches = new ArrayList<>();
         CompletableFuture<Boolean> answer = completedFuture(true);
-        List<String> classicMembers = List.of();
+
+        /** Null if the broker has no group "classic". */
+        @Nullable List<String> classicMembers;
+
+        List<String> abandoned = List.of();
         List<String> foreign = List.of();
         int listings;
 
@@ -339,21 +385,28 @@ class SampledShardTest {
         }
 
         @Override
-        public CompletableFuture<List<String>> listLive() {
+        public CompletableFuture<GroupIds> list() {
             listings++;
-            return completedFuture(classicMembers.isEmpty() ? foreign : List.of("classic"));
+            if (classicMembers == null) {
+                return completedFuture(new GroupIds(foreign, abandoned));
+            }
+            return completedFuture(
+                    classicMembers.isEmpty()
+                            ? new GroupIds(List.of(), List.of("classic"))
+                            : new GroupIds(List.of("classic"), List.of()));
         }
 
         @Override
-        public CompletableFuture<Description> describe(String groupId) {
-            return completedFuture(new Description(
-                    ClassicConversion.State.STABLE,
-                    "range",
-                    false,
-                    classicMembers.stream().map(this::member).toList()));
+        public CompletableFuture<Optional<Description>> describe(String groupId) {
+            return completedFuture(Optional.ofNullable(classicMembers)
+                    .map(ids -> new Description(
+                            ClassicConversion.State.STABLE,
+                            "range",
+                            false,
+                            ids.stream().map(id -> member(id, ids.indexOf(id))).toList())));
         }
 
-        private ClassicConversion.Listed member(String id) {
+        private static ClassicConversion.Listed member(String id, int partition) {
             return new ClassicConversion.Listed(
                     id,
                     null,
@@ -364,7 +417,7 @@ class SampledShardTest {
                             List.of("orders"),
                             null,
                             Partitions.none()),
-                    Partitions.copyOf(Map.of("orders", List.of(classicMembers.indexOf(id)))),
+                    Partitions.copyOf(Map.of("orders", List.of(partition))),
                     false);
         }
     }

@@ -19,6 +19,7 @@ import io.muster.runtime.port.UpstreamClaims;
 import io.muster.runtime.query.LeaderSnapshot;
 import io.muster.session.BrokerClassicGroups;
 import io.muster.session.BrokerClassicGroups.Description;
+import io.muster.session.BrokerClassicGroups.GroupIds;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +28,7 @@ import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
 /**
- * Finds the live classic groups whose members use a gateway, and checks whether they could migrate. It asks what the first reading of a
+ * Finds the classic groups whose members use a gateway, and checks whether they could migrate. It asks what the first reading of a
  * real upgrade asks, and changes nothing. Thread-safe.
  *
  * @param brokers empty if this node knows none
@@ -38,12 +39,14 @@ public record ClassicGroups(
     private static final ClaimOperation.AskGateways QUESTION = new ClaimOperation.AskGateways("", false);
 
     /** The ids that {@link #find} may find, and others. Never fails. */
-    CompletableFuture<List<String>> candidates() {
-        return brokers.map(BrokerClassicGroups::listLive).orElseGet(() -> completedFuture(List.of()));
+    CompletableFuture<GroupIds> candidates() {
+        return brokers.map(BrokerClassicGroups::list)
+                .orElseGet(() -> completedFuture(new GroupIds(List.of(), List.of())));
     }
 
     /**
-     * Empty unless a gateway has seen one of the members that the broker lists, or a sampled group has lost all its members.
+     * Finds a group that the broker has, if one of its members uses a gateway. A group without members counts if a gateway still
+     * remembers one or it has been sampled before, because a member that crashes in a loop is rarely there.
      * Fails if the gateways or the broker cannot tell.
      *
      * @param leader the leader's snapshot of a group that Muster does not have
@@ -60,29 +63,35 @@ public record ClassicGroups(
         return answer.thenCompose(outcome -> {
             ObservedGroup seen =
                     outcome instanceof ClaimOutcome.Observed answered ? answered.group() : ObservedGroup.UNKNOWN;
-            if (seen.members().isEmpty() && !samples.hasClassic(groupId)) {
+            if (seen.members().isEmpty() && !isJoining(seen) && !samples.hasClassic(groupId)) {
                 return completedFuture(notSeen(seen));
             }
             return brokers.orElseThrow()
                     .describe(groupId)
-                    .thenApplyAsync(described -> details(leader, described, seen), thread);
+                    .thenApplyAsync(described -> described.flatMap(group -> details(leader, group, seen)), thread);
         });
     }
 
+    /** Whether a gateway has passed a JoinGroup on and seen no answer. It knows no id of a static member until then. */
+    private static boolean isJoining(ObservedGroup seen) {
+        return seen.complete() && !seen.conclusive();
+    }
+
     private static Optional<GroupDetails> notSeen(ObservedGroup seen) {
-        if (seen.members().isEmpty() && !seen.conclusive()) {
+        if (!seen.conclusive()) {
             throw new IllegalStateException("a gateway may have missed its members");
         }
         return Optional.empty();
     }
 
-    private Optional<GroupDetails> details(LeaderSnapshot leader, Description described, ObservedGroup seen) {
+    private static Optional<GroupDetails> details(LeaderSnapshot leader, Description described, ObservedGroup seen) {
         GroupSnapshot absent = leader.snapshot();
         Set<String> seenIds =
                 seen.members().stream().map(ObservedGroup.Member::memberId).collect(Collectors.toSet());
-        boolean emptied = described.members().isEmpty()
-                && samples.hasClassic(absent.group().id());
-        if (!emptied && described.members().stream().noneMatch(member -> seenIds.contains(member.memberId()))) {
+        boolean emptied = described.members().isEmpty();
+        if (!emptied
+                && !isJoining(seen)
+                && described.members().stream().noneMatch(member -> seenIds.contains(member.memberId()))) {
             return notSeen(seen);
         }
         GroupState live =

@@ -96,14 +96,6 @@ record GroupReading(
                 .getVersionsList();
     }
 
-    /** A classic group without members is gone once its offsets are. */
-    boolean isGone(GroupLagResponse lag) {
-        return listing.hasMigration()
-                && listing.getMembers() == 0
-                && lag.getPartitionsCount() == 0
-                && lag.getTrouble().isEmpty();
-    }
-
     String groupId() {
         return listing.getGroupId();
     }

@@ -7,6 +7,7 @@ import io.muster.rpc.proto.AdminWire.GroupType;
 import io.muster.runtime.port.UpstreamClaims;
 import io.muster.runtime.query.GroupQueries;
 import io.muster.runtime.query.LeaderSnapshot;
+import io.muster.session.BrokerClassicGroups.GroupIds;
 import io.muster.session.LocalShards;
 import io.muster.session.RefusalTable;
 import io.muster.session.ShardLeadership;
@@ -31,6 +32,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -56,6 +58,9 @@ public final class HealthSampler {
     /** The brokers may have far more classic groups than use a gateway. Those not known to do so take turns. */
     private static final int CANDIDATES_PER_ROUND = 500;
 
+    /** Empty groups take turns among themselves, because the brokers may keep thousands that nobody uses. */
+    private static final int EMPTY_CANDIDATES_PER_ROUND = 250;
+
     private static final long SHARD_TIMEOUT_MILLIS = 2_000;
     private static final long BATCH_TIMEOUT_MILLIS = 60_000;
     private static final Logger LOG = LoggerFactory.getLogger(HealthSampler.class);
@@ -69,6 +74,8 @@ public final class HealthSampler {
     private final Executor thread;
     private final SampleBatch batches;
     private final LogThrottle failures = LogThrottle.oncePer(Duration.ofMinutes(1));
+    private final Turns liveCandidates = new Turns(CANDIDATES_PER_ROUND);
+    private final Turns emptyCandidates = new Turns(EMPTY_CANDIDATES_PER_ROUND);
 
     /** What is left of the round. */
     private final Queue<Step> steps = new ArrayDeque<>();
@@ -79,9 +86,27 @@ public final class HealthSampler {
     private int ticksInRound = BATCHES_PER_INTERVAL;
     private int inFlight;
     private boolean listingClassic;
-    private String lastCandidate = "";
 
     private record Step(int shard, List<String> groupIds) {}
+
+    /** Goes through changing group ids in their order, some at a time. */
+    private static final class Turns {
+        private final int limit;
+        private String last = "";
+
+        Turns(int limit) {
+            this.limit = limit;
+        }
+
+        List<String> next(Stream<String> groupIds) {
+            List<String> next = groupIds.sorted(Comparator.comparing((String groupId) -> groupId.compareTo(last) <= 0)
+                            .thenComparing(Comparator.naturalOrder()))
+                    .limit(limit)
+                    .toList();
+            last = next.isEmpty() ? last : next.get(next.size() - 1);
+            return next;
+        }
+    }
 
     /** The groups of one tick. */
     private static final class Batch {
@@ -164,29 +189,22 @@ public final class HealthSampler {
     }
 
     private void listClassic() {
-        CompletableFuture<List<String>> listed = classicGroups.candidates();
+        CompletableFuture<GroupIds> listed = classicGroups.candidates();
         listingClassic = true;
         var unused = listed.whenCompleteAsync(
                 (groupIds, failure) -> {
                     listingClassic = false;
                     if (failure == null && knownClassicIds().size() < MAX_CLASSIC_GROUPS) {
-                        enqueueByShard(nextCandidates(groupIds));
+                        enqueueByShard(liveCandidates.next(unknownAmong(groupIds.live())));
+                        enqueueByShard(emptyCandidates.next(unknownAmong(groupIds.empty())));
                     }
                 },
                 thread);
     }
 
-    private List<String> nextCandidates(List<String> live) {
+    private Stream<String> unknownAmong(List<String> groupIds) {
         ShardRouter router = new ShardRouter(shards.count());
-        String last = lastCandidate;
-        List<String> next = live.stream()
-                .filter(groupId -> !inRound.contains(groupId) && leads(router.shardOf(groupId)))
-                .sorted(Comparator.comparing((String groupId) -> groupId.compareTo(last) <= 0)
-                        .thenComparing(Comparator.naturalOrder()))
-                .limit(CANDIDATES_PER_ROUND)
-                .toList();
-        lastCandidate = next.isEmpty() ? last : next.get(next.size() - 1);
-        return next;
+        return groupIds.stream().filter(groupId -> !inRound.contains(groupId) && leads(router.shardOf(groupId)));
     }
 
     private List<String> knownClassicIds() {

@@ -87,10 +87,6 @@ record SampleBatch(
     }
 
     private void store(GroupReading group, GroupLagResponse lag, List<RefusalTally> refused) {
-        if (group.isGone(lag)) {
-            samples.remove(group.groupId());
-            return;
-        }
         List<Refusal> described = refused.stream().map(RefusalCodec::describe).toList();
         samples.put(group.complete(lag, described, samples.find(group.groupId(), group.term())));
     }

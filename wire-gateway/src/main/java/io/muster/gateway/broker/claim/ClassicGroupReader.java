@@ -1,6 +1,7 @@
 package io.muster.gateway.broker.claim;
 
 import io.muster.core.message.ClassicCommand;
+import io.muster.core.value.GroupState;
 import io.muster.gateway.broker.BrokerCalls;
 import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.CoordinatorLookup;
@@ -10,6 +11,7 @@ import io.muster.support.Futures;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.apache.kafka.common.Node;
@@ -26,7 +28,6 @@ import org.slf4j.LoggerFactory;
 public final class ClassicGroupReader implements BrokerClassicGroups {
     private static final Logger LOG = LoggerFactory.getLogger(ClassicGroupReader.class);
     private static final int TIMEOUT_MILLIS = 5_000;
-    private static final List<String> LIVE_STATES = List.of("Stable", "PreparingRebalance", "CompletingRebalance");
 
     /** The questions of this long go into one request. */
     private static final long LINGER_MILLIS = 100;
@@ -46,20 +47,26 @@ public final class ClassicGroupReader implements BrokerClassicGroups {
     }
 
     @Override
-    public CompletableFuture<List<String>> listLive() {
-        return Futures.all(client.brokers().listed().stream().map(this::liveAt).toList())
-                .thenApply(byBroker -> byBroker.stream().flatMap(List::stream).toList());
+    public CompletableFuture<GroupIds> list() {
+        return Futures.all(client.brokers().listed().stream().map(this::listAt).toList())
+                .thenApply(byBroker -> new GroupIds(idsOf(byBroker, false), idsOf(byBroker, true)));
+    }
+
+    private static List<String> idsOf(List<List<ListedGroup>> byBroker, boolean empty) {
+        return byBroker.stream()
+                .flatMap(List::stream)
+                .filter(group -> group.groupState().equals(GroupState.EMPTY.kafkaName()) == empty)
+                .map(ListedGroup::groupId)
+                .toList();
     }
 
     /** A broker before 3.8 can neither filter by the type nor name it, and has classic groups only. */
-    private CompletableFuture<List<String>> liveAt(Node broker) {
-        ListGroupsRequestData request = new ListGroupsRequestData().setStatesFilter(LIVE_STATES);
-        return calls.call(broker, new ListGroupsRequest.Builder(request), ListGroupsResponse.class)
+    private CompletableFuture<List<ListedGroup>> listAt(Node broker) {
+        return calls.call(broker, new ListGroupsRequest.Builder(new ListGroupsRequestData()), ListGroupsResponse.class)
                 .thenApply(response -> response.data().groups().stream()
                         .filter(group -> group.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL)
                                 && (group.groupType().isEmpty()
                                         || group.groupType().equalsIgnoreCase("classic")))
-                        .map(ListedGroup::groupId)
                         .toList())
                 .exceptionally(failure -> {
                     LOG.atDebug()
@@ -71,7 +78,7 @@ public final class ClassicGroupReader implements BrokerClassicGroups {
     }
 
     @Override
-    public CompletableFuture<Description> describe(String groupId) {
+    public CompletableFuture<Optional<Description>> describe(String groupId) {
         return client.submit(() -> linger().thenCompose(due -> coordinators.find(groupId))
                         .thenCompose(coordinator -> {
                             coordinators.forget(groupId);
@@ -91,15 +98,19 @@ public final class ClassicGroupReader implements BrokerClassicGroups {
         return lingered;
     }
 
-    private static Description description(DescribedGroup group) {
+    private static Optional<Description> description(DescribedGroup group) {
         Errors error = Errors.forCode(group.errorCode());
         if (error != Errors.NONE && error != Errors.GROUP_ID_NOT_FOUND) {
             throw new CompletionException(new UpstreamException("the broker answers " + error.name()));
         }
-        return new Description(
+        // A group keeps its protocol type without members, and a group that is gone has none.
+        if (!group.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Description(
                 MigrationSteps.stateOf(group),
                 group.protocolData(),
                 GroupOccupants.classicStreams(group).isPresent(),
-                MigrationSteps.consumersOf(group));
+                MigrationSteps.consumersOf(group)));
     }
 }
