@@ -22,6 +22,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -117,7 +118,9 @@ final class ClaimRequests implements UpstreamClaims {
         }
         String failure;
         try {
-            failure = tryStart(groupId, operation, report) ? "" : "no gateway is connected to the shard's leader";
+            failure = tryStart(groupId, operation, List.of(), report)
+                    ? ""
+                    : "no gateway is connected to the shard's leader";
         } catch (RuntimeException e) {
             LOG.atError().addKeyValue("groupId", groupId).setCause(e).log("a claim operation cannot be started");
             failure = "internal error: " + e;
@@ -160,15 +163,43 @@ final class ClaimRequests implements UpstreamClaims {
         lost.forEach(asked -> asked.report().accept(new ClaimOutcome.Unavailable(reason)));
     }
 
-    private synchronized boolean tryStart(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
+    /** @param asked the gateways that have had the operation */
+    private synchronized boolean tryStart(
+            String groupId, ClaimOperation operation, List<ConnectedGateway> asked, Consumer<ClaimOutcome> report) {
         // An older gateway would misread the mark of a claim that names topics, and report the claim as another
         // cluster's.
         int levelOfClaims = shards.claimMarks(shardOf(groupId)).namesTopics()
                 ? FeatureLevel.CLAIM_SUBSCRIPTIONS
                 : FeatureLevel.FIRST;
-        Optional<ConnectedGateway> chosen = choose(Math.max(levelOfClaims, operation.featureLevel()));
-        chosen.ifPresent(gateway -> send(gateway, groupId, operation, report));
+        Optional<ConnectedGateway> chosen = choose(Math.max(levelOfClaims, operation.featureLevel()), asked);
+        chosen.ifPresent(gateway -> send(
+                gateway,
+                groupId,
+                operation,
+                operation instanceof ClaimOperation.FenceProducer fence
+                        ? orAskNext(groupId, fence, Stream.concat(asked.stream(), Stream.of(gateway)).toList(), report)
+                        : report));
         return chosen.isPresent();
+    }
+
+    /** Only the gateway through which a producer ends its transactions knows its later epochs (ADR 29). */
+    private Consumer<ClaimOutcome> orAskNext(
+            String groupId,
+            ClaimOperation.FenceProducer fence,
+            List<ConnectedGateway> asked,
+            Consumer<ClaimOutcome> report) {
+        return outcome -> {
+            if (!(outcome instanceof ClaimOutcome.Present)) {
+                report.accept(outcome);
+            } else if (!tryStart(groupId, fence, asked, report)) {
+                LOG.atInfo()
+                        .addKeyValue("groupId", groupId)
+                        .addKeyValue("memberId", fence.producer().memberId())
+                        .addKeyValue("transactionalId", fence.producer().transactionalId())
+                        .log("a removed member's producer is not fenced, because the open transaction may be a successor's");
+                report.accept(outcome);
+            }
+        };
     }
 
     /** What all gateways together have seen of a classic group. */
@@ -233,9 +264,9 @@ final class ClaimRequests implements UpstreamClaims {
     }
 
     /** Prefers gateways that are not idle, reach the brokers and keep up, then those with less to do. */
-    private Optional<ConnectedGateway> choose(int featureLevel) {
+    private Optional<ConnectedGateway> choose(int featureLevel, List<ConnectedGateway> excluded) {
         return gateways.stream()
-                .filter(ConnectedGateway::isReady)
+                .filter(gateway -> gateway.isReady() && !excluded.contains(gateway))
                 .filter(gateway ->
                         featureLevel == FeatureLevel.FIRST || gateway.supportedFeatureLevel() >= featureLevel)
                 .min(Comparator.comparing(ConnectedGateway::isIdle)

@@ -160,6 +160,34 @@ class ClaimRequestsTest {
     }
 
     @Test
+    void producerFence_goesToOneGatewayAfterTheOther_untilOneKnowsWhoseTheTransactionIs() {
+        // Given
+        List<RecordedFrames> all = List.of(gateway("a"), gateway("b"), gateway("c"));
+        claims.start("g", new RandomValues(0).next(ClaimOperation.FenceProducer.class), reported::add);
+
+        // When
+        report(0, requests(all.get(0)).get(0).getOperationId(), new ClaimOutcome.Present());
+        report(1, requests(all.get(1)).get(0).getOperationId(), new ClaimOutcome.Absent());
+
+        // Then
+        assertThat(all).map(gateway -> requests(gateway).size()).containsExactly(1, 1, 0);
+        assertThat(reported).containsExactly(new ClaimOutcome.Absent());
+    }
+
+    @Test
+    void producerFence_thatNoGatewayCanProve_ends() {
+        // Given
+        RecordedFrames only = gateway("a");
+        claims.start("g", new RandomValues(0).next(ClaimOperation.FenceProducer.class), reported::add);
+
+        // When
+        report(0, requests(only).get(0).getOperationId(), new ClaimOutcome.Present());
+
+        // Then
+        assertThat(reported).containsExactly(new ClaimOutcome.Present());
+    }
+
+    @Test
     void report_byAnotherGateway_isIgnored() {
         // Given
         RecordedFrames asked = gateway("a");

@@ -60,25 +60,31 @@ class ProducerFenceTest {
                 Member leaving = new Member(muster, "fence-leaving", true);
                 Member replaced = new Member(muster, "fence-replaced", true);
                 Member replacedInMidCommit = new Member(muster, "fence-replaced-in-mid-commit", true);
+                Member replacedLater = new Member(muster, "fence-replaced-later", true);
+                Member deadLater = new Member(muster, "fence-dead-later", true);
                 Member dead = new Member(muster, "fence-dead", true);
                 Member deadInMidCommit = new Member(muster, "fence-dead-in-mid-commit", true)) {
             // Given
             List.of(notAsked, leaving, replaced, dead).forEach(Member::commitAndBegin);
+            List.of(deadLater, deadLater, deadLater, replacedLater, replacedLater)
+                    .forEach(Member::commitAndBegin);
+            replacedLater.restartProducer();
+            replacedLater.commitAndBegin();
             replaced.restartProducer();
             replacedInMidCommit.restartProducer();
 
             // When
             leaving.consumer.close();
-            List.of(notAsked, replaced, replacedInMidCommit, dead, deadInMidCommit)
+            List.of(notAsked, replaced, replacedInMidCommit, replacedLater, dead, deadInMidCommit, deadLater)
                     .forEach(Member::remove);
 
             // Then
-            for (Member member : List.of(dead, deadInMidCommit)) {
+            for (Member member : List.of(dead, deadInMidCommit, deadLater)) {
                 await().atMost(LIMIT)
                         .untilAsserted(() -> assertThat(member.state()).isEqualTo(TransactionState.COMPLETE_ABORT));
                 assertThatThrownBy(member.producer::commitTransaction).isInstanceOf(KafkaException.class);
             }
-            for (Member member : List.of(notAsked, leaving, replaced, replacedInMidCommit)) {
+            for (Member member : List.of(notAsked, leaving, replaced, replacedInMidCommit, replacedLater)) {
                 assertThat(member.state()).as(member.id).isEqualTo(TransactionState.ONGOING);
                 member.producer.commitTransaction();
             }

@@ -82,6 +82,9 @@ final class ScriptedGroups implements Coordinator {
     }
 
     @Override
+    public void onEpochBump(long producerId, int endedEpoch) {}
+
+    @Override
     public ObservedGroups observedGroups() {
         return observed;
     }

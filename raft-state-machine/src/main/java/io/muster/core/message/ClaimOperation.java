@@ -220,7 +220,7 @@ public sealed interface ClaimOperation {
      * @param timestampMillis the time to look up; {@link PartitionOffsets#NONE} for none
      * @param requireStable whether it fails while an open transaction has an offset of the partitions
      * @param skippedOffset the record whose preceding ones are counted, in the scope's only partition; {@link PartitionOffsets#NONE} for none
-     * @param searchMillis how long the brokers may search for the time; 0 for the default
+     * @param searchMillis how long the brokers may search for the time, or a quota may delay the count; 0 for the default
      */
     record ReadOffsets(
             String seekId,
@@ -261,7 +261,10 @@ public sealed interface ClaimOperation {
         }
     }
 
-    /** Aborts the open transaction of a removed member. Reports {@link ClaimOutcome.Absent} if the member has none any more. */
+    /**
+     * Aborts the open transaction of a removed member. Reports {@link ClaimOutcome.Absent} if the member has none any more, and
+     * {@link ClaimOutcome.Present} if the gateway cannot tell whose the open transaction is.
+     */
     record FenceProducer(TransactionalProducer producer) implements ClaimOperation {
         @Override
         public int featureLevel() {

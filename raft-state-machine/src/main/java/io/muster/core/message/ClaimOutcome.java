@@ -181,7 +181,7 @@ public sealed interface ClaimOutcome {
         }
     }
 
-    /** The group or its offsets still exist upstream. */
+    /** The group or its offsets still exist upstream, or a transaction that {@link ClaimOperation.FenceProducer} has left open. */
     record Present() implements ClaimOutcome {
         @Override
         public void accept(Handler handler) {

@@ -17,6 +17,9 @@ public interface ClaimExecutor {
      */
     void start(Task task, BooleanSupplier givenUp, Consumer<ClaimOutcome> report);
 
+    /** See {@link Coordinator#onEpochBump}. Without it, {@link ClaimOperation.FenceProducer} knows only the epochs that it names. */
+    default void onEpochBump(long producerId, int endedEpoch) {}
+
     /**
      * One operation on one group.
      *

@@ -198,6 +198,11 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         return observed;
     }
 
+    @Override
+    public void onEpochBump(long producerId, int endedEpoch) {
+        claims.onEpochBump(producerId, endedEpoch);
+    }
+
     /** The announcement of the group may lag behind the leader's question, so the question itself begins the interception. */
     private ObservedGroup observe(String groupId, ClaimOperation.AskGateways asked) {
         if (asked.intercepts()) {

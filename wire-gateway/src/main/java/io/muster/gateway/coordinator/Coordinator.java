@@ -48,6 +48,9 @@ public interface Coordinator {
     /** Where the gateway notes what it sees of classic groups, so that shard leaders can ask for it. */
     ObservedGroups observedGroups();
 
+    /** A producer has ended a transaction through this gateway, and so got the next epoch (ADR 29). No network. */
+    void onEpochBump(long producerId, int endedEpoch);
+
     /** The latest logical times that leaders have sent to this gateway, at most one per shard. No network. */
     List<ShardTime> shardTimes();
 

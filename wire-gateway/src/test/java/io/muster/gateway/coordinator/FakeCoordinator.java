@@ -29,6 +29,9 @@ public abstract class FakeCoordinator implements Coordinator {
     }
 
     @Override
+    public void onEpochBump(long producerId, int endedEpoch) {}
+
+    @Override
     public ObservedGroups observedGroups() {
         return observed;
     }

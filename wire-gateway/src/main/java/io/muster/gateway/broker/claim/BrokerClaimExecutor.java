@@ -30,6 +30,7 @@ public final class BrokerClaimExecutor implements ClaimExecutor, AutoCloseable {
     private final Map<Node, BrokerClaims> brokers = new HashMap<>();
     private final Set<ClaimTask> running = ConcurrentHashMap.newKeySet();
     private final Map<String, ClaimTask> latestJoins = new HashMap<>();
+    private final EpochBumps bumps = new EpochBumps();
     private volatile boolean closed;
 
     /** @param joinConnections the most connections for first joins, per broker; at least 1 */
@@ -41,7 +42,7 @@ public final class BrokerClaimExecutor implements ClaimExecutor, AutoCloseable {
                 new SessionTimeouts(),
                 joinConnections,
                 new SeekRequests(network, known),
-                new ProducerFencer(network, known));
+                new ProducerFencer(network, known, bumps));
         this.coordinators = new CoordinatorLookup(network, known);
     }
 
@@ -62,6 +63,11 @@ public final class BrokerClaimExecutor implements ClaimExecutor, AutoCloseable {
         } else {
             network.execute(() -> execute(task));
         }
+    }
+
+    @Override
+    public void onEpochBump(long producerId, int endedEpoch) {
+        bumps.add(producerId, endedEpoch);
     }
 
     /** Reports all operations as unavailable. The network must be closed first, so that they send nothing afterwards. */

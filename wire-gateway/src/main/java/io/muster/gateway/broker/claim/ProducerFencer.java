@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.value.claim.TransactionalProducer;
 import io.muster.gateway.broker.BrokerCalls;
+import io.muster.gateway.broker.BrokerConnection;
 import io.muster.gateway.broker.BrokerNetwork;
 import io.muster.gateway.broker.ConnectionPool;
 import io.muster.gateway.broker.KnownBrokers;
@@ -37,18 +38,30 @@ import org.slf4j.event.Level;
 final class ProducerFencer {
     private static final Logger LOG = LoggerFactory.getLogger(ProducerFencer.class);
 
+    private static final int MAX_DESCRIPTIONS = 3;
+
     private final LogThrottle failures = new LogThrottle(10, Duration.ofMinutes(1), System::nanoTime);
     private final BrokerCalls calls;
+    private final EpochBumps bumps;
 
-    ProducerFencer(BrokerNetwork network, KnownBrokers brokers) {
+    private enum Result {
+        ABORTED,
+        NOT_OPEN,
+        /** A transaction is open, but may be a successor's. */
+        OWNER_UNKNOWN
+    }
+
+    ProducerFencer(BrokerNetwork network, KnownBrokers brokers, EpochBumps bumps) {
+        this.bumps = bumps;
         this.calls = new BrokerCalls(network, brokers, ConnectionPool.TIMEOUT_MILLIS, ConnectionPool.TIMEOUT_MILLIS);
     }
 
     /** @param broker any that answers */
     CompletableFuture<ClaimOutcome> fence(Node broker, String groupId, TransactionalProducer producer) {
         return findCoordinator(broker, producer.transactionalId())
-                .thenCompose(coordinator -> abortIfOpen(coordinator, producer))
-                .handle((aborted, failure) -> {
+                .thenCompose(coordinator ->
+                        calls.use(coordinator, connection -> abortIfOpen(connection, producer, MAX_DESCRIPTIONS)))
+                .handle((result, failure) -> {
                     if (failure != null) {
                         String reason = String.valueOf(Futures.unwrap(failure).getMessage());
                         failures.at(LOG, Level.WARN)
@@ -59,14 +72,14 @@ final class ProducerFencer {
                                         "a removed member's producer could not be fenced, so its transaction stays open until it times out");
                         return new ClaimOutcome.Unavailable(reason);
                     }
-                    if (aborted) {
+                    if (result == Result.ABORTED) {
                         LOG.atInfo()
                                 .addKeyValue("groupId", groupId)
                                 .addKeyValue("memberId", producer.memberId())
                                 .addKeyValue("transactionalId", producer.transactionalId())
                                 .log("a removed member's open transaction is aborted");
                     }
-                    return new ClaimOutcome.Absent();
+                    return result == Result.OWNER_UNKNOWN ? new ClaimOutcome.Present() : new ClaimOutcome.Absent();
                 });
     }
 
@@ -84,32 +97,42 @@ final class ProducerFencer {
 
     /**
      * InitProducerId aborts an open transaction whatever its epoch, so the epoch is checked first. Both requests use one connection, so
-     * that nothing but a round trip lies between them.
+     * that nothing but a round trip lies between them. A throttle time would, so a throttled description is repeated.
      */
-    private CompletableFuture<Boolean> abortIfOpen(Node coordinator, TransactionalProducer producer) {
+    private CompletableFuture<Result> abortIfOpen(
+            BrokerConnection connection, TransactionalProducer producer, int tries) {
         DescribeTransactionsRequestData describe =
                 new DescribeTransactionsRequestData().setTransactionalIds(List.of(producer.transactionalId()));
-        return calls.use(
-                coordinator,
-                connection -> connection
-                        .call(new DescribeTransactionsRequest.Builder(describe), ConnectionPool.TIMEOUT_MILLIS)
-                        .thenApply(response -> ((DescribeTransactionsResponse) response)
-                                .data()
-                                .transactionStates()
-                                .get(0))
-                        .thenCompose(state -> isOpenAndOwn(state, producer)
-                                ? connection
-                                        .call(bumpEpoch(state), ConnectionPool.TIMEOUT_MILLIS)
-                                        .thenApply(response -> hasAborted((InitProducerIdResponse) response))
-                                : completedFuture(false)));
+        return connection
+                .call(new DescribeTransactionsRequest.Builder(describe), ConnectionPool.TIMEOUT_MILLIS)
+                .thenApply(DescribeTransactionsResponse.class::cast)
+                .thenCompose(response -> {
+                    DescribeTransactionsResponseData.TransactionState state =
+                            response.data().transactionStates().get(0);
+                    requireSuccess(Errors.forCode(state.errorCode()));
+                    if (TransactionState.parse(state.transactionState()) != TransactionState.ONGOING) {
+                        return completedFuture(Result.NOT_OPEN);
+                    }
+                    if (!isOwn(state, producer)) {
+                        return completedFuture(Result.OWNER_UNKNOWN);
+                    }
+                    if (response.throttleTimeMs() == 0) {
+                        return connection
+                                .call(bumpEpoch(state), ConnectionPool.TIMEOUT_MILLIS)
+                                .thenApply(bumped ->
+                                        hasAborted((InitProducerIdResponse) bumped) ? Result.ABORTED : Result.NOT_OPEN);
+                    }
+                    if (tries == 1) {
+                        throw new KafkaException(
+                                "a broker's quota throttles Muster's requests, and a successor could take over the id while they wait");
+                    }
+                    return abortIfOpen(connection, producer, tries - 1);
+                });
     }
 
-    private static boolean isOpenAndOwn(
-            DescribeTransactionsResponseData.TransactionState state, TransactionalProducer producer) {
-        requireSuccess(Errors.forCode(state.errorCode()));
-        return TransactionState.parse(state.transactionState()) == TransactionState.ONGOING
-                && state.producerId() == producer.producerId()
-                && state.producerEpoch() <= producer.maxEpoch();
+    private boolean isOwn(DescribeTransactionsResponseData.TransactionState state, TransactionalProducer producer) {
+        return state.producerId() == producer.producerId()
+                && (state.producerEpoch() <= producer.maxEpoch() || bumps.hasReached(producer, state.producerEpoch()));
     }
 
     /** If a successor has taken over the id since, the broker refuses this epoch, unless the successor already has an open transaction. */

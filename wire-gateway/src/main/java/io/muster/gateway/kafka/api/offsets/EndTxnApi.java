@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.api.offsets;
 
+import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
@@ -25,6 +26,7 @@ import org.apache.kafka.common.protocol.Errors;
 /**
  * EndTxn. A commit that has waited for a lost gateway may find its transaction timed out. A broker with the bug KAFKA-20785 then answers
  * INVALID_TXN_STATE, which ends a Streams application. The client gets PRODUCER_FENCED, as from a broker without that bug (ADR 11).
+ * The epochs that the responses hand out are noted, so that a producer can be told from its successor (ADR 29).
  */
 final class EndTxnApi implements Api {
     /** Transactions version 2 (KIP-890). */
@@ -32,6 +34,12 @@ final class EndTxnApi implements Api {
 
     private static final Set<String> ABORTED_STATES = Set.of("PrepareAbort", "CompleteAbort");
     private static final Duration DESCRIBE_TIMEOUT = Duration.ofSeconds(10);
+
+    private final Coordinator coordinator;
+
+    EndTxnApi(Coordinator coordinator) {
+        this.coordinator = coordinator;
+    }
 
     @Override
     public OrderingKey orderingKey(KafkaRequest request) {
@@ -44,25 +52,30 @@ final class EndTxnApi implements Api {
             return Route.Forward.UNREAD;
         }
         EndTxnRequestData end = request.body(EndTxnRequestData.class);
-        return end.committed()
-                ? Route.Forward.rewritten(new FencedIfAborted(end, request.version(), session))
-                : Route.Forward.UNREAD;
+        return Route.Forward.rewritten(new Ending(coordinator, end, request.version(), session));
     }
 
-    /** A commit without a transaction gets the same error, and rightly, so the broker must confirm the abort. */
-    private record FencedIfAborted(EndTxnRequestData commit, short version, ClientSession session)
+    /** A commit without a transaction gets INVALID_TXN_STATE too, and rightly, so the broker must confirm the abort. */
+    private record Ending(Coordinator coordinator, EndTxnRequestData end, short version, ClientSession session)
             implements Route.ResponseRewrite {
         @Override
         public Optional<ApiMessage> rewrite(ByteBuffer body) {
             EndTxnResponseData answer = (EndTxnResponseData) KafkaFrames.readResponse(body, ApiKeys.END_TXN, version);
-            return answer.errorCode() == Errors.INVALID_TXN_STATE.code() ? Optional.of(answer) : Optional.empty();
+            if (answer.errorCode() == Errors.NONE.code()
+                    && answer.producerId() == end.producerId()
+                    && answer.producerEpoch() == end.producerEpoch() + 1) {
+                coordinator.onEpochBump(end.producerId(), end.producerEpoch());
+            }
+            return end.committed() && answer.errorCode() == Errors.INVALID_TXN_STATE.code()
+                    ? Optional.of(answer)
+                    : Optional.empty();
         }
 
         /** Asks as the client, whose right to WRITE a transactional id includes DESCRIBE. */
         @Override
         public CompletableFuture<ApiMessage> review(ApiMessage refusal) {
             DescribeTransactionsRequestData describe =
-                    new DescribeTransactionsRequestData().setTransactionalIds(List.of(commit.transactionalId()));
+                    new DescribeTransactionsRequestData().setTransactionalIds(List.of(end.transactionalId()));
             CompletableFuture<Boolean> lookup = session.upstream()
                     .call(ApiKeys.DESCRIBE_TRANSACTIONS, (short) 0, describe)
                     .thenApply(DescribeTransactionsResponseData.class::cast)
@@ -78,7 +91,7 @@ final class EndTxnApi implements Api {
         /** An abort at the last epoch changes the producer id. */
         private boolean isFencedByAbort(TransactionState state) {
             return ABORTED_STATES.contains(state.transactionState())
-                    && (state.producerId() != commit.producerId() || state.producerEpoch() > commit.producerEpoch());
+                    && (state.producerId() != end.producerId() || state.producerEpoch() > end.producerEpoch());
         }
     }
 }

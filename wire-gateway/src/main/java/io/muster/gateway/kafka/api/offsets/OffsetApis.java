@@ -18,7 +18,7 @@ public final class OffsetApis {
         apis.register(ApiKeys.TXN_OFFSET_COMMIT, new TxnOffsetCommitApi(coordinator));
         apis.register(ApiKeys.ADD_PARTITIONS_TO_TXN, new TransactionApi(Kind.TRANSACTION_PART));
         apis.register(ApiKeys.ADD_OFFSETS_TO_TXN, new TransactionApi(Kind.TRANSACTION_PART));
-        apis.register(ApiKeys.END_TXN, new EndTxnApi());
+        apis.register(ApiKeys.END_TXN, new EndTxnApi(coordinator));
         apis.register(ApiKeys.INIT_PRODUCER_ID, new TransactionApi(Kind.TRANSACTION_END));
     }
 }
