@@ -90,7 +90,8 @@ record SeekCalls(LocalGroups groups, StartOffsets startOffsets, UpstreamClaims b
             return read(group.id(), read)
                     .thenComposeAsync(
                             offsets -> {
-                                int searchMillis = searchMillis(position, timeoutMillis, left.getAsLong(), SECOND_COUNT_PERCENT);
+                                int searchMillis =
+                                        searchMillis(position, timeoutMillis, left.getAsLong(), SECOND_COUNT_PERCENT);
                                 SeekRequest seek = SeekArguments.request(
                                         request, position, guard, hasLevel ? searchMillis : 0, offsets.partitions());
                                 return previewOrStart(request, seek, leader, offsets);

@@ -177,7 +177,12 @@ final class ClaimRequests implements UpstreamClaims {
                 groupId,
                 operation,
                 operation instanceof ClaimOperation.FenceProducer fence
-                        ? orAskNext(groupId, fence, Stream.concat(asked.stream(), Stream.of(gateway)).toList(), report)
+                        ? orAskNext(
+                                groupId,
+                                fence,
+                                Stream.concat(asked.stream(), Stream.of(gateway))
+                                        .toList(),
+                                report)
                         : report));
         return chosen.isPresent();
     }
@@ -196,7 +201,8 @@ final class ClaimRequests implements UpstreamClaims {
                         .addKeyValue("groupId", groupId)
                         .addKeyValue("memberId", fence.producer().memberId())
                         .addKeyValue("transactionalId", fence.producer().transactionalId())
-                        .log("a removed member's producer is not fenced, because the open transaction may be a successor's");
+                        .log(
+                                "a removed member's producer is not fenced, because the open transaction may be a successor's");
                 report.accept(outcome);
             }
         };

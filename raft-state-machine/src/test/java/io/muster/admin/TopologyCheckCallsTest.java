@@ -114,7 +114,8 @@ class TopologyCheckCallsTest {
 
     @Test
     void check_withoutADescriptionOfTheGroup_saysThatGlobalStoresAreNotCompared() {
-        assertThat(check("foo", "counts").getGapsList()).anyMatch(gap -> gap.contains("global stores are not compared"));
+        assertThat(check("foo", "counts").getGapsList())
+                .anyMatch(gap -> gap.contains("global stores are not compared"));
     }
 
     @Test

@@ -356,7 +356,8 @@ class SampledShardTest {
         CompletableFuture<Boolean> answer = completedFuture(true);
 
         /** Null if the broker has no group "classic". */
-        @Nullable List<String> classicMembers;
+        @Nullable
+        List<String> classicMembers;
 
         List<String> abandoned = List.of();
         List<String> foreign = List.of();

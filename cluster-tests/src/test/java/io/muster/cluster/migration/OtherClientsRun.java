@@ -97,7 +97,8 @@ final class OtherClientsRun implements AutoCloseable {
             Throwable failure = steps.get(i).handle((done, thrown) -> thrown).join();
             if (failure != null) {
                 OtherClientGroup group = running.get(i);
-                failures.fail("%s, %s: %s%n%s".formatted(step, group.id(), failure.getCause(), group.history()), failure);
+                failures.fail(
+                        "%s, %s: %s%n%s".formatted(step, group.id(), failure.getCause(), group.history()), failure);
                 groups.remove(group);
                 group.close();
             }

@@ -88,8 +88,9 @@ final class ProgressLife {
     private void runWithAWarningOnly() {
         Predicate<String> isCut = host -> !cluster.links().worksBothWays(host, Links.CLIENTS);
         Stream.concat(RUNNING.stream(), JOINED.stream())
-                .filter(groupId -> isCut.test(
-                        cluster.gateways().get(0).advertisedHost(cluster.broker().coordinatorOf(groupId))))
+                .filter(groupId -> isCut.test(cluster.gateways()
+                        .get(0)
+                        .advertisedHost(cluster.broker().coordinatorOf(groupId))))
                 .forEach(progress::excuse);
         time.run(FAULT_MILLIS);
         assertThat(cluster.checks().stepsAside())

@@ -80,8 +80,19 @@ class DescriptionParserTest {
     @Test
     void names_ofAnyShape_keepTheirEdges() {
         List<String> shapes = List.of(
-                "a", "b", "a (2)", "a b", "x --> y", "x <-- y", "f(x)", "[0]", "say \"hi\"", "Sink: s",
-                "é,ü", "C:\\new", "validate, then enrich");
+                "a",
+                "b",
+                "a (2)",
+                "a b",
+                "x --> y",
+                "x <-- y",
+                "f(x)",
+                "[0]",
+                "say \"hi\"",
+                "Sink: s",
+                "é,ü",
+                "C:\\new",
+                "validate, then enrich");
         for (int seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);
             List<String> names = new ArrayList<>(shapes);

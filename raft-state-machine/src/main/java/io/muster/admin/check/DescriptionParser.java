@@ -72,7 +72,8 @@ public final class DescriptionParser {
         if (found.isEmpty()) {
             throw plain.contains("(topics: ") || plain.contains("(stores: ") || plain.contains("(topic: ")
                     ? incomplete("its beginning")
-                    : new IllegalArgumentException("The text has no subtopology. Save the output of Topology.describe().");
+                    : new IllegalArgumentException(
+                            "The text has no subtopology. Save the output of Topology.describe().");
         }
         ProcessorGraph graph = found.get(0);
         Collection<ProcessorGraph> parts = graph.bySubtopology().values();
@@ -163,7 +164,8 @@ public final class DescriptionParser {
             ProcessorGraph part = part(section, printed, hasPredecessors);
             if (!section.isGlobal()) {
                 nodes.addAll(part.nodes());
-            } else if (part.all(Node::stores).size() == 1 && part.all(Node::reads).size() == 1) {
+            } else if (part.all(Node::stores).size() == 1
+                    && part.all(Node::reads).size() == 1) {
                 globalStores.put(
                         part.all(Node::stores).first(), part.all(Node::reads).first());
             } else {
@@ -213,7 +215,8 @@ public final class DescriptionParser {
         Set<String> read = graph.all(Node::reads);
         for (Node node : graph.nodes()) {
             for (String topic : node.writes()) {
-                boolean isOwn = GeneratedNames.isPositional(topic) || node.name().equals(topic + "-sink");
+                boolean isOwn =
+                        GeneratedNames.isPositional(topic) || node.name().equals(topic + "-sink");
                 if (isOwn && ExpectedTopology.isRepartition(topic) && !read.contains(topic)) {
                     throw incomplete("the subtopology that reads " + topic);
                 }

@@ -43,7 +43,8 @@ final class PrintedEdges {
         PrintedEdges edges = new PrintedEdges(nodes);
         Map<String, Set<String>> guess = edges.lists(PrintedNode::isSource, PrintedNode::predecessors, Map.of());
         Map<String, Set<String>> successors = edges.lists(PrintedNode::isSink, PrintedNode::successors, guess);
-        Map<String, Set<String>> predecessors = edges.lists(PrintedNode::isSource, PrintedNode::predecessors, successors);
+        Map<String, Set<String>> predecessors =
+                edges.lists(PrintedNode::isSource, PrintedNode::predecessors, successors);
         Map<String, Set<String>> expected = new HashMap<>();
         successors.forEach((name, next) -> next.forEach(each ->
                 expected.computeIfAbsent(each, absent -> new TreeSet<>()).add(name)));

@@ -25,11 +25,13 @@ record UnconfirmedFindings(GroupFacts facts) {
         long nowMillis = facts.snapshot().monotonicMillis();
         List<Late> late = facts.members().stream()
                 .flatMap(member -> unconfirmed(member, nowMillis).stream())
-                .filter(each -> each.millis() > limitMillis && !each.partitions().isEmpty())
+                .filter(each ->
+                        each.millis() > limitMillis && !each.partitions().isEmpty())
                 .filter(each -> !hasOwnFinding(each.member()))
                 .sorted(Comparator.comparingLong(Late::millis).reversed())
                 .toList();
-        Stream<Finding.Builder> named = late.stream().limit(GroupFacts.MAX_NAMED).map(this::ofOne);
+        Stream<Finding.Builder> named =
+                late.stream().limit(GroupFacts.MAX_NAMED).map(this::ofOne);
         return late.size() <= GroupFacts.MAX_NAMED
                 ? named
                 : Stream.concat(named, Stream.of(ofOthers(late.subList(GroupFacts.MAX_NAMED, late.size()))));

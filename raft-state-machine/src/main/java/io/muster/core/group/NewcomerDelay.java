@@ -1,8 +1,8 @@
 package io.muster.core.group;
 
-import io.muster.core.state.Group;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.state.Group;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
@@ -81,13 +81,19 @@ public final class NewcomerDelay {
         if (!newcomers.isEmpty()
                 && !newcomers.get(newcomers.size() - 1).noticed()
                 && valid.stream().anyMatch(arrival -> allowsShortInterval(draft, arrival))) {
-            remember(draft, turnover.with(newcomers.stream().map(Newcomer::asNoticed).toList(), turnover.delay()));
+            remember(
+                    draft,
+                    turnover.with(newcomers.stream().map(Newcomer::asNoticed).toList(), turnover.delay()));
         }
     }
 
     private static boolean allowsShortInterval(GroupDraft draft, Arrival arrival) {
         return arrival.command() instanceof MemberHeartbeat heartbeat
-                && GroupConfigs.allowsShortInterval(draft.group(), heartbeat, draft.context().config(), draft.context().featureLevel());
+                && GroupConfigs.allowsShortInterval(
+                        draft.group(),
+                        heartbeat,
+                        draft.context().config(),
+                        draft.context().featureLevel());
     }
 
     /** Called when the removal of these members has raised the group epoch. */
@@ -108,8 +114,8 @@ public final class NewcomerDelay {
     private static void countShortStays(GroupDraft draft, List<Newcomer> gone, List<Newcomer> staying) {
         Turnover turnover = draft.memory().turnover();
         long nowMillis = draft.clock().nowMillis();
-        boolean mayBeRolling =
-                nowMillis >= turnover.flapsUntilMillis() && draft.group().typed().members().size() <= staying.size();
+        boolean mayBeRolling = nowMillis >= turnover.flapsUntilMillis()
+                && draft.group().typed().members().size() <= staying.size();
         List<Newcomer> shortStays = gone.stream()
                 .filter(each ->
                         each.noticed() && (!mayBeRolling || nowMillis - each.joinedAtMillis() < intervalMillis(draft)))
@@ -139,8 +145,7 @@ public final class NewcomerDelay {
             return earlier.holdsTasks() ? Delay.NONE : new Delay(group.groupEpoch(), untilMillis, false);
         }
         long nowMillis = draft.clock().nowMillis();
-        if (!draft.group().is(GroupType.STREAMS)
-                || !flaps(draft)) {
+        if (!draft.group().is(GroupType.STREAMS) || !flaps(draft)) {
             return Delay.NONE;
         }
         long sinceTargetMillis = Math.max(0, draft.clock().wallMillis() - group.assignedAtMillis());
@@ -151,7 +156,10 @@ public final class NewcomerDelay {
     private static boolean flaps(GroupDraft draft) {
         Group group = draft.group();
         return draft.clock().nowMillis() < draft.memory().turnover().flapsUntilMillis()
-                && GroupConfigs.shortensHeartbeats(group, group.typed().type().orElseThrow(), draft.context().config());
+                && GroupConfigs.shortensHeartbeats(
+                        group,
+                        group.typed().type().orElseThrow(),
+                        draft.context().config());
     }
 
     /** Whether the last target still serves all other members. A join may bring new topics, and a freeze has its own rules. */

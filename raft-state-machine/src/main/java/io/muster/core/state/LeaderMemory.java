@@ -100,7 +100,17 @@ public record LeaderMemory(
 
     public LeaderMemory withCommits(CommitLedger next) {
         return new LeaderMemory(
-                next, connections, claim, streams, patterns, largeTarget, derived, seek, producers, turnover, unconfirmed);
+                next,
+                connections,
+                claim,
+                streams,
+                patterns,
+                largeTarget,
+                derived,
+                seek,
+                producers,
+                turnover,
+                unconfirmed);
     }
 
     public LeaderMemory withConnections(KnownConnections next) {
@@ -110,17 +120,47 @@ public record LeaderMemory(
 
     public LeaderMemory withClaim(ClaimProgress next) {
         return new LeaderMemory(
-                commits, connections, next, streams, patterns, largeTarget, derived, seek, producers, turnover, unconfirmed);
+                commits,
+                connections,
+                next,
+                streams,
+                patterns,
+                largeTarget,
+                derived,
+                seek,
+                producers,
+                turnover,
+                unconfirmed);
     }
 
     public LeaderMemory withStreams(StreamsMemory next) {
         return new LeaderMemory(
-                commits, connections, claim, next, patterns, largeTarget, derived, seek, producers, turnover, unconfirmed);
+                commits,
+                connections,
+                claim,
+                next,
+                patterns,
+                largeTarget,
+                derived,
+                seek,
+                producers,
+                turnover,
+                unconfirmed);
     }
 
     public LeaderMemory withPatterns(PatternRequest next) {
         return new LeaderMemory(
-                commits, connections, claim, streams, next, largeTarget, derived, seek, producers, turnover, unconfirmed);
+                commits,
+                connections,
+                claim,
+                streams,
+                next,
+                largeTarget,
+                derived,
+                seek,
+                producers,
+                turnover,
+                unconfirmed);
     }
 
     public LeaderMemory withLargeTarget(LargeTarget next) {
@@ -130,22 +170,62 @@ public record LeaderMemory(
 
     public LeaderMemory withDerived(CachedDerivation.Results next) {
         return new LeaderMemory(
-                commits, connections, claim, streams, patterns, largeTarget, next, seek, producers, turnover, unconfirmed);
+                commits,
+                connections,
+                claim,
+                streams,
+                patterns,
+                largeTarget,
+                next,
+                seek,
+                producers,
+                turnover,
+                unconfirmed);
     }
 
     public LeaderMemory withSeek(SeekProgress next) {
         return new LeaderMemory(
-                commits, connections, claim, streams, patterns, largeTarget, derived, next, producers, turnover, unconfirmed);
+                commits,
+                connections,
+                claim,
+                streams,
+                patterns,
+                largeTarget,
+                derived,
+                next,
+                producers,
+                turnover,
+                unconfirmed);
     }
 
     public LeaderMemory withProducers(KnownProducers next) {
         return new LeaderMemory(
-                commits, connections, claim, streams, patterns, largeTarget, derived, seek, next, turnover, unconfirmed);
+                commits,
+                connections,
+                claim,
+                streams,
+                patterns,
+                largeTarget,
+                derived,
+                seek,
+                next,
+                turnover,
+                unconfirmed);
     }
 
     public LeaderMemory withTurnover(Turnover next) {
         return new LeaderMemory(
-                commits, connections, claim, streams, patterns, largeTarget, derived, seek, producers, next, unconfirmed);
+                commits,
+                connections,
+                claim,
+                streams,
+                patterns,
+                largeTarget,
+                derived,
+                seek,
+                producers,
+                next,
+                unconfirmed);
     }
 
     public LeaderMemory withUnconfirmed(UnconfirmedAssignments next) {

@@ -50,7 +50,8 @@ public record UnconfirmedAssignments(PersistentMap<String, Unconfirmed> byMember
         Partitions<String> confirmed = listed == null
                 ? earlier.map(Unconfirmed::confirmed).orElse(before)
                 : named.apply(listed.intersect(has));
-        long sinceMillis = earlier.filter(last -> last.confirmed.containsAll(confirmed) && !last.confirmed.containsAll(before))
+        long sinceMillis = earlier.filter(
+                        last -> last.confirmed.containsAll(confirmed) && !last.confirmed.containsAll(before))
                 .map(Unconfirmed::sinceMillis)
                 .orElseGet(draft.clock()::nowMillis);
         remember(draft, all.with(member.id(), new Unconfirmed(confirmed, sinceMillis)));

@@ -257,7 +257,8 @@ final class KafkaConnections implements AutoCloseable {
                         .addKeyValue("broker", node.host() + ":" + node.port())
                         .addKeyValue("request", body.apiKey().name)
                         .addKeyValue("throttleMillis", body.throttleTimeMs())
-                        .log("a broker's quota slows Muster's own requests; raise it for Muster's principal or the client id muster");
+                        .log(
+                                "a broker's quota slows Muster's own requests; raise it for Muster's principal or the client id muster");
             }
         }
 

@@ -76,9 +76,9 @@ class BrokerClientTest {
         throttleHeartbeats(500);
 
         // When
-        var second = calls.use(node, connection -> connection
-                .call(request(), TIMEOUT_MILLIS)
-                .thenCompose(throttled -> {
+        var second = calls.use(
+                node,
+                connection -> connection.call(request(), TIMEOUT_MILLIS).thenCompose(throttled -> {
                     ignoreHeartbeats(broker);
                     return connection.call(request(), 50);
                 }));
@@ -96,9 +96,11 @@ class BrokerClientTest {
         // When
         var second = client.brokers().askAny(List.of(node, node), to -> {
             asked.incrementAndGet();
-            return calls.use(to, connection -> connection
-                    .call(request(), TIMEOUT_MILLIS)
-                    .thenCompose(throttled -> connection.call(request(), TIMEOUT_MILLIS)));
+            return calls.use(
+                    to,
+                    connection -> connection
+                            .call(request(), TIMEOUT_MILLIS)
+                            .thenCompose(throttled -> connection.call(request(), TIMEOUT_MILLIS)));
         });
 
         // Then

@@ -37,8 +37,9 @@ class ProducerFencerTest {
     private final AtomicInteger aborts = new AtomicInteger();
 
     ProducerFencerTest() throws IOException {
-        var coordinator =
-                new FindCoordinatorResponseData.Coordinator().setHost(node.host()).setPort(node.port());
+        var coordinator = new FindCoordinatorResponseData.Coordinator()
+                .setHost(node.host())
+                .setPort(node.port());
         broker.answers(
                 ApiKeys.FIND_COORDINATOR,
                 request -> Optional.of(new FindCoordinatorResponseData().setCoordinators(List.of(coordinator))));

@@ -92,8 +92,8 @@ final class StuckClients {
     private synchronized Remedy afterLoss(Lookup lookup, CachedCoordinators connection, Loss loss, long nowNanos) {
         // A new member looks like the others on its host, and checks its coordinator once more as it joins. A refusal
         // then loses the response with its member id, and the broker holds the rebalance for that id's session timeout.
-        boolean mayBeNew = loss.assumed()
-                || (lookup.needsRefusal() && lookup.ofGroup() && !connection.wasOpenAt(loss.atNanos()));
+        boolean mayBeNew =
+                loss.assumed() || (lookup.needsRefusal() && lookup.ofGroup() && !connection.wasOpenAt(loss.atNanos()));
         int asker = Objects.hash(lookup.client(), lookup.ofGroup(), lookup.key(), mayBeNew ? connection : null);
         LastAnswer before = take(asker, lookup, nowNanos);
         boolean repeats = before != null && !before.aliased() && nowNanos - before.repeatFromNanos() >= 0;
