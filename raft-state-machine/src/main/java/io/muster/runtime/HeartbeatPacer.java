@@ -39,6 +39,9 @@ final class HeartbeatPacer {
     /** Deployments replace their instances one after the other. */
     static final long SERIES_MILLIS = 30_000;
 
+    /** A status that lasts is logged three more times than at the configured interval. */
+    private static final int BACK_OFF_FACTOR = 2;
+
     /** The budget of responses with {@link #WAITING_MILLIS} or {@link #CHANGING_MILLIS}. Half of it is kept for members that wait. */
     static final int BUDGET = 1_000;
 
@@ -103,7 +106,7 @@ final class HeartbeatPacer {
         if (response instanceof StreamsHeartbeatResponse answer && answer.memberEpoch() > 0 && !lacksSource(answer)) {
             long millis = answer.hasOnlyNotices()
                     ? choose(mailbox, isWaiting(group.typed(), answer.memberId()))
-                    : untilDelayEnds(memory);
+                    : backOff(mailbox, memory);
             return answer.withHeartbeatInterval(
                     (int) Math.min(millis, answer.settings().heartbeatIntervalMillis()));
         }
@@ -115,10 +118,18 @@ final class HeartbeatPacer {
         return answer.status().stream().anyMatch(status -> status.code() == StreamsStatus.Code.MISSING_SOURCE_TOPICS);
     }
 
-    /** Streams logs a warning for each response with a status, so it asks again early only if the initial rebalance delay ends then. */
-    private long untilDelayEnds(LeaderMemory memory) {
-        long leftMillis = memory.streams().delayEndsAtMillis() - clock.monotonicMillis();
-        return leftMillis > 0 ? Math.max(WAITING_MILLIS, leftMillis) : Integer.MAX_VALUE;
+    /**
+     * Streams logs a warning for each response with a status. So it waits out the initial rebalance delay, and from then on backs off. A
+     * target that is computed in the background, or a new internal topic, is usually ready for its next heartbeat.
+     */
+    private long backOff(GroupMailbox mailbox, LeaderMemory memory) {
+        long nowMillis = clock.monotonicMillis();
+        long delayEndsAtMillis = memory.streams().delayEndsAtMillis();
+        if (nowMillis < delayEndsAtMillis) {
+            return Math.max(WAITING_MILLIS, delayEndsAtMillis - nowMillis);
+        }
+        long waitedMillis = Math.min(SERIES_MILLIS, nowMillis - Math.max(delayEndsAtMillis, mailbox.changedAtMillis()));
+        return spend(BUDGET / 2) ? Math.max(CHANGING_MILLIS, BACK_OFF_FACTOR * waitedMillis) : Integer.MAX_VALUE;
     }
 
     /** A member that has something to give up reports that by itself, as soon as it is done. */

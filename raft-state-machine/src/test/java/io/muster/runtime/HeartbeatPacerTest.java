@@ -18,6 +18,7 @@ import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
 import io.muster.runtime.port.TopicReport;
 import io.muster.runtime.query.ShardCounters.Count;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -140,6 +141,27 @@ final class HeartbeatPacerTest {
         assertThat(joined.settings().heartbeatIntervalMillis()).isBetween(2_900, 3_000);
     }
 
+    /** Its target is usually ready soon, and the others then give up their tasks at once. */
+    @Test
+    void streamsMember_whoseTargetIsDelayed_asksAgainSoon_andThenBacksOff() {
+        configure("spaced", GroupConfigs.STREAMS_INITIAL_REBALANCE_DELAY, "0");
+        configure("spaced", GroupConfigs.STREAMS_ASSIGNMENT_INTERVAL, "15000");
+        joinStreams("spaced", "orders").join();
+
+        StreamsHeartbeatResponse answer = deliver(SampleHeartbeats.streams("spaced", "second", 0, "orders"))
+                .join();
+        List<Integer> intervals = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            assertThat(answer.status()).extracting(StreamsStatus::code).contains(StreamsStatus.Code.ASSIGNMENT_DELAYED);
+            intervals.add(answer.settings().heartbeatIntervalMillis());
+            shard.run(intervals.get(i) - 100);
+            answer = deliver(SampleHeartbeats.streams("spaced", "second", answer.memberEpoch(), "orders"))
+                    .join();
+        }
+
+        assertThat(intervals).startsWith(500).isSorted().endsWith(CONFIGURED);
+    }
+
     @Test
     void streamsGroupConfig_turnsItOff() {
         configure("off", GroupConfigs.STREAMS_SHORT_HEARTBEATS, "false");
@@ -183,17 +205,12 @@ final class HeartbeatPacerTest {
     }
 
     private CompletableFuture<StreamsHeartbeatResponse> joinStreams(String groupId, String topic) {
-        StreamsHeartbeat join = SampleHeartbeats.streams(groupId, "m", 0, topic);
-        CompletableFuture<Response> answer = shard.leader()
-                .submit(new StreamsHeartbeat(
-                        join.sender(),
-                        0,
-                        join.topology(),
-                        join.tasks(),
-                        join.process(),
-                        join.offsets(),
-                        false,
-                        new Delivery(Connection.UNKNOWN, false, JAVA)));
+        return deliver(SampleHeartbeats.streams(groupId, "m", 0, topic));
+    }
+
+    private CompletableFuture<StreamsHeartbeatResponse> deliver(StreamsHeartbeat heartbeat) {
+        CompletableFuture<Response> answer =
+                shard.leader().submit(heartbeat.withDelivery(new Delivery(Connection.UNKNOWN, false, JAVA)));
         shard.run(100);
         return answer.thenApply(StreamsHeartbeatResponse.class::cast);
     }

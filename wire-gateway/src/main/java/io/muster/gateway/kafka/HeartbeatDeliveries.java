@@ -42,6 +42,9 @@ public final class HeartbeatDeliveries {
             // A join comes when it likes, and may wait for the brokers.
             pass(TimeUnit.NANOSECONDS.toMillis(deadlineNanos - lastNanos), intervalMillis > 0 && !joins && !afterJoin);
         }
+        if (mayHaveTimedOut) {
+            pauseLeftMillis = PAUSE_MILLIS;
+        }
         isFirst = false;
         afterJoin = joins;
         lastNanos = deadlineNanos;
@@ -79,8 +82,8 @@ public final class HeartbeatDeliveries {
         if (software.has(ClientTrait.TAKES_SHORT_INTERVALS)) {
             return pauseLeftMillis > 0 ? Delivery.PROMPT : Delivery.SHORTEST;
         }
-        boolean mayTimeOut =
-                software.has(ClientTrait.TIMES_OUT_AFTER_INTERVAL) && intervalMillis < USUAL_INTERVAL_MILLIS;
+        boolean mayTimeOut = software.has(ClientTrait.TIMES_OUT_AFTER_INTERVAL)
+                && (intervalMillis < USUAL_INTERVAL_MILLIS || pauseLeftMillis > 0);
         return mayTimeOut ? Delivery.PROMPT : 0;
     }
 }

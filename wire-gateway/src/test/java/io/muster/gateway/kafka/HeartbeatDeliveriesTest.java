@@ -87,6 +87,16 @@ final class HeartbeatDeliveriesTest {
     }
 
     @Test
+    void librdkafka_thatMayHaveTimedOut_isNotHeldForAWhile() {
+        software = ClientSoftware.LIBRDKAFKA;
+        after(0, 7);
+        deliveries.onInterval(5_000);
+
+        assertThat(series(5, 5_000)).containsOnly(Delivery.PROMPT);
+        assertThat(after(5_000, 7).minIntervalMillis()).isZero();
+    }
+
+    @Test
     void javaClient_onANewConnection_saysItselfWhatItOwns() {
         assertThat(after(0, 7).repeated()).isFalse();
     }
