@@ -5,7 +5,9 @@ import static io.muster.admin.explain.Phrases.count;
 import io.muster.admin.explain.GroupFacts.MemberFacts;
 import io.muster.core.collection.Partitions;
 import io.muster.core.group.HoldUps;
+import io.muster.core.state.GroupConfigs;
 import io.muster.core.value.Durations;
+import io.muster.core.value.GroupType;
 import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.rpc.proto.AdminWire.Finding;
 import java.util.Comparator;
@@ -21,7 +23,9 @@ record UnconfirmedFindings(GroupFacts facts) {
     private record Late(MemberFacts member, Partitions<String> partitions, long millis) {}
 
     Stream<Finding.Builder> all() {
-        long limitMillis = Math.max(MIN_MILLIS, 3L * facts.heartbeatIntervalMillis());
+        long limitMillis = Math.max(
+                Math.max(MIN_MILLIS, 3L * facts.heartbeatIntervalMillis()),
+                facts.snapshot().config(stuckAfterConfig()));
         long nowMillis = facts.snapshot().monotonicMillis();
         List<Late> late = facts.members().stream()
                 .flatMap(member -> unconfirmed(member, nowMillis).stream())
@@ -35,6 +39,13 @@ record UnconfirmedFindings(GroupFacts facts) {
         return late.size() <= GroupFacts.MAX_NAMED
                 ? named
                 : Stream.concat(named, Stream.of(ofOthers(late.subList(GroupFacts.MAX_NAMED, late.size()))));
+    }
+
+    /** A group that polls rarely says so with this config. */
+    private String stuckAfterConfig() {
+        return facts.snapshot().group().is(GroupType.STREAMS)
+                ? GroupConfigs.STREAMS_STUCK_AFTER
+                : GroupConfigs.CONSUMER_STUCK_AFTER;
     }
 
     private boolean hasOwnFinding(MemberFacts member) {
