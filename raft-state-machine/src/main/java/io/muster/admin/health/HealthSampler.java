@@ -55,6 +55,9 @@ public final class HealthSampler {
 
     private static final int MAX_CLASSIC_GROUPS = 10_000;
 
+    /** Beyond these, a group is found only with a member. Jobs with fresh group ids would otherwise crowd the live groups out. */
+    private static final int MAX_EMPTY_CLASSIC_GROUPS = 1_000;
+
     /** The brokers may have far more classic groups than use a gateway. Those not known to do so take turns. */
     private static final int CANDIDATES_PER_ROUND = 500;
 
@@ -196,7 +199,12 @@ public final class HealthSampler {
                     listingClassic = false;
                     if (failure == null && knownClassicIds().size() < MAX_CLASSIC_GROUPS) {
                         enqueueByShard(liveCandidates.next(unknownAmong(groupIds.live())));
-                        enqueueByShard(emptyCandidates.next(unknownAmong(groupIds.empty())));
+                        if (groupIds.empty().stream()
+                                        .filter(samples::hasClassic)
+                                        .count()
+                                < MAX_EMPTY_CLASSIC_GROUPS) {
+                            enqueueByShard(emptyCandidates.next(unknownAmong(groupIds.empty())));
+                        }
                     }
                 },
                 thread);
