@@ -194,7 +194,7 @@ final class ClaimRequests implements UpstreamClaims {
             List<ConnectedGateway> asked,
             Consumer<ClaimOutcome> report) {
         return outcome -> {
-            if (!(outcome instanceof ClaimOutcome.Present)) {
+            if (!(outcome instanceof ClaimOutcome.Present || outcome instanceof ClaimOutcome.Unavailable)) {
                 report.accept(outcome);
             } else if (!tryStart(groupId, fence, asked, report)) {
                 LOG.atInfo()
@@ -202,7 +202,7 @@ final class ClaimRequests implements UpstreamClaims {
                         .addKeyValue("memberId", fence.producer().memberId())
                         .addKeyValue("transactionalId", fence.producer().transactionalId())
                         .log(
-                                "a removed member's producer is not fenced, because the open transaction may be a successor's");
+                                "a removed member's producer is not fenced, because no gateway can show that the open transaction is not a successor's");
                 report.accept(outcome);
             }
         };

@@ -175,6 +175,17 @@ class ClaimRequestsTest {
     }
 
     @Test
+    void producerFence_goesOn_afterAGatewayThatFails() {
+        List<RecordedFrames> all = List.of(gateway("a"), gateway("b"));
+        claims.start("g", new RandomValues(0).next(ClaimOperation.FenceProducer.class), reported::add);
+
+        report(0, requests(all.get(0)).get(0).getOperationId(), new ClaimOutcome.Unavailable("throttled"));
+        report(1, requests(all.get(1)).get(0).getOperationId(), new ClaimOutcome.Absent());
+
+        assertThat(reported).containsExactly(new ClaimOutcome.Absent());
+    }
+
+    @Test
     void producerFence_thatNoGatewayCanProve_ends() {
         // Given
         RecordedFrames only = gateway("a");

@@ -1,8 +1,8 @@
 package io.muster.gateway.broker;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.muster.support.Futures;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +12,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.ThrottlingQuotaExceededException;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
@@ -48,14 +49,20 @@ public final class RecordFetcher {
     public CompletableFuture<Map<TopicPartition, PartitionData>> fetch(
             Node leader, Map<TopicPartition, Long> offsets, int maxPartitionBytes, long deadlineNanos) {
         return calls.call(leader, request(offsets, maxPartitionBytes), FetchResponse.class)
-                .thenCompose(response -> {
+                .thenApply(response -> {
                     Map<TopicPartition, PartitionData> fetched = response.responseData(Map.of(), VERSION);
-                    if (!fetched.isEmpty() || response.throttleTimeMs() == 0) {
-                        return completedFuture(fetched);
+                    if (fetched.isEmpty() && response.throttleTimeMs() > 0) {
+                        throw UpstreamException.throttled(leader, response.throttleTimeMs());
                     }
-                    int waitMillis = Math.max(response.throttleTimeMs(), MIN_BACKOFF_MILLIS);
+                    return fetched;
+                })
+                .exceptionallyCompose(failure -> {
+                    if (!(Futures.unwrap(failure) instanceof ThrottlingQuotaExceededException throttled)) {
+                        return failedFuture(failure);
+                    }
+                    int waitMillis = Math.max(throttled.throttleTimeMs(), MIN_BACKOFF_MILLIS);
                     if (deadlineNanos - network.nanoTime() < TimeUnit.MILLISECONDS.toNanos(waitMillis)) {
-                        return failedFuture(UpstreamException.throttled(leader, response.throttleTimeMs()));
+                        return failedFuture(failure);
                     }
                     return network.submit(() -> network.after(waitMillis))
                             .thenCompose(over -> fetch(leader, offsets, maxPartitionBytes, deadlineNanos));
