@@ -162,6 +162,24 @@ class DescriptionParserTest {
     }
 
     @Test
+    void ownSink_thatIsNamedLikeThatOfARepartition_needsNoReader() {
+        Topology topology = new Topology()
+                .addSource("source", "in")
+                .addSink("orders-repartition-sink", "orders-repartition", "source");
+
+        assertThat(DescriptionParser.parse(topology.describe().toString()).all(Node::writes))
+                .containsExactly("orders-repartition");
+    }
+
+    @Test
+    void sinkWithoutATopic_asKafkasToolPrintsIt_writesNoTopicNamedNull() {
+        String text = TEXT.replaceFirst("\\(extractor class: .*\\)", "(topic: null)");
+
+        assertThat(text).isNotEqualTo(TEXT);
+        assertThat(DescriptionParser.parse(text)).isEqualTo(DescriptionParser.parse(TEXT));
+    }
+
+    @Test
     void namedTopology_putsItsNameBeforeItsInternalTopics() {
         ProcessorGraph graph = DescriptionParser.parse(TEXT.replace("Topologies:", "Topology: billing:"));
 

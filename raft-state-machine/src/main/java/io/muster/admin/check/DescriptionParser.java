@@ -213,10 +213,11 @@ public final class DescriptionParser {
                             .orElseThrow());
         }
         Set<String> read = graph.all(Node::reads);
+        Set<String> names = graph.all(node -> List.of(node.name()));
         for (Node node : graph.nodes()) {
             for (String topic : node.writes()) {
-                boolean isOwn =
-                        GeneratedNames.isPositional(topic) || node.name().equals(topic + "-sink");
+                boolean isOwn = GeneratedNames.isPositional(topic)
+                        || (node.name().equals(topic + "-sink") && names.contains(topic + "-filter"));
                 if (isOwn && ExpectedTopology.isRepartition(topic) && !read.contains(topic)) {
                     throw incomplete("the subtopology that reads " + topic);
                 }

@@ -44,8 +44,9 @@ record PrintedNode(String name, String label, String text, boolean mayOmitBracke
         return names(BARE_TOPICS);
     }
 
+    /** Kafka's tool prints null for a sink that chooses its topic by record. */
     List<String> writes() {
-        return label.equals("topic") ? names(BARE_TOPICS) : List.of();
+        return label.equals("topic") && !text.startsWith("null)") ? names(BARE_TOPICS) : List.of();
     }
 
     List<String> stores() {
