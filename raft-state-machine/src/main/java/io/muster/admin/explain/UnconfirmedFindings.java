@@ -7,7 +7,6 @@ import io.muster.core.collection.Partitions;
 import io.muster.core.group.HoldUps;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.value.Durations;
-import io.muster.core.value.GroupType;
 import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.rpc.proto.AdminWire.Finding;
 import java.util.Comparator;
@@ -25,7 +24,7 @@ record UnconfirmedFindings(GroupFacts facts) {
     Stream<Finding.Builder> all() {
         long limitMillis = Math.max(
                 Math.max(MIN_MILLIS, 3L * facts.heartbeatIntervalMillis()),
-                facts.snapshot().config(stuckAfterConfig()));
+                facts.snapshot().config(GroupConfigs.stuckAfter(facts.snapshot().group())));
         long nowMillis = facts.snapshot().monotonicMillis();
         List<Late> late = facts.members().stream()
                 .flatMap(member -> unconfirmed(member, nowMillis).stream())
@@ -39,13 +38,6 @@ record UnconfirmedFindings(GroupFacts facts) {
         return late.size() <= GroupFacts.MAX_NAMED
                 ? named
                 : Stream.concat(named, Stream.of(ofOthers(late.subList(GroupFacts.MAX_NAMED, late.size()))));
-    }
-
-    /** A group that polls rarely says so with this config. */
-    private String stuckAfterConfig() {
-        return facts.snapshot().group().is(GroupType.STREAMS)
-                ? GroupConfigs.STREAMS_STUCK_AFTER
-                : GroupConfigs.CONSUMER_STUCK_AFTER;
     }
 
     private boolean hasOwnFinding(MemberFacts member) {

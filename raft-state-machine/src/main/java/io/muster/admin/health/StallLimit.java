@@ -2,7 +2,6 @@ package io.muster.admin.health;
 
 import io.muster.core.GroupSnapshot;
 import io.muster.core.state.GroupConfigs;
-import io.muster.core.value.GroupType;
 
 /**
  * How long a group's records may wait without a commit.
@@ -16,8 +15,7 @@ public record StallLimit(long nodeMillis, long groupMillis) {
 
     /** The group config. A classic group uses that of consumer groups. */
     public static long configOf(GroupSnapshot group) {
-        boolean streams = group.group().typed().type().orElse(GroupType.CONSUMER) == GroupType.STREAMS;
-        return group.config(streams ? GroupConfigs.STREAMS_STUCK_AFTER : GroupConfigs.CONSUMER_STUCK_AFTER);
+        return group.config(GroupConfigs.stuckAfter(group.group()));
     }
 
     long millis() {

@@ -210,6 +210,11 @@ public final class GroupConfigs {
         };
     }
 
+    /** The name of the config that says how long this group may wait. A group without a type uses that of consumer groups. */
+    public static String stuckAfter(Group group) {
+        return group.is(GroupType.STREAMS) ? STREAMS_STUCK_AFTER : CONSUMER_STUCK_AFTER;
+    }
+
     /** Whether both the node and the group allow short heartbeat intervals. */
     public static boolean shortensHeartbeats(Group group, GroupType type, CoordinatorConfig config) {
         String name = switch (type) {

@@ -2,20 +2,16 @@ package io.muster.gateway.kafka.api.heartbeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.kafka.ClientSoftware;
 import io.muster.gateway.kafka.Route;
-import io.muster.gateway.kafka.api.GroupOwner;
 import io.muster.gateway.kafka.api.OpenSession;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
-import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,23 +31,8 @@ class RemovedMembersTest {
     void refusal_isChangedOnlyForALibrdkafkaMemberThatWouldReadOn(
             ClientSoftware client, int epoch, GroupError refusal, Errors expected) throws MalformedRequestException {
         // Given
-        GroupOwner coordinator = new GroupOwner() {
-            @Override
-            public CompletableFuture<Response> submit(Command command) {
-                return CompletableFuture.completedFuture(new Response.Refused(refusal, "the reason"));
-            }
-        };
-        OpenSession session = new OpenSession(coordinator) {
-            @Override
-            public ClientSoftware software() {
-                return client;
-            }
-
-            @Override
-            public CompletableFuture<ApiMessage> call(ApiKeys api, short version, ApiMessage request) {
-                return CompletableFuture.completedFuture(api.messageType.newResponse());
-            }
-        };
+        FixedAnswer coordinator = new FixedAnswer(new Response.Refused(refusal, "the reason"));
+        OpenSession session = coordinator.sessionOf(client);
         ConsumerGroupHeartbeatApi api = new ConsumerGroupHeartbeatApi(
                 coordinator,
                 new RememberedMembers(10_000, Long.MAX_VALUE, () -> 0L),

@@ -2,12 +2,10 @@ package io.muster.gateway.kafka.api.heartbeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.StreamsStatus;
 import io.muster.gateway.kafka.ClientSoftware;
 import io.muster.gateway.kafka.Route;
-import io.muster.gateway.kafka.api.GroupOwner;
 import io.muster.gateway.kafka.api.OpenSession;
 import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.message.KafkaRequest;
@@ -16,7 +14,6 @@ import io.muster.gateway.kafka.permissions.RememberedMembers;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -42,23 +39,8 @@ class RepeatedNoticesTest {
         Response answer = Response.StreamsHeartbeatResponse.left("m", 3)
                 .withHeartbeatInterval(INTERVAL_MILLIS)
                 .withStatus(List.of(new StreamsStatus(code, "the detail")));
-        GroupOwner coordinator = new GroupOwner() {
-            @Override
-            public CompletableFuture<Response> submit(Command command) {
-                return CompletableFuture.completedFuture(answer);
-            }
-        };
-        OpenSession session = new OpenSession(coordinator) {
-            @Override
-            public ClientSoftware software() {
-                return client;
-            }
-
-            @Override
-            public CompletableFuture<ApiMessage> call(ApiKeys api, short version, ApiMessage request) {
-                return CompletableFuture.completedFuture(api.messageType.newResponse());
-            }
-        };
+        FixedAnswer coordinator = new FixedAnswer(answer);
+        OpenSession session = coordinator.sessionOf(client);
         StreamsGroupHeartbeatApi api = new StreamsGroupHeartbeatApi(
                 coordinator,
                 new RememberedMembers(10_000, Long.MAX_VALUE, () -> 0L),
