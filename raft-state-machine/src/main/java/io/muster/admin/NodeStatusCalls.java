@@ -15,6 +15,7 @@ import io.muster.session.ConnectedGateways;
 import io.muster.session.NodeIdentity;
 import io.muster.support.MusterVersion;
 import io.muster.wire.DiskCodec;
+import io.muster.wire.LimitsCodec;
 import io.muster.wire.ListenersCodec;
 import io.muster.wire.ShardHealthCodec;
 import java.io.IOException;
@@ -230,6 +231,7 @@ final class NodeStatusCalls {
         node.disk()
                 .map(DiskCodec::encode)
                 .ifPresent(disk -> state.setDisk(disk.toBuilder().setHung(node.isDiskHung())));
+        gateways.limits().forEach((id, limits) -> state.putGatewayLimits(id, LimitsCodec.describe(limits)));
         return state.setNodeId(self.nodeId())
                 .setReachable(true)
                 .addAllLiveFollowers(node.liveFollowers())

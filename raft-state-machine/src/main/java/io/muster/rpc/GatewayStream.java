@@ -30,6 +30,7 @@ import io.muster.session.ShardLeadership;
 import io.muster.wire.ClaimCodec;
 import io.muster.wire.CommandCodec;
 import io.muster.wire.InvalidFrameException;
+import io.muster.wire.LimitsCodec;
 import io.muster.wire.NodeFrames;
 import io.muster.wire.PresenceCodec;
 import io.muster.wire.ReachCodec;
@@ -283,6 +284,9 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
         if (frame.getRefusalsCount() > 0) {
             opened.refusals(
                     frame.getRefusalsList().stream().map(RefusalCodec::decode).toList());
+        }
+        if (frame.hasLimits()) {
+            opened.limits(LimitsCodec.decode(frame.getLimits()));
         }
         if (frame.hasReach()) {
             opened.reach(ReachCodec.decode(frame.getReach()));

@@ -1,5 +1,6 @@
 package io.muster.runtime;
 
+import io.muster.core.limit.ServiceLimit;
 import io.muster.core.message.ClaimOutcome.Unavailable;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.message.InternalCommand.ClaimReported;
@@ -135,8 +136,8 @@ final class DecisionOutcomes {
     }
 
     private static String tooLarge(TooLarge outcome) {
-        return "The request changes the group by " + outcome.bytes() + " bytes at once, and the most is "
-                + outcome.limitBytes() + ".";
+        return ServiceLimit.GROUP_CHANGE_BYTES.refusal("The request changes the group by " + outcome.bytes()
+                + " bytes at once, and the most is " + outcome.limitBytes());
     }
 
     /** Handles an internal command whose decision is too large to store. */

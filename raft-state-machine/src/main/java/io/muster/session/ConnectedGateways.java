@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /** The gateways connected to this node. Sends them leaderships and owned groups, and delegates upstream work to them. */
 public final class ConnectedGateways implements ShardAnnouncements {
-    /** The problem that a gateway reports while no broker answers it. Part of the protocol: {@code cluster status} looks for it. */
+    /** The problem that a gateway reports while no broker answers it. Part of the protocol: {@code doctor} looks for it. */
     public static final String UPSTREAM_UNREACHABLE = "upstream cannot be reached";
 
     /** Begins the problem of a gateway that leaves its clients to others. Part of the protocol: {@code doctor} looks for it. */
@@ -36,6 +36,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
 
     private final List<ConnectedGateway> connected = new CopyOnWriteArrayList<>();
     private final Map<ConnectedGateway, List<String>> warnings = new ConcurrentHashMap<>();
+    private final Map<ConnectedGateway, List<LimitUse>> limits = new ConcurrentHashMap<>();
     /** The latest time at which each shard's leader here recorded a connection. */
     private final Map<Integer, ShardTime> recorded = new ConcurrentHashMap<>();
     /** Slow gateways that missed logical times. They get the latest ones once they catch up. */
@@ -165,6 +166,13 @@ public final class ConnectedGateways implements ShardAnnouncements {
         return refusals;
     }
 
+    /** From the id of each connected gateway to its last report on its limits. Lacks those of a release that sends none. */
+    public Map<String, List<LimitUse>> limits() {
+        Map<String, List<LimitUse>> byId = new TreeMap<>();
+        limits.forEach((gateway, report) -> byId.put(gateway.gatewayId(), report));
+        return byId;
+    }
+
     /** Where the live gateways take clients. Those that name only themselves are missing. */
     public List<GatewayPresence> presences() {
         return directory.current();
@@ -200,6 +208,13 @@ public final class ConnectedGateways implements ShardAnnouncements {
         }
     }
 
+    void onLimits(ConnectedGateway gateway, List<LimitUse> report) {
+        limits.put(gateway, List.copyOf(report));
+        if (!connected.contains(gateway)) {
+            limits.remove(gateway); // checked last, because another thread may be removing it
+        }
+    }
+
     TopicLeases topics() {
         return topics;
     }
@@ -225,6 +240,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
         }
         LOG.atInfo().addKeyValue("gatewayId", gateway.gatewayId()).log("a gateway disconnected");
         warnings.remove(gateway);
+        limits.remove(gateway);
         behind.remove(gateway);
         if (reaches.remove(gateway) && gateway.isIdle()) {
             shards.gatewayLost(SILENCE_NOTICED_AFTER);

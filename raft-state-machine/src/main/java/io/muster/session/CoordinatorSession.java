@@ -110,6 +110,11 @@ public final class CoordinatorSession implements GatewayReports, AutoCloseable {
     }
 
     @Override
+    public void limits(List<LimitUse> limits) {
+        gateways.onLimits(gateway, limits);
+    }
+
+    @Override
     public void presence(GatewayPresence presence) {
         gateways.onPresence(gateway, presence);
     }

@@ -22,6 +22,9 @@ public interface GatewayReports {
     /** The gateway's latest counts of some refusals. */
     void refusals(List<RefusalTally> tallies);
 
+    /** Replaces the limits that the gateway is close to, or at which its clients were refused lately. */
+    void limits(List<LimitUse> limits);
+
     /** Where the gateway takes clients. The node answers with the live gateways. */
     void presence(GatewayPresence presence);
 

@@ -1,11 +1,14 @@
 package io.muster.gateway;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.muster.core.limit.ServiceLimit;
 import io.muster.gateway.channel.CloseReason;
 import io.muster.gateway.config.ConnectionLimits;
+import io.muster.gateway.coordinator.LimitReports.Level;
 import io.netty.channel.socket.SocketChannel;
 import java.net.InetAddress;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -33,6 +36,14 @@ final class ConnectionQuota {
         }
         var unused = client.closeFuture().addListener(closed -> remove(address));
         return true;
+    }
+
+    /** The open connections in all, and those of the address that has the most. */
+    synchronized List<Level> levels() {
+        int most = byAddress.values().stream().mapToInt(Integer::intValue).max().orElse(0);
+        return List.of(
+                new Level(ServiceLimit.MAX_CONNECTIONS, total, limits.total()),
+                new Level(ServiceLimit.MAX_CONNECTIONS_PER_ADDRESS, most, limits.perAddress()));
     }
 
     private synchronized Optional<CloseReason> tryAdd(InetAddress address) {

@@ -75,6 +75,7 @@ public final class Gateway implements AutoCloseable {
     private final GatewayPorts ports;
     private final GatewayServices services;
     private final ConnectionQuota quota;
+    private final LimitWatch limits;
     private final SharedPort sharedPort;
     private final BootstrapBrokerSelector bootstrap;
     private final BrokerWatch watch;
@@ -133,6 +134,7 @@ public final class Gateway implements AutoCloseable {
         this.bootstrap = new BootstrapBrokerSelector(brokers, health::probe);
         this.sharedPort = new SharedPort(config.location().addresses(), brokers, bootstrap);
         this.quota = new ConnectionQuota(config.limits().connections());
+        this.limits = new LimitWatch(coordinator.limits(), quota);
         this.advertisement = new Advertisement(config, ports, brokers, coordinator);
         this.serving = new Serving(config, client, brokers, advertisement, warnings, unfinished);
         this.services = new GatewayServices(
@@ -182,6 +184,7 @@ public final class Gateway implements AutoCloseable {
         } catch (CompletionException e) {
             return CompletableFuture.failedFuture(e);
         }
+        limits.start();
         advertisement.announce();
         return watch.start();
     }
@@ -305,6 +308,7 @@ public final class Gateway implements AutoCloseable {
     @Override
     public void close() {
         watch.close();
+        limits.close();
         ports.stopListening();
         channels.forEach(channel -> CloseReason.GATEWAY_STOPPING.note(channel, null));
         var unusedClosed = channels.close().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
@@ -322,6 +326,7 @@ public final class Gateway implements AutoCloseable {
 
     private void accept(SocketChannel channel, BrokerSelector choice) {
         connectionLog.watch(channel);
+        limits.watch(channel);
         meters.ifPresent(measuring -> measuring.watch(channel));
         if (!quota.tryAccept(channel)) {
             return;

@@ -15,6 +15,7 @@ import io.muster.gateway.coordinator.AdvertisedGateway;
 import io.muster.gateway.coordinator.ClientRefusal;
 import io.muster.gateway.coordinator.ComparedGateway;
 import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.coordinator.LimitReports;
 import io.muster.gateway.coordinator.ObservedGroups;
 import io.muster.runtime.query.GroupSummary;
 import java.util.Collections;
@@ -99,6 +100,11 @@ final class ScriptedGroups implements Coordinator {
 
     @Override
     public void recordRefusal(ClientRefusal refusal) {}
+
+    @Override
+    public LimitReports limits() {
+        return new LimitReports(System::nanoTime);
+    }
 
     @Override
     public void advertise(AdvertisedGateway gateway) {}

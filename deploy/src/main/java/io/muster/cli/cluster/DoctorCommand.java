@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 /** {@code muster doctor}. */
 @Command(
         name = "doctor",
-        description = "Checks versions, feature levels, quorum, lag, the shards' work, claims, upstream, groups, disks,"
+        description = "Checks versions, feature levels, quorum, lag, the shards' work, limits, claims, upstream, groups, disks,"
                 + " certificates, clocks, assignors and configuration, and says what to do. Changes nothing. Run it before, during"
                 + " and after an upgrade.",
         footer = {

@@ -53,7 +53,7 @@ final class CheckResults {
                 .collect(Collectors.joining("; "));
     }
 
-    private void add(Severity severity, String summary, String advice) {
+    void add(Severity severity, String summary, String advice) {
         found.add(CheckResult.newBuilder()
                 .setCheck(check)
                 .setSeverity(severity)

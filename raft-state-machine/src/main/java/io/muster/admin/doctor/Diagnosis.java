@@ -25,6 +25,7 @@ public final class Diagnosis {
             new Check("decisions", false, ShardChecks::decisions),
             new Check("topics", false, ShardChecks::topics),
             new Check("memory", false, ShardChecks::memory),
+            new Check("limits", false, LimitChecks::limits),
             new Check("claims", false, ClusterChecks::claims),
             new Check("upstream", false, ClusterChecks::upstream),
             new Check(GROUPS, true, HealthChecks::groups),

@@ -1,5 +1,6 @@
 package io.muster.runtime.budget;
 
+import io.muster.core.limit.ServiceLimit;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
@@ -12,7 +13,7 @@ import io.muster.runtime.mailbox.PendingCommand;
 /** Refuses the joins that would create a group while the node has no room for one. */
 public final class NewGroupGate {
     private static final Response.Refused NO_ROOM = new Response.Refused(
-            GroupError.COORDINATOR_NOT_AVAILABLE, "The coordinator's disk is nearly full, so it takes no new groups.");
+            GroupError.COORDINATOR_NOT_AVAILABLE, ServiceLimit.FREE_DISK.refusal("The coordinator's disk is nearly full, so it takes no new groups"));
 
     private final AppliedGroups groups;
     private volatile boolean closed;

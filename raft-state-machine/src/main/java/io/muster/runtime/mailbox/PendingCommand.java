@@ -1,5 +1,6 @@
 package io.muster.runtime.mailbox;
 
+import io.muster.core.limit.ServiceLimit;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
@@ -81,7 +82,7 @@ public record PendingCommand(
         } else {
             refuse(
                     GroupError.COORDINATOR_NOT_AVAILABLE,
-                    "The coordinator is overloaded, and did not get to the request in time.");
+                    ServiceLimit.OVERLOAD.refusal("The coordinator is overloaded, and did not get to the request in time"));
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.admin.doctor.ClusterReport.Sample;
 import io.muster.admin.health.HealthTotals;
+import io.muster.core.limit.ServiceLimit;
 import io.muster.rpc.proto.AdminWire.CheckResult;
 import io.muster.rpc.proto.AdminWire.CheckResult.Severity;
 import io.muster.rpc.proto.AdminWire.ClaimCounts;
@@ -22,6 +23,8 @@ import io.muster.runtime.query.ShardHealth.FailingGroup;
 import io.muster.runtime.query.ShardHealth.OverdueTopics;
 import io.muster.runtime.query.ShardHealth.StuckThread;
 import io.muster.session.ConnectedGateways;
+import io.muster.session.LimitUse;
+import io.muster.wire.LimitsCodec;
 import io.muster.wire.ShardHealthCodec;
 import java.time.Duration;
 import java.util.List;
@@ -31,6 +34,9 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Three healthy nodes a, b and c, led by a. Each test spoils something, and lists all results that are not OK. */
 class DiagnosisTest {
@@ -69,7 +75,7 @@ class DiagnosisTest {
 
     @Test
     void healthyCluster_hasOneOkPerCheck() {
-        assertThat(results()).extracting(CheckResult::getCheck).hasSize(16).doesNotHaveDuplicates();
+        assertThat(results()).extracting(CheckResult::getCheck).hasSize(17).doesNotHaveDuplicates();
         assertThat(remarks()).isEmpty();
     }
 
@@ -383,6 +389,68 @@ class DiagnosisTest {
         shard("a").setStateBytes(99 << 20);
         assertThat(remarks())
                 .containsExactly("PROBLEM memory: the groups of shard 0 take 99% of the 100 MB that b has for them");
+    }
+
+    @Test
+    void fullGateway_isAProblemBeforeAnyRefusal_andANoteOnceItHasRoom() {
+        reportLimit("g1", new LimitUse("MAX_CONNECTIONS", 100, 100, 0, 0, 0, ""));
+        assertThat(remarks())
+                .containsExactly("PROBLEM limits: gateway.maxConnections at gateway g1: 100 of 100 are in use");
+
+        reportLimit("g1", new LimitUse("MAX_CONNECTIONS", 90, 100, 0, 0, 0, ""));
+        assertThat(remarks()).singleElement().asString().startsWith("NOTE limits");
+
+        reportLimit("g1", new LimitUse("MAX_CONNECTIONS", 90, 100, 40, 2, 0, "a client"));
+        assertThat(remarks()).singleElement().asString().startsWith("PROBLEM limits");
+
+        reportLimit("g1", new LimitUse("MAX_CONNECTIONS", 0, 0, 40, 2, 0, "a client"));
+        assertThat(remarks())
+                .containsExactly("NOTE limits: gateway.maxConnections at gateway g1: 40 refusal(s) in the last 3 min,"
+                        + " the latest less than 1 min ago (a client)");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyLimit_isFoundWithARemedy_andOneRefusalOrOldOnesAreOnlyANote(ServiceLimit limit) {
+        reportLimit("g1", new LimitUse(limit.name(), 0, 0, 1, 0, 0, "group g"));
+        reportLimit("g2", new LimitUse(limit.name(), 0, 0, 5_000, 4, 1, "group g"));
+
+        assertThat(results())
+                .filteredOn(result -> result.getCheck().equals("limits"))
+                .hasSize(2)
+                .allMatch(result -> result.getSeverity() == Severity.SEVERITY_NOTE)
+                .noneMatch(result -> result.getAdvice().isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SHARD_STATE_BYTES, WARNING",
+        "OVERLOAD, WARNING",
+        "REPLY_MEMORY, WARNING",
+        "TENANT_LIMIT, NOTE",
+        "REQUEST_BYTES, NOTE",
+        "SUBSCRIBED_TOPICS, NOTE",
+        "OF_A_LATER_RELEASE, NOTE"
+    })
+    void manyRefusals_areAWarning_unlessTheClientHasCausedThemForItself(String limit, String severity) {
+        reportLimit("g1", new LimitUse(limit, 0, 0, 5_000, 0, 0, "group g"));
+
+        assertThat(remarks()).singleElement().asString().startsWith(severity + " limits");
+    }
+
+    @Test
+    void manyGatewaysAtOneLimit_areNotAllNamed_butTheWorstIs() {
+        IntStream.range(0, 20).forEach(n -> reportLimit("g" + n, new LimitUse("OPEN_FILES", 80, 100, 0, 0, 0, "")));
+        reportLimit("z", new LimitUse("OPEN_FILES", 100, 100, 0, 0, 0, ""));
+
+        assertThat(remarks())
+                .hasSize(6)
+                .startsWith("PROBLEM limits: the limit on open files at gateway z: 100 of 100 are in use")
+                .endsWith("NOTE limits: 16 more gateway(s) report the limit on open files");
+    }
+
+    private void reportLimit(String gatewayId, LimitUse use) {
+        nodes.values().forEach(node -> node.putGatewayLimits(gatewayId, LimitsCodec.describe(List.of(use))));
     }
 
     private static List<FailingGroup> failing(int groups) {

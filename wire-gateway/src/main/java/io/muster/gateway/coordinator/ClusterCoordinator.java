@@ -6,6 +6,7 @@ import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberRequest;
@@ -60,6 +61,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     private final NodeTransport transport;
     private final Timers timer;
     private final RefusalReports refusals;
+    private final LimitReports limits;
     private volatile List<String> warnings = List.of();
 
     /**
@@ -86,6 +88,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         this.reaches = new ReachExchange(config.gatewayId());
         this.presences = new PresenceExchange(this::hasAllLeaders, timer::nanoTime);
         this.refusals = new RefusalReports(config.gatewayId(), (step, delayMillis) -> timer.after(delayMillis, step));
+        this.limits = new LimitReports(timer::nanoTime);
         transport.connect(NodeEventListener::new);
         timer.every(TICK_MILLIS, this::tick);
         timer.every(GatewayPresence.INTERVAL.toMillis(), this::report);
@@ -164,6 +167,11 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
                 && response instanceof Response.Refused refused
                 && refused.error() == GroupError.GROUP_ID_NOT_FOUND) {
             owned.notFound(routing.shardOf(command.groupId()), command.groupId());
+        }
+        // Kafka's responses to these have no message, so recordRefusal cannot tell the limit.
+        if (response instanceof Response.Refused refused
+                && (command instanceof ClassicCommand || command instanceof CommitCommand)) {
+            limits.onError(command.groupId(), refused.error().name(), refused.message());
         }
         decided.complete(response);
     }
@@ -246,6 +254,12 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     @Override
     public void recordRefusal(ClientRefusal refusal) {
         refusals.add(refusal, owns(refusal.groupId()));
+        limits.onError(refusal.groupId(), refusal.error(), refusal.client().message());
+    }
+
+    @Override
+    public LimitReports limits() {
+        return limits;
     }
 
     @Override
@@ -370,6 +384,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
             presences.onOpened(session);
             reaches.onOpened(reach);
             refusals.onOpened(session, System.currentTimeMillis());
+            limits.onOpened(session);
         }
 
         /** Redirects are deferred too: one that arrives while its request is being sent would cause endless resends. */

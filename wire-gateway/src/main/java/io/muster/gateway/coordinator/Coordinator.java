@@ -70,6 +70,9 @@ public interface Coordinator {
     /** Lets operators find a refusal that a client got. Returns at once. */
     void recordRefusal(ClientRefusal refusal);
 
+    /** Where the gateway counts the clients that it refuses at its own limits, for operators. */
+    LimitReports limits();
+
     /** Announces this gateway to the others, now and periodically, and passes it their presences. Call it again to announce a change at once. */
     void advertise(AdvertisedGateway gateway);
 

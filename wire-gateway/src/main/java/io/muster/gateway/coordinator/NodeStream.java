@@ -14,10 +14,12 @@ import io.muster.runtime.port.TopicReport;
 import io.muster.security.RefusedPeerLog;
 import io.muster.session.GatewayPresence;
 import io.muster.session.GatewayReports;
+import io.muster.session.LimitUse;
 import io.muster.session.ReachReport;
 import io.muster.session.RefusalTally;
 import io.muster.wire.ClaimCodec;
 import io.muster.wire.InvalidFrameException;
+import io.muster.wire.LimitsCodec;
 import io.muster.wire.NodeFrames;
 import io.muster.wire.PresenceCodec;
 import io.muster.wire.ReachCodec;
@@ -198,6 +200,13 @@ final class NodeStream
         send(Wire.GatewayFrame.newBuilder()
                 .setRequests(Wire.Requests.getDefaultInstance())
                 .addAllRefusals(tallies.stream().map(RefusalCodec::encode).toList()));
+    }
+
+    @Override
+    public void limits(List<LimitUse> limits) {
+        send(Wire.GatewayFrame.newBuilder()
+                .setRequests(Wire.Requests.getDefaultInstance())
+                .setLimits(LimitsCodec.encode(limits)));
     }
 
     @Override

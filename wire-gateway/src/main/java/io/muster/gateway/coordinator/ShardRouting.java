@@ -1,6 +1,7 @@
 package io.muster.gateway.coordinator;
 
 import io.muster.cluster.ShardRouter;
+import io.muster.core.limit.ServiceLimit;
 import io.muster.gateway.coordinator.PendingRequest.Question;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.ShardLeadership;
@@ -60,7 +61,7 @@ final class ShardRouting {
 
     void submit(PendingRequest request) {
         if (!queues.get(shardOf(request)).submit(request)) {
-            request.refuse("The gateway has too many requests.");
+            request.refuse(ServiceLimit.OVERLOAD.refusal("The gateway has too many requests"));
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 /** A coordinator that always has a leader, and ignores what the gateway reports. */
 public abstract class FakeCoordinator implements Coordinator {
     private final ObservedGroups observed = new ObservedGroups(System::nanoTime);
+    private final LimitReports limits = new LimitReports(System::nanoTime);
 
     @Override
     public abstract CompletableFuture<Response> submit(Command command);
@@ -46,6 +47,11 @@ public abstract class FakeCoordinator implements Coordinator {
 
     @Override
     public void recordRefusal(ClientRefusal refusal) {}
+
+    @Override
+    public LimitReports limits() {
+        return limits;
+    }
 
     @Override
     public void advertise(AdvertisedGateway gateway) {}

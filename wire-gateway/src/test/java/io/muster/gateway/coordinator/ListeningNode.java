@@ -4,6 +4,7 @@ import io.muster.core.message.ClaimOutcome;
 import io.muster.runtime.port.TopicReport;
 import io.muster.session.GatewayPresence;
 import io.muster.session.GatewayReports;
+import io.muster.session.LimitUse;
 import io.muster.session.ReachReport;
 import io.muster.session.RefusalTally;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.Set;
 final class ListeningNode implements NodeSession, GatewayReports {
     final List<GatewayPresence> presences = new ArrayList<>();
     final List<List<RefusalTally>> refusals = new ArrayList<>();
+    final List<List<LimitUse>> limits = new ArrayList<>();
 
     final List<ReachReport> reaches = new ArrayList<>();
     int pings;
@@ -69,6 +71,11 @@ final class ListeningNode implements NodeSession, GatewayReports {
     @Override
     public void refusals(List<RefusalTally> tallies) {
         refusals.add(tallies);
+    }
+
+    @Override
+    public void limits(List<LimitUse> report) {
+        limits.add(report);
     }
 
     @Override

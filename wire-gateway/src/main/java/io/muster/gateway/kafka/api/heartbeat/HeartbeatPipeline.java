@@ -2,6 +2,7 @@ package io.muster.gateway.kafka.api.heartbeat;
 
 import io.muster.core.group.HeartbeatValidation;
 import io.muster.core.limit.ClientText;
+import io.muster.core.limit.ServiceLimit;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
@@ -29,7 +30,7 @@ final class HeartbeatPipeline {
 
     private static final Response OVERLOADED = new Response.Refused(
             GroupError.COORDINATOR_NOT_AVAILABLE,
-            "Many new groups are starting, and this one has not had its turn yet.");
+            ServiceLimit.OVERLOAD.refusal("Many new groups are starting, and this one has not had its turn yet"));
 
     /** By broker id, so that a hung broker holds up only its own groups. */
     private final Map<Integer, FoundingJoins> foundingJoins = new ConcurrentHashMap<>();

@@ -1,0 +1,119 @@
+package io.muster.gateway.coordinator;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.muster.core.limit.ClientText;
+import io.muster.core.limit.ServiceLimit;
+import io.muster.core.value.GroupError;
+import io.muster.session.LimitUse;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+
+/** Counts by limit what this gateway's clients were refused, and reports that to every node for {@code muster doctor}. Thread-safe. */
+public final class LimitReports {
+    private static final long MINUTE_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final int KEPT_MINUTES = 10;
+    private static final int CLOSE_PERCENT = 80;
+    private static final int MAX_WHO_LENGTH = 150;
+    private static final int MAX_MESSAGE_LENGTH = 350;
+
+    private final LongSupplier nanoClock;
+
+    /** What each node was sent last. */
+    private final Map<NodeSession, Optional<List<LimitUse>>> sent = new ConcurrentHashMap<>();
+
+    @GuardedBy("this")
+    private final Map<String, Run> runs = new HashMap<>();
+
+    /** How much of a limit is in use now. */
+    public record Level(ServiceLimit limit, long used, long max) {}
+
+    /** Refusals with less than a minute between them. */
+    private record Run(long count, long firstNanos, long lastNanos, String lastRefusal) {
+        Run followedBy(Run next) {
+            return next.lastNanos - lastNanos < MINUTE_NANOS
+                    ? new Run(count + 1, firstNanos, next.lastNanos, next.lastRefusal)
+                    : next;
+        }
+    }
+
+    public LimitReports(LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
+    }
+
+    /**
+     * Counts a refusal.
+     *
+     * @param limit the name of a {@code ServiceLimit} or a {@code ClientLimit}
+     * @param message may be empty
+     */
+    public synchronized void add(String limit, String who, String message) {
+        long now = nanoClock.getAsLong();
+        String text = ClientText.truncate(who, MAX_WHO_LENGTH)
+                + (message.isEmpty() ? "" : ": " + ClientText.truncate(message, MAX_MESSAGE_LENGTH));
+        runs.merge(limit, new Run(1, now, now, text), Run::followedBy);
+    }
+
+    /** Counts an error about a group, if a limit caused it. */
+    void onError(String groupId, String error, String message) {
+        ServiceLimit.namedIn(message)
+                .or(() -> isGroupFull(error, message) ? Optional.of(ServiceLimit.GROUP_MAX_SIZE.name()) : Optional.empty())
+                .ifPresent(limit -> add(limit, "group " + groupId, message));
+    }
+
+    /** This refusal has Kafka's words, which name no limit. One without a message is a broker's, or was counted when the leader sent it. */
+    private static boolean isGroupFull(String error, String message) {
+        return error.equals(GroupError.GROUP_MAX_SIZE_REACHED.name()) && !message.isEmpty();
+    }
+
+    void onOpened(NodeSession session) {
+        sent.keySet().removeIf(NodeSession::hasEnded);
+        sent.put(session, Optional.empty());
+    }
+
+    /** Sends the refusals and these levels to the nodes that do not have them yet. One thread must call it periodically. */
+    public void report(List<Level> levels) {
+        List<LimitUse> uses = uses(levels);
+        sent.forEach((session, last) -> {
+            if (!last.equals(Optional.of(uses)) && !session.hasEnded() && session.isReady()) {
+                sent.replace(session, Optional.of(uses));
+                session.reports().limits(uses);
+            }
+        });
+    }
+
+    private synchronized List<LimitUse> uses(List<Level> levels) {
+        runs.values().removeIf(run -> minutesSince(run.lastNanos()) >= KEPT_MINUTES);
+        Map<String, LimitUse> uses = new TreeMap<>();
+        runs.keySet().forEach(limit -> uses.put(limit, use(limit, 0, 0)));
+        for (Level level : levels) {
+            if (100 * level.used() / level.max() >= CLOSE_PERCENT) {
+                uses.put(level.limit().name(), use(level.limit().name(), level.used(), level.max()));
+            }
+        }
+        return List.copyOf(uses.values());
+    }
+
+    private synchronized LimitUse use(String limit, long used, long max) {
+        Run run = runs.get(limit);
+        return run == null
+                ? new LimitUse(limit, used, max, 0, 0, 0, "")
+                : new LimitUse(
+                        limit,
+                        used,
+                        max,
+                        run.count(),
+                        minutesSince(run.firstNanos()),
+                        minutesSince(run.lastNanos()),
+                        run.lastRefusal());
+    }
+
+    private int minutesSince(long nanos) {
+        return (int) ((nanoClock.getAsLong() - nanos) / MINUTE_NANOS);
+    }
+}

@@ -1,0 +1,86 @@
+package io.muster.gateway.coordinator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.limit.ClientLimit;
+import io.muster.core.limit.ServiceLimit;
+import io.muster.gateway.coordinator.LimitReports.Level;
+import io.muster.session.LimitUse;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class LimitReportsTest {
+    private long nanos;
+    private final LimitReports reports = new LimitReports(() -> nanos);
+    private final ListeningNode node = new ListeningNode();
+
+    @BeforeEach
+    void connect() {
+        reports.onOpened(node);
+    }
+
+    @Test
+    void refusals_areCountedInRuns_andForgottenAfterTenMinutes() {
+        for (int i = 0; i < 3; i++) {
+            pass(50);
+            reports.add("OVERLOAD", "group g" + i, "");
+        }
+        assertThat(reported()).containsExactly(new LimitUse("OVERLOAD", 0, 0, 3, 1, 0, "group g2"));
+
+        pass(60);
+        reports.add("OVERLOAD", "group late", "why");
+        pass(599);
+        assertThat(reported()).containsExactly(new LimitUse("OVERLOAD", 0, 0, 1, 9, 9, "group late: why"));
+
+        pass(1);
+        assertThat(reported()).isEmpty();
+    }
+
+    @Test
+    void level_isSentFrom80Percent_onceToEachNode() {
+        ListeningNode later = new ListeningNode();
+        for (int used : List.of(1, 79, 80, 80)) {
+            reports.report(List.of(new Level(ServiceLimit.MAX_CONNECTIONS, used, 100)));
+        }
+        reports.onOpened(later);
+        reports.report(List.of(new Level(ServiceLimit.MAX_CONNECTIONS, 80, 100)));
+
+        List<LimitUse> close = List.of(new LimitUse("MAX_CONNECTIONS", 80, 100, 0, 0, 0, ""));
+        assertThat(node.limits).containsExactly(List.of(), close);
+        assertThat(later.limits).containsExactly(close);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyClientLimit_isCounted(ClientLimit limit) {
+        reports.onError("g", "INVALID_REQUEST", limit.refusal(Long.MAX_VALUE).orElseThrow());
+
+        assertThat(reported())
+                .extracting(LimitUse::limit)
+                .containsExactly(limit == ClientLimit.TOPICS_ADDED_TO_FULL_WATCH ? "WATCHED_TOPICS" : limit.name());
+    }
+
+    @Test
+    void errors_countOnlyIfALimitOfMustersCausedThem() {
+        reports.onError("g", "NOT_COORDINATOR", "There is no leader (MADE_UP).");
+        reports.onError("at-the-brokers", "GROUP_MAX_SIZE_REACHED", "");
+        assertThat(reported()).isEmpty();
+
+        reports.onError("g", "GROUP_MAX_SIZE_REACHED", "The consumer group has reached its maximum capacity.");
+        reports.onError("g", "GROUP_MAX_SIZE_REACHED", ServiceLimit.TENANT_LIMIT.refusal("No more"));
+        assertThat(reported()).extracting(LimitUse::limit).containsExactly("GROUP_MAX_SIZE", "TENANT_LIMIT");
+    }
+
+    private void pass(int seconds) {
+        nanos += Duration.ofSeconds(seconds).toNanos();
+    }
+
+    private List<LimitUse> reported() {
+        reports.report(List.of());
+        return node.limits.get(node.limits.size() - 1);
+    }
+}
