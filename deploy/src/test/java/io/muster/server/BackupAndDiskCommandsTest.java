@@ -46,7 +46,7 @@ class BackupAndDiskCommandsTest {
         // Given
         Path old = config("old", "name: test, shards: 2", "refuseBelowMegabytes: " + HUGE + ", stopBelowMegabytes: 0");
         start(old);
-        admin("cluster status").assertFailed(3, "of disk left and refuses new groups");
+        admin("cluster status").assertFailed(3, "MB free, and refuses new groups");
         assertThat(admin("cluster status -o json").output())
                 .contains("REFUSING_NEW_GROUPS", "logBytes", "snapshotBytes");
 
@@ -96,7 +96,7 @@ class BackupAndDiskCommandsTest {
     void start_belowTheLastWatermark_leavesTheCoordinatorStopped_andSaysWhy() throws Exception {
         start(config("full", "name: test", "stopBelowMegabytes: " + HUGE));
 
-        admin("cluster status").assertFailed(3, "of disk left, and its coordinator is stopped");
+        admin("cluster status").assertFailed(3, "MB free, and its coordinator is stopped");
         admin("doctor").assertFailed(3, "MB free, and its coordinator is stopped");
         admin("cluster snapshot").assertFailed(1, "below disk.stopBelowMegabytes");
         assertThat(directory.resolve("full").toFile().list()).containsOnly("muster.lock", "muster.pid");

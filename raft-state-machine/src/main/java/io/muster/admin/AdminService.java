@@ -92,12 +92,12 @@ public final class AdminService implements BindableService, AutoCloseable {
         new ListBrokersCalls(environment.brokers()).addTo(methods);
         new SeekCalls(local, startOffsets, gateways.upstreamClaims(), explainThread).addTo(methods);
         new NodeCalls(self, node, states, leaders, peers).addTo(methods);
-        new DoctorCalls(node, peers, gateways, environment, samples, System.nanoTime()).addTo(methods, states);
-        new WatchCalls(states, leaders, groups, watchThread).addTo(methods);
+        DoctorCalls doctor = new DoctorCalls(node, peers, states, gateways, environment, samples, System.nanoTime());
+        doctor.addTo(methods);
+        new WatchCalls(doctor, leaders, groups, watchThread).addTo(methods);
         new ExplainCalls(local, leaders, gateways.refusals(), health, drifts, explainThread, pool("admin-what-if", 1))
                 .addTo(methods);
-        methods.add(AdminServiceGrpc.getClusterStatusMethod(), request -> states.ofCluster(request.getDigests()))
-                .add(AdminServiceGrpc.getNodeStatusMethod(), request -> states.ofThisNode(request.getDigests()))
+        methods.add(AdminServiceGrpc.getNodeStatusMethod(), request -> states.ofThisNode(request.getDigests()))
                 .add(AdminServiceGrpc.getTransferLeadershipMethod(), this::transferLeadership)
                 .add(AdminServiceGrpc.getTakeSnapshotMethod(), this::takeSnapshot)
                 .add(AdminServiceGrpc.getRaiseFeatureLevelMethod(), this::raiseFeatureLevel)

@@ -13,7 +13,7 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
 /**
- * Sends the cluster's status when it has changed. A silent node announces nothing, so the nodes are asked every second, and at once when this
+ * Sends the cluster's status and diagnosis when they have changed. A silent node announces nothing, so the nodes are asked every second, and at once when this
  * node learns of another leader. Confined to the watch thread.
  */
 final class ClusterFeed {
@@ -21,16 +21,16 @@ final class ClusterFeed {
 
     private final WatchStreams<WatchClusterResponse> streams = new WatchStreams<>();
     private final LocalShards shards;
-    private final NodeStatusCalls states;
+    private final DoctorCalls doctor;
     private final Executor thread;
     private final Future<?> ticks;
     private List<ShardLeadership> leaderships = List.of();
     private CompletableFuture<?> poll = CompletableFuture.completedFuture(true);
     private long polledMillis;
 
-    ClusterFeed(LocalShards shards, NodeStatusCalls states, Scheduler scheduler) {
+    ClusterFeed(LocalShards shards, DoctorCalls doctor, Scheduler scheduler) {
         this.shards = shards;
-        this.states = states;
+        this.doctor = doctor;
         this.thread = task -> scheduler.after(0, task);
         this.ticks = scheduler.every(WatchCalls.TICK_MILLIS, this::tick);
     }
@@ -57,7 +57,7 @@ final class ClusterFeed {
                 && (!current.equals(leaderships) || WatchCalls.nowMillis() - polledMillis >= POLL_INTERVAL_MILLIS)) {
             leaderships = current;
             polledMillis = WatchCalls.nowMillis();
-            poll = states.ofCluster(false).thenAcceptAsync(this::publish, thread);
+            poll = doctor.poll().thenAcceptAsync(this::publish, thread);
         }
     }
 

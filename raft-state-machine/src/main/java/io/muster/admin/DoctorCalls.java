@@ -21,25 +21,52 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The admin calls behind {@code muster doctor}. They need no quorum and change nothing. */
+/** The admin calls behind {@code muster doctor}, and the status with its diagnosis. They need no quorum and change nothing. */
 record DoctorCalls(
         LocalNode local,
         AdminPeers peers,
+        NodeStatusCalls states,
         ConnectedGateways gateways,
         NodeEnvironment environment,
         SampledGroups sampledGroups,
         long startedNanos) {
-    void addTo(MethodTable methods, NodeStatusCalls states) {
-        methods.add(AdminServiceGrpc.getNodeFactsMethod(), request -> CompletableFuture.completedFuture(ownFacts()))
+    /** The least that a status waits for the facts of a node that has just answered. */
+    private static final long QUICK_FACTS_MILLIS = 3_000;
+
+    void addTo(MethodTable methods) {
+        methods.add(
+                        AdminServiceGrpc.getNodeFactsMethod(),
+                        request -> CompletableFuture.completedFuture(ownFacts(request)))
                 .add(
                         AdminServiceGrpc.getDiagnoseMethod(),
                         request -> states.ofAll()
                                 .thenApply(states::clusterOf)
-                                .thenComposeAsync(this::diagnose, CallDeadlines.sameCall()));
+                                .thenComposeAsync(
+                                        status -> diagnose(status, false, CallDeadlines.partMillis()),
+                                        CallDeadlines.sameCall()))
+                .add(
+                        AdminServiceGrpc.getClusterStatusMethod(),
+                        request -> request.getDiagnose()
+                                ? withDiagnosis(states.ofCluster(request.getDigests()), false)
+                                : states.ofCluster(request.getDigests()));
     }
 
-    private NodeFactsResponse ownFacts() {
+    /** The status with its diagnosis, cheap enough to ask for every second. */
+    CompletableFuture<ClusterStatusResponse> poll() {
+        return withDiagnosis(states.ofCluster(false), true);
+    }
 
+    private CompletableFuture<ClusterStatusResponse> withDiagnosis(
+            CompletableFuture<ClusterStatusResponse> answer, boolean cachedGroups) {
+        long maxMillis = Math.max(QUICK_FACTS_MILLIS, CallDeadlines.remainingMillis(0) / 20);
+        return answer.thenComposeAsync(
+                status -> diagnose(status, cachedGroups, CallDeadlines.partMillis(maxMillis))
+                        .thenApply(diagnosis ->
+                                status.toBuilder().setDiagnosis(diagnosis).build()),
+                CallDeadlines.sameCall());
+    }
+
+    private NodeFactsResponse ownFacts(NodeFactsRequest request) {
         NodeFactsResponse.Builder facts = NodeFactsResponse.newBuilder()
                 .setVersion(MusterVersion.current())
                 .setClockMillis(System.currentTimeMillis())
@@ -52,15 +79,20 @@ record DoctorCalls(
                         .setKind(kind)
                         .setExpiresAtMillis(expiry.toEpochMilli())));
         if (environment.sampler().config().enabled()) {
-            facts.setGroups(sampledGroups.counts());
+            facts.setGroups(request.getCachedGroups() ? sampledGroups.cachedCounts() : sampledGroups.counts());
         }
         return facts.build();
     }
 
-    private CompletableFuture<DiagnoseResponse> diagnose(ClusterStatusResponse status) {
+    private CompletableFuture<DiagnoseResponse> diagnose(
+            ClusterStatusResponse status, boolean cachedGroups, long timeoutMillis) {
+        NodeFactsRequest request =
+                NodeFactsRequest.newBuilder().setCachedGroups(cachedGroups).build();
         Map<String, Sample> samples = new ConcurrentHashMap<>();
         Stream<CompletableFuture<NodeState>> nodes = status.getNodesList().stream()
-                .map(node -> node.getReachable() ? sample(node, samples) : CompletableFuture.completedFuture(node));
+                .map(node -> node.getReachable()
+                        ? sample(node, request, timeoutMillis, samples)
+                        : CompletableFuture.completedFuture(node));
         return CallDeadlines.all(nodes)
                 .thenApply(
                         all -> status.toBuilder().clearNodes().addAllNodes(all).build())
@@ -68,14 +100,11 @@ record DoctorCalls(
     }
 
     /** Adds the node's sample. A node that lacks the call is an older one; any other failure makes it unreachable. */
-    private CompletableFuture<NodeState> sample(NodeState node, Map<String, Sample> samples) {
+    private CompletableFuture<NodeState> sample(
+            NodeState node, NodeFactsRequest request, long timeoutMillis, Map<String, Sample> samples) {
         long sentAtMillis = System.currentTimeMillis();
         long sentNanos = System.nanoTime();
-        return peers.ask(
-                        node.getNodeId(),
-                        AdminServiceGrpc.getNodeFactsMethod(),
-                        NodeFactsRequest.getDefaultInstance(),
-                        CallDeadlines.partMillis())
+        return peers.ask(node.getNodeId(), AdminServiceGrpc.getNodeFactsMethod(), request, timeoutMillis)
                 .thenApply(facts -> {
                     long roundTripMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentNanos);
                     samples.put(node.getNodeId(), new Sample(facts, sentAtMillis, roundTripMillis));

@@ -27,15 +27,15 @@ final class WatchCalls {
     private final Semaphore permits = new Semaphore(MAX_STREAMS);
     private final Map<String, GroupFeed> feeds = new HashMap<>();
 
-    private final NodeStatusCalls states;
+    private final DoctorCalls doctor;
     private final LeaderCalls leaders;
     private final GroupCalls groups;
     private final Scheduler thread;
     private @Nullable ClusterFeed cluster;
 
-    WatchCalls(NodeStatusCalls states, LeaderCalls leaders, GroupCalls groups, Scheduler thread) {
+    WatchCalls(DoctorCalls doctor, LeaderCalls leaders, GroupCalls groups, Scheduler thread) {
 
-        this.states = states;
+        this.doctor = doctor;
         this.leaders = leaders;
         this.groups = groups;
         this.thread = thread;
@@ -67,7 +67,7 @@ final class WatchCalls {
 
     private void joinCluster(ServerCallStreamObserver<AdminWire.WatchClusterResponse> stream) {
         if (cluster == null) {
-            cluster = new ClusterFeed(leaders.shards(), states, thread);
+            cluster = new ClusterFeed(leaders.shards(), doctor, thread);
         }
         cluster.add(stream);
     }

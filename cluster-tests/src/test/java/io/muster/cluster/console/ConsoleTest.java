@@ -13,11 +13,15 @@ import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
 import io.muster.testing.TestPorts;
+import java.io.DataOutputStream;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.Socket;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -262,7 +266,7 @@ class ConsoleTest {
             browser.screenshot("classic");
 
             open("#/");
-            awaitText("#verdict", "Needs attention");
+            awaitText("#verdict", "with a problem");
             awaitText("#ill", "list-c-stuck");
         }
     }
@@ -410,6 +414,66 @@ class ConsoleTest {
     }
 
     @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void fullGateway_isOneVerdictInDoctorStatusAndConsole_untilItHasRoom() throws Exception {
+        // Given a process that is only a gateway
+        MusterNode small = muster.newGateway("small", shown);
+        small.addConfigEdit(file ->
+                file.replace("\ngateway:\n", "\ngateway:\n  maxConnections: 5\n  firstRequestTimeout: 5m\n"));
+        small.restart();
+        open("#/");
+        List<Socket> clients = new ArrayList<>();
+        try {
+            // When one request is too large
+            try (Socket client = connectTo(small)) {
+                new DataOutputStream(client.getOutputStream()).writeLong(Long.MAX_VALUE);
+                awaitText("#problems", "Note the limit on a request's size at gateway small-");
+            }
+
+            // Then
+            await(() -> assertThat(shown.run("doctor --skip-groups").exit()).isZero());
+
+            // When
+            for (int i = 0; i < 5; i++) {
+                clients.add(connectTo(small));
+            }
+
+            // Then
+            awaitText("#problems", "5 of 5 are in use");
+            try (Socket refused = connectTo(small)) {
+                assertThat(refused.getInputStream().read()).isEqualTo(-1);
+            }
+            awaitText("#problems", "Problem gateway.maxConnections at gateway small-");
+            awaitText("#problems", "5 of 5 are in use; 1 refusal(s)");
+            awaitText("#verdict", "Unhealthy");
+            browser.screenshot("full-gateway");
+            await(() -> assertThat(shown.run("doctor").exit()).isEqualTo(3));
+            assertThat(shown.run("cluster status").output())
+                    .contains("UNHEALTHY: gateway.maxConnections at gateway small-")
+                    .doesNotContain("Healthy");
+
+            // When
+            clients.get(0).close();
+
+            // Then
+            await(() -> assertThat(shown.run("doctor --skip-groups").exit()).isZero());
+            await(() -> assertThat(browser.text("#verdict")).isNotEqualTo("Unhealthy"));
+            assertThat(shown.run("cluster status").output()).contains("Healthy");
+        } finally {
+            for (Socket client : clients) {
+                client.close();
+            }
+            small.stop();
+        }
+    }
+
+    private static Socket connectTo(MusterNode node) throws IOException {
+        Socket socket = new Socket(node.host(), node.gatewayPort());
+        socket.setSoTimeout((int) LIMIT.toMillis());
+        return socket;
+    }
+
+    @Test
     @Order(Integer.MAX_VALUE)
     void clusterPage_showsADeadLeader_andItsOwnNodesDeath() throws Exception {
         MusterNode leader = muster.awaitLeader(muster.nodes());
@@ -423,7 +487,8 @@ class ConsoleTest {
 
         leader.kill();
 
-        awaitText("#problems", "Node " + leader.id() + " is down.");
+        awaitText("#problems", leader.id() + " does not answer");
+        awaitText("#verdict", "Unhealthy");
         awaitLeaderShown(muster.others(leader));
         await(() -> assertThat(browser.text("#ill")).isNotEmpty().doesNotContain("are missing", "cannot be listed"));
         browser.screenshot("cluster");

@@ -10,6 +10,7 @@ import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.ClusterStatusResponse;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.rpc.proto.AdminWire.ShardState;
+import io.muster.session.ConnectedGateways;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -32,10 +33,16 @@ public final class ClusterCommand {
                 "  muster cluster status --admin muster1:7070,muster2:7070",
                 "  muster cluster status --watch"
             },
-            exitCodeList = {"0:Healthy.", "1:No node could be asked.", "2:Wrong usage.", "3:Unhealthy."},
+            exitCodeList = {
+                "0:Healthy, perhaps with warnings; or a rolling restart can go on.",
+                "1:No node could be asked.",
+                "2:Wrong usage.",
+                "3:Unhealthy."
+            },
             description =
-                    "Every node and shard: roles, terms, log indices, versions, disks, claims. Exits with 3 if a node does not answer,"
-                            + " a shard has no leader, a disk is nearly full or upstream is away.")
+                    "Every node and shard: roles, terms, log indices, versions, disks, claims, and what muster doctor finds."
+                            + " Exits with 3 if that is a problem, or a node does not answer. During a rolling restart, only"
+                            + " problems with the nodes, leaders, disks or upstream count.")
     int status(
             @Mixin AdminOptions options,
             @Option(
@@ -49,10 +56,14 @@ public final class ClusterCommand {
             throw options.usageError("--watch cannot be combined with --digest");
         }
         if (watch.isOn()) {
-            return options.watch(ClusterCommand::updates, (stub, update) -> show(update.getStatus()));
+            return options.watch(
+                    ClusterCommand::updates, (stub, update) -> show(ClusterHealth.diagnosed(update.getStatus(), stub)));
         }
-        return options.read(stub -> show(stub.clusterStatus(
-                AdminWire.ClusterStatusRequest.newBuilder().setDigests(digest).build())));
+        AdminWire.ClusterStatusRequest request = AdminWire.ClusterStatusRequest.newBuilder()
+                .setDigests(digest)
+                .setDiagnose(true)
+                .build();
+        return options.read(stub -> show(ClusterHealth.diagnosed(stub.clusterStatus(request), stub)));
     }
 
     @Command(
@@ -160,22 +171,39 @@ public final class ClusterCommand {
                         shortened(shard.getStoreDigest()));
             }
         }
-        ClusterHealth health = ClusterHealth.of(status);
+        ClusterHealth health = new ClusterHealth(status);
+        int withoutUpstream = gatewaysWithoutUpstream(status);
+        int gateways =
+                status.getNodesList().stream().mapToInt(NodeState::getGateways).reduce(withoutUpstream, Math::max);
+        String upstream = gateways == 0
+                ? "unknown"
+                : "reached by " + (gateways - withoutUpstream) + " of " + gateways + " gateway(s)";
         String text = "Cluster " + status.getClusterName() + ", " + status.getShards() + " shard(s)"
                 + System.lineSeparator() + table + DiskText.table(status) + System.lineSeparator()
                 + GatewayText.text(status) + claims(status)
-                + gatewayWarnings(status) + versions(status) + health.text();
+                + gatewayWarnings(status) + versions(status) + System.lineSeparator() + "Upstream: " + upstream
+                + health.text();
         Json json = new Json()
                 .put("clusterName", status.getClusterName())
                 .put("shards", status.getShards())
                 .putEach("nodes", status.getNodesList(), ClusterCommand::json)
                 .put("bootstrapServers", status.getBootstrapServers())
                 .putEach("gatewayListeners", status.getGatewayListenersList(), GatewayText::json)
-                .put("gateways", health.gateways())
-                .put("gatewaysWithoutUpstream", health.gatewaysWithoutUpstream())
+                .put("gateways", gateways)
+                .put("gatewaysWithoutUpstream", withoutUpstream)
                 .put("healthy", health.problems().isEmpty())
-                .put("problems", health.problems());
+                .put("problems", health.problems())
+                .put("warnings", health.warnings())
+                .put("findings", health.findings());
         return new Output(text, json, health.exitCode());
+    }
+
+    private static int gatewaysWithoutUpstream(ClusterStatusResponse status) {
+        return (int) status.getNodesList().stream()
+                .flatMap(node -> node.getGatewayTroublesList().stream())
+                .filter(warning -> warning.endsWith(ConnectedGateways.UPSTREAM_UNREACHABLE))
+                .distinct()
+                .count();
     }
 
     /** A table of its own behind the others, so that scripts find their columns and tables where they were. */

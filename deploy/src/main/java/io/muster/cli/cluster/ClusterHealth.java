@@ -1,76 +1,115 @@
 package io.muster.cli.cluster;
 
 import io.muster.admin.doctor.ClusterReport;
-import io.muster.rpc.proto.AdminWire;
-import io.muster.session.ConnectedGateways;
-import java.util.ArrayList;
+import io.muster.admin.doctor.Diagnosis;
+import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
+import io.muster.rpc.proto.AdminWire.CheckResult;
+import io.muster.rpc.proto.AdminWire.CheckResult.Severity;
+import io.muster.rpc.proto.AdminWire.ClusterStatusResponse;
+import io.muster.rpc.proto.AdminWire.DiagnoseResponse;
+import io.muster.rpc.proto.AdminWire.NodeState;
+import io.muster.support.Printable;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
+import java.util.Set;
 
-/**
- * The verdict of {@code cluster status}.
- *
- * @param gateways the most gateways that any node is connected to
- * @param gatewaysWithoutUpstream how many gateways say that no broker answers them
- */
-record ClusterHealth(int gateways, int gatewaysWithoutUpstream, List<String> problems) {
+/** The doctor's verdict, as {@code cluster status} shows it. Scripts wait for exit code 0 between restarts, so a warning does not change it. */
+record ClusterHealth(ClusterStatusResponse status) {
     /** 1 means that the node could not be asked, and 2 is wrong usage. */
     static final int UNHEALTHY_EXIT = 3;
 
-    static ClusterHealth of(AdminWire.ClusterStatusResponse status) {
-        List<AdminWire.NodeState> nodes = status.getNodesList();
-        ClusterReport report = new ClusterReport(status, Map.of());
-        int away = (int) nodes.stream()
-                .flatMap(node -> node.getGatewayTroublesList().stream())
-                .filter(warning -> warning.endsWith(ConnectedGateways.UPSTREAM_UNREACHABLE))
-                .distinct()
-                .count();
-        int gateways = nodes.stream().mapToInt(AdminWire.NodeState::getGateways).reduce(away, Math::max);
-        List<String> problems = new ArrayList<>();
-        nodes.stream()
-                .filter(node ->
-                        !node.getReachable() && node.getDisk().getState() != AdminWire.DiskStatus.State.STATE_STOPPING)
-                .forEach(node -> problems.add("node " + node.getNodeId() + " " + failureOf(node)));
-        IntStream.range(0, status.getShards())
-                .filter(report::lacksLeader)
-                .forEach(shard -> problems.add("shard " + shard + " has no leader"));
-        for (AdminWire.NodeState node : nodes) {
-            node.getShardsList().stream()
-                    .filter(AdminWire.ShardState::hasStuckThread)
-                    .forEach(shard ->
-                            problems.add("shard " + shard.getShard() + " is stuck on node " + node.getNodeId()));
+    /** The problems of other checks must not hold up a rolling restart, which is the remedy for a full shard or an old certificate. */
+    private static final Set<String> CHECKS_THAT_STOP_A_ROLL = Set.of("quorum", "threads", "upstream", "disk");
+
+    /**
+     * Adds the diagnosis to the status of a node of 0.4.0 or earlier. Such a node cannot tell a rolling restart, so one is assumed. Its doctor
+     * would wait long for a silent node, and the verdict is then clear without it.
+     */
+    static ClusterStatusResponse diagnosed(ClusterStatusResponse status, AdminServiceBlockingStub stub) {
+        if (status.hasDiagnosis()) {
+            return status;
         }
-        boolean diskProblems = problems.addAll(DiskText.problems(nodes));
-        // A stopped coordinator does not report its gateways.
-        if (gateways == 0 && !diskProblems && !report.isInconclusive()) {
-            problems.add("no gateway is connected");
-        }
-        if (away > 0) {
-            problems.add(away + " gateway(s) cannot reach upstream");
-        }
-        return new ClusterHealth(gateways, away, problems);
+        DiagnoseResponse diagnosis =
+                silentNodes(status).isEmpty() ? DoctorCommand.diagnose(stub) : diagnoseWithoutFacts(status);
+        return status.toBuilder()
+                .setDiagnosis(diagnosis.toBuilder().setRollingRestart(true))
+                .build();
     }
 
-    private static String failureOf(AdminWire.NodeState node) {
-        if (node.getSlow()) {
-            return "runs, but did not answer in time (--timeout)";
-        }
-        return node.getTimedOut() ? "did not answer in time (--timeout)" : "is down";
+    /** Leaves out the notes, which would mostly say that the facts are missing. */
+    private static DiagnoseResponse diagnoseWithoutFacts(ClusterStatusResponse status) {
+        return DiagnoseResponse.newBuilder()
+                .addAllResults(Diagnosis.of(new ClusterReport(status, Map.of())).getResultsList().stream()
+                        .filter(result -> result.getSeverity() != Severity.SEVERITY_NOTE)
+                        .toList())
+                .build();
+    }
+
+    private static List<String> silentNodes(ClusterStatusResponse status) {
+        return status.getNodesList().stream()
+                .filter(node -> !node.getReachable())
+                .map(NodeState::getNodeId)
+                .toList();
+    }
+
+    /** The doctor only warns of a node that is slow. But no other node may be stopped meanwhile, so here it is a problem. */
+    List<String> problems() {
+        List<String> found = summaries(Severity.SEVERITY_PROBLEM);
+        return found.isEmpty()
+                ? silentNodes(status).stream()
+                        .map(id -> id + " runs, but did not answer")
+                        .toList()
+                : found;
+    }
+
+    List<String> warnings() {
+        return summaries(Severity.SEVERITY_WARNING);
+    }
+
+    /** The doctor's results, without the checks that found nothing. */
+    List<DoctorCommand.Row> findings() {
+        return status.getDiagnosis().getResultsList().stream()
+                .filter(result -> result.getSeverity() != Severity.SEVERITY_OK)
+                .map(DoctorCommand::row)
+                .toList();
     }
 
     int exitCode() {
-        return problems().isEmpty() ? 0 : UNHEALTHY_EXIT;
+        return problems().isEmpty() || letsARollGoOn() ? 0 : UNHEALTHY_EXIT;
     }
 
-    /** The upstream line and the summary, each after a line break. */
+    private boolean letsARollGoOn() {
+        return status.getDiagnosis().getRollingRestart()
+                && silentNodes(status).isEmpty()
+                && results(Severity.SEVERITY_PROBLEM).stream()
+                        .noneMatch(problem -> CHECKS_THAT_STOP_A_ROLL.contains(problem.getCheck()));
+    }
+
+    /** The findings and the verdict, each after a line break. */
     String text() {
-        String upstream = gateways == 0
-                ? "unknown"
-                : "reached by " + (gateways - gatewaysWithoutUpstream) + " of " + gateways + " gateway(s)";
-        String summary = problems().isEmpty()
+        String findings = findings().isEmpty() ? "" : "%n%n%s%n".formatted(DoctorCommand.table(findings()));
+        String roll = !problems().isEmpty() && letsARollGoOn()
+                ? "%nThe exit code is 0, so that a rolling restart can go on.".formatted()
+                : "";
+        return findings + roll + System.lineSeparator() + Printable.line(verdict());
+    }
+
+    private String verdict() {
+        if (!problems().isEmpty()) {
+            return "UNHEALTHY: " + String.join("; ", problems());
+        }
+        return warnings().isEmpty()
                 ? "Healthy: all nodes are up, every shard has a leader, upstream answers"
-                : "UNHEALTHY: " + String.join("; ", problems());
-        return "%nUpstream: %s%n%s".formatted(upstream, summary);
+                : "Healthy, but see the " + warnings().size() + " warning(s) above";
+    }
+
+    private List<String> summaries(Severity severity) {
+        return results(severity).stream().map(CheckResult::getSummary).toList();
+    }
+
+    private List<CheckResult> results(Severity severity) {
+        return status.getDiagnosis().getResultsList().stream()
+                .filter(result -> result.getSeverity() == severity)
+                .toList();
     }
 }

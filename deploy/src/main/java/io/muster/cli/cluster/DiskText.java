@@ -6,7 +6,6 @@ import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.support.ByteSizes;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /** The disks' part of {@code cluster status}. */
@@ -27,21 +26,6 @@ final class DiskText {
                 sum(node, AdminWire.ShardState::getSnapshotBytes),
                 sum(node, AdminWire.ShardState::getStoreBytes)));
         return nodes.isEmpty() ? "" : System.lineSeparator().repeat(2) + table;
-    }
-
-    /** What makes the cluster unhealthy. A disk that is only low does not. */
-    static List<String> problems(List<NodeState> nodes) {
-        return nodes.stream().flatMap(node -> problem(node).stream()).toList();
-    }
-
-    private static Optional<String> problem(NodeState node) {
-        String free = "node " + node.getNodeId() + " has "
-                + ByteSizes.text(node.getDisk().getFreeBytes()) + " of disk left";
-        return switch (node.getDisk().getState()) {
-            case STATE_REFUSING_NEW_GROUPS -> Optional.of(free + " and refuses new groups");
-            case STATE_STOPPING -> Optional.of(free + ", and its coordinator is stopped");
-            case STATE_OK, STATE_LOW, STATE_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
-        };
     }
 
     static Json json(AdminWire.DiskStatus disk) {

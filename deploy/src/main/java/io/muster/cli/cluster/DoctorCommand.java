@@ -73,7 +73,7 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     /** Before an upgrade, the nodes may be older than this call. Their status serves most checks. */
-    private static DiagnoseResponse diagnose(AdminServiceBlockingStub stub) {
+    static DiagnoseResponse diagnose(AdminServiceBlockingStub stub) {
         try {
             return Diagnosis.fromAnyRelease(stub.diagnose(DiagnoseRequest.getDefaultInstance()));
         } catch (StatusRuntimeException e) {
@@ -86,9 +86,8 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     public static Output show(DiagnoseResponse diagnosis) {
-        List<Row> results = diagnosis.getResultsList().stream()
-                .map(each -> new Row(each.getCheck(), severityName(each), each.getSummary(), each.getAdvice()))
-                .toList();
+        List<Row> results =
+                diagnosis.getResultsList().stream().map(DoctorCommand::row).toList();
         long problems = count(diagnosis, Severity.SEVERITY_PROBLEM);
         long warnings = count(diagnosis, Severity.SEVERITY_WARNING);
         return new Output(
@@ -96,6 +95,10 @@ public final class DoctorCommand implements Callable<Integer> {
                         .formatted(table(results), Printable.line(diagnosis.getClusterName()), problems, warnings),
                 new DiagnosisJson(diagnosis.getClusterName(), problems, warnings, results),
                 problems > 0 ? ClusterHealth.UNHEALTHY_EXIT : warnings > 0 ? WARNINGS_EXIT : 0);
+    }
+
+    static Row row(CheckResult result) {
+        return new Row(result.getCheck(), severityName(result), result.getSummary(), result.getAdvice());
     }
 
     static Table table(List<Row> results) {

@@ -1,13 +1,14 @@
-// The first page: the groups that are unhealthy, nodes, shards, claims, brokers and gateways.
+// The first page: the doctor's findings, the groups that are unhealthy, nodes, shards, claims, brokers and gateways.
 import {html, nothing} from './lib/lit-html/lit-html.js';
 import {brokers} from './brokers.js';
 import {NONE, bytes, count, number, printable, sum, words} from './format.js';
 import {WITH_HEALTH, groupTable} from './groups.js';
 import {Query} from './live.js';
-import {badge, bar, card, note, table, tile, warning} from './parts.js';
+import {badge, bar, card, note, severityBadge, table, tile, warning} from './parts.js';
 
 const ILL_SHOWN = 10;
 const BROKERS_EVERY_MILLIS = 5_000;
+const WORST_FIRST = ['SEVERITY_PROBLEM', 'SEVERITY_WARNING', 'SEVERITY_NOTE'];
 const DISK_BADGES = {
   STATE_LOW: ['Low', 'warn'], STATE_REFUSING_NEW_GROUPS: ['Refusing new groups', 'bad'], STATE_STOPPING: ['Stopping', 'bad'],
 };
@@ -33,16 +34,19 @@ export class ClusterPage {
   }
 
   announcement() {
-    return this.#status ? problems(this.#status, this.#counts()).join(' ') || `${this.#verdict()[0]}.` : '';
+    if (!this.#status) return '';
+    // The summaries have counts that change all the time, which a screen reader would read out again and again.
+    const checks = new Set(findings(this.#status, 'SEVERITY_PROBLEM').map(each => each.check));
+    return `${this.#verdict()[0]}${checks.size ? `: ${[...checks].join(', ')}` : ''}.`;
   }
 
   template() {
     const status = this.#status;
     if (!status) return html`<h1>Cluster</h1>${note('Asking the nodes…')}`;
-    const found = problems(status, this.#counts());
+    const found = WORST_FIRST.flatMap(severity => findings(status, severity));
     return html`
       <div class="title"><h1>Cluster</h1><span id="verdict">${badge(...this.#verdict())}</span></div>
-      ${found.length ? html`<ul id="problems" class="problems">${found.map(each => html`<li>${printable(each)}</li>`)}</ul>` : nothing}
+      ${found.length ? card('problems', 'What the doctor finds', html`<ul class="findings">${found.map(finding)}</ul>`) : nothing}
       ${tiles(status, this.#counts())}
       ${card('ill', 'Groups that need attention', this.#illGroups(), html`<a href="#/groups">All groups</a>`)}
       ${card('nodes', 'Nodes', nodes(status, this.#directory.value?.nodes ?? []))}
@@ -54,10 +58,13 @@ export class ClusterPage {
     return this.#groups.error ? undefined : this.#groups.value?.counts;
   }
 
-  /** Says Healthy only if the groups have been checked, and none is unhealthy. */
+  /** Says Healthy only if the doctor finds nothing but notes, the groups have been checked, and none is unhealthy. */
   #verdict() {
     const counts = this.#counts();
-    if (problems(this.#status, counts).length) return ['Needs attention', 'bad'];
+    const warnings = findings(this.#status, 'SEVERITY_WARNING').length;
+    if (findings(this.#status, 'SEVERITY_PROBLEM').length) return ['Unhealthy', 'bad'];
+    if (counts?.problems) return [`${count(counts.problems, 'group')} with a problem`, 'warn'];
+    if (warnings) return [count(warnings, 'warning'), 'warn'];
     if (counts?.warnings) return [`${count(counts.warnings, 'group')} with a warning`, 'warn'];
     if (counts?.unknownLag) return [`The lag of ${count(counts.unknownLag, 'group')} is not known`, 'warn'];
     return this.#groupsAreChecked() ? ['Healthy', 'good'] : ['Nodes are up, groups are not checked'];
@@ -96,24 +103,17 @@ const silentLeader = (status, shard) => status.nodes.find(node => node.slow
 
 /** What is known of a node that did not answer. Slow is not down. */
 function silence(node) {
-  if (node.slow) return {label: 'Slow', tone: 'warn', sentence: 'runs, but is slow to answer'};
-  return node.timedOut ? {label: 'No answer', tone: 'bad', sentence: 'does not answer in time'} : {label: 'Down', tone: 'bad', sentence: 'is down'};
+  if (node.slow) return {label: 'Slow', tone: 'warn'};
+  return {label: node.timedOut ? 'No answer' : 'Down', tone: 'bad'};
 }
 
-function problems(status, counts) {
-  const led = leaders(status);
-  const failingClaims = sum(led, leader => leader?.state.claims?.inTrouble);
-  return [
-    ...status.nodes.filter(node => !node.reachable).map(node => `Node ${node.nodeId} ${silence(node).sentence}.`),
-    ...status.nodes.filter(node => node.disk?.state in DISK_BADGES)
-      .map(node => `Node ${node.nodeId} has only ${bytes(node.disk.freeBytes)} of free disk.`),
-    ...led.flatMap((leader, shard) => leader || silentLeader(status, shard) ? [] : [`Shard ${shard} has no leader.`]),
-    ...status.nodes.some(node => node.gateways > 0 || node.slow) ? [] : ['No gateway is connected.'],
-    ...failingClaims ? [`Claims in trouble: ${number(failingClaims)}.`] : [],
-    ...new Set(status.nodes.flatMap(node => node.gatewayTroubles)),
-    ...counts?.problems ? [`${count(counts.problems, 'group')} ${counts.problems === 1 ? 'has' : 'have'} a problem.`] : [],
-  ];
-}
+const findings = (status, severity) => status.diagnosis.results.filter(each => each.severity === severity);
+
+const finding = ({severity, summary, advice}) => html`
+  <li>
+    <div>${severityBadge(severity)}</div>
+    <div><p>${printable(summary)}</p>${advice ? html`<p class="muted">${printable(advice)}</p>` : nothing}</div>
+  </li>`;
 
 function tiles(status, counts) {
   const up = status.nodes.filter(node => node.reachable || node.slow).length;

@@ -2,12 +2,22 @@ package io.muster.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.admin.doctor.ClusterReport;
+import io.muster.admin.doctor.ClusterReport.Sample;
+import io.muster.admin.doctor.Diagnosis;
+import io.muster.cli.client.AdminOptions.Output;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.session.ConnectedGateways;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ClusterCommandTest {
+    private final Map<String, Duration> uptimes =
+            new HashMap<>(Map.of("a", Duration.ofDays(1), "b", Duration.ofDays(1)));
+
     @Test
     void status_showsTheClaimsThatTheLeaderCounted() {
         // Given
@@ -22,7 +32,7 @@ class ClusterCommandTest {
                 .setInTrouble(1);
 
         // When
-        var shown = ClusterCommand.show(status.build());
+        var shown = show(status);
 
         // Then
         assertThat(shown.text())
@@ -33,7 +43,7 @@ class ClusterCommandTest {
 
     @Test
     void status_ofAHealthyCluster_exitsWithZero() {
-        var shown = ClusterCommand.show(healthy().build());
+        var shown = show(healthy());
 
         assertThat(shown.exitCode()).isZero();
         assertThat(shown.text()).contains("Upstream: reached by 2 of 2 gateway(s)", "Healthy");
@@ -42,10 +52,10 @@ class ClusterCommandTest {
     @Test
     void status_hasAColumnOfDigests_onlyIfThereAreSome() {
         var status = healthy();
-        assertThat(ClusterCommand.show(status.build()).text()).doesNotContain("DIGEST");
+        assertThat(show(status).text()).doesNotContain("DIGEST");
 
         status.getNodesBuilder(0).getShardsBuilder(0).setStoreDigest("0123456789abcdef");
-        assertThat(ClusterCommand.show(status.build()).text()).contains("DIGEST", "0123456789ab");
+        assertThat(show(status).text()).contains("DIGEST", "0123456789ab");
     }
 
     @Test
@@ -55,7 +65,7 @@ class ClusterCommandTest {
         status.getNodesBuilder(1).setNodeId("old");
         status.addNodesBuilder().setNodeId("down");
 
-        var shown = ClusterCommand.show(status.build());
+        var shown = show(status);
 
         assertThat(shown.text().replaceAll(" +", " ").lines())
                 .containsSequence("NODE VERSION COMMIT", "new 0.4.0 0123abcd", "old <0.4.0 -", "down - -");
@@ -65,9 +75,9 @@ class ClusterCommandTest {
     @Test
     void status_withANodeDown_isUnhealthy() {
         var status = healthy();
-        status.addNodesBuilder().setNodeId("c");
+        status.addNodesBuilder().setNodeId("c").setRpcAddress("c:7070").setTrouble("Connection refused");
 
-        assertUnhealthy(status, "node c is down");
+        assertUnhealthy(status, "c does not answer at c:7070: Connection refused");
     }
 
     @Test
@@ -76,7 +86,7 @@ class ClusterCommandTest {
         status.getNodesBuilder(0).clear().setNodeId("a").setTimedOut(true).setSlow(true);
         status.getNodesBuilder(1).getShardsBuilder(0).setLeaderId("a");
 
-        assertUnhealthy(status, "node a runs, but did not answer in time (--timeout)");
+        assertUnhealthy(status, "a runs, but did not answer");
     }
 
     @Test
@@ -95,7 +105,7 @@ class ClusterCommandTest {
                 .getShardsBuilder(0)
                 .setStuckThread(AdminWire.StuckThread.getDefaultInstance());
 
-        assertUnhealthy(status, "shard 0 is stuck on node b");
+        assertUnhealthy(status, "the thread of shard 0 is stuck on b");
     }
 
     @Test
@@ -112,7 +122,45 @@ class ClusterCommandTest {
         status.getNodesBuilderList()
                 .forEach(node -> node.addGatewayTroubles("a-1: " + ConnectedGateways.UPSTREAM_UNREACHABLE));
 
-        assertUnhealthy(status, "1 gateway(s) cannot reach upstream");
+        assertUnhealthy(status, "gateway a-1: upstream cannot be reached");
+        assertThat(show(status).text()).contains("Upstream: reached by 1 of 2 gateway(s)");
+    }
+
+    @Test
+    void status_withAFullShard_isUnhealthy_andShowsTheDoctorsRemedy() {
+        var status = withShardAt(99);
+
+        assertUnhealthy(status, "the groups of shard 0 take 99% of the 100 MB that a has for them");
+        assertThat(show(status).text()).contains("muster tenants list").doesNotContain("Healthy");
+        assertThat(show(status).json().replaceAll("\\s", "")).contains("\"healthy\":false", "\"check\":\"memory\"");
+    }
+
+    @Test
+    void status_withAWarning_showsIt_andExitsWithZero() {
+        var shown = show(withShardAt(85));
+
+        assertThat(shown.exitCode()).isZero();
+        assertThat(shown.text()).contains("take 85%").endsWith("Healthy, but see the 1 warning(s) above");
+    }
+
+    @Test
+    void status_duringARollingRestart_saysThatAShardIsFull_butWaitsOnlyForTheNodes() {
+        var status = withShardAt(99);
+        uptimes.put("a", Duration.ofSeconds(5));
+
+        assertThat(show(status).exitCode()).isZero();
+        assertThat(show(status).text()).contains("UNHEALTHY", "rolling restart").doesNotContain("Healthy");
+
+        assertThat(show(status.clone().setShards(2)).exitCode()).isEqualTo(ClusterHealth.UNHEALTHY_EXIT);
+
+        uptimes.put("b", Duration.ofSeconds(7));
+        assertThat(show(status).exitCode()).as("the nodes started together").isEqualTo(ClusterHealth.UNHEALTHY_EXIT);
+    }
+
+    private static AdminWire.ClusterStatusResponse.Builder withShardAt(long percent) {
+        var status = healthy();
+        status.getNodesBuilder(0).getShardsBuilder(0).setStateBytes(percent << 20).setStateBudgetBytes(100 << 20);
+        return status;
     }
 
     @Test
@@ -126,7 +174,7 @@ class ClusterCommandTest {
                 .putBrokerPorts(100_000, 28_092)
                 .putBrokerPorts(1, 19_093);
 
-        var shown = ClusterCommand.show(status.build());
+        var shown = show(status);
 
         assertThat(shown.text())
                 .containsPattern("muster1 +east \\(1 broker\\(s\\)\\) +18091 +1:19093 100000:28092")
@@ -135,8 +183,23 @@ class ClusterCommandTest {
                 .contains("\"bootstrapServers\":\"muster1:18091\"", "{\"id\":100000,\"port\":28092,\"inRack\":false}");
     }
 
-    private static void assertUnhealthy(AdminWire.ClusterStatusResponse.Builder status, String problem) {
-        var shown = ClusterCommand.show(status.build());
+    private Output show(AdminWire.ClusterStatusResponse.Builder status) {
+        Map<String, Sample> facts = new HashMap<>();
+        uptimes.forEach((id, uptime) -> facts.put(
+                id,
+                new Sample(
+                        AdminWire.NodeFactsResponse.newBuilder()
+                                .setUptimeMillis(uptime.toMillis())
+                                .build(),
+                        0,
+                        0)));
+        return ClusterCommand.show(status.clone()
+                .setDiagnosis(Diagnosis.of(new ClusterReport(status.build(), facts)))
+                .build());
+    }
+
+    private void assertUnhealthy(AdminWire.ClusterStatusResponse.Builder status, String problem) {
+        var shown = show(status);
         assertThat(shown.exitCode()).isEqualTo(ClusterHealth.UNHEALTHY_EXIT);
         assertThat(shown.text()).endsWith("UNHEALTHY: " + problem);
         assertThat(shown.json()).contains(problem);
@@ -146,9 +209,11 @@ class ClusterCommandTest {
         var status = AdminWire.ClusterStatusResponse.newBuilder().setShards(1);
         for (String role : List.of("LEADER", "FOLLOWER")) {
             status.addNodesBuilder()
+                    .setNodeId(role.equals("LEADER") ? "a" : "b")
                     .setReachable(true)
                     .setGateways(2)
                     .addShardsBuilder()
+                    .setLeaderId("a")
                     .setRole(role);
         }
         return status;

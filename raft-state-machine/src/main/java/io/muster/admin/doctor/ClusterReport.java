@@ -4,9 +4,11 @@ import io.muster.rpc.proto.AdminWire.ClusterStatusResponse;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.rpc.proto.AdminWire.ShardState;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -18,6 +20,9 @@ import java.util.stream.IntStream;
  * @param facts by node id; lacks the nodes that are down, and those of a release that has no such call
  */
 public record ClusterReport(ClusterStatusResponse status, Map<String, Sample> facts) {
+    private static final long RECENT_START_MILLIS = Duration.ofMinutes(10).toMillis();
+    private static final long COMMON_START_MILLIS = Duration.ofSeconds(10).toMillis();
+
     /**
      * A node's facts, and when they were read.
      *
@@ -49,13 +54,31 @@ public record ClusterReport(ClusterStatusResponse status, Map<String, Sample> fa
         return facts.keySet().stream().filter(id -> runs && misses(id, nodeId)).toList();
     }
 
+    /** Whether a node has started in the last ten minutes. */
+    boolean hasRecentStart() {
+        return uptimesMillis().getMin() < RECENT_START_MILLIS;
+    }
+
+    /** Whether such a node has started well after another one, unlike the nodes of a new cluster. */
+    boolean hasRecentRestart() {
+        return hasRecentStart() && uptimesMillis().getMax() - uptimesMillis().getMin() > COMMON_START_MILLIS;
+    }
+
+    private LongSummaryStatistics uptimesMillis() {
+        return facts.values().stream()
+                .map(Sample::facts)
+                .filter(NodeFactsResponse::hasUptimeMillis)
+                .mapToLong(NodeFactsResponse::getUptimeMillis)
+                .summaryStatistics();
+    }
+
     /** Whether nothing is known of the shards, because no node answered and some may only be slow. */
-    public boolean isInconclusive() {
+    boolean isInconclusive() {
         return reachable().isEmpty() && status.getNodesList().stream().anyMatch(NodeState::getTimedOut);
     }
 
     /** Whether the shard is known to have no leader. It has one if a node follows a leader that is only too slow to answer, or behind a cut link. */
-    public boolean lacksLeader(int shard) {
+    boolean lacksLeader(int shard) {
         List<String> slow = status.getNodesList().stream()
                 .filter(node -> node.getSlow() || !cutFrom(node.getNodeId()).isEmpty())
                 .map(NodeState::getNodeId)
