@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.muster.core.limit.MessageSizeLimits;
+import io.muster.core.limit.ServiceLimit;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.Response;
@@ -159,8 +160,8 @@ final class NodeStream
     /** All clients share the stream, so a request that the node would reject as too large is never sent. */
     private static Response.Refused tooLarge(Wire.Request message) {
         String reason = "The request has " + message.getSerializedSize() + " bytes, and the most is "
-                + MessageSizeLimits.DEFAULT.messageBytes() + ".";
-        return new Response.Refused(GroupError.INVALID_REQUEST, reason);
+                + MessageSizeLimits.DEFAULT.messageBytes();
+        return new Response.Refused(GroupError.INVALID_REQUEST, ServiceLimit.REQUEST_BYTES.refusal(reason));
     }
 
     @Override
