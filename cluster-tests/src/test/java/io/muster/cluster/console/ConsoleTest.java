@@ -30,6 +30,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -414,12 +415,16 @@ class ConsoleTest {
     }
 
     @Test
-    @Order(Integer.MAX_VALUE - 1)
+    @Order(1)
     void fullGateway_isOneVerdictInDoctorStatusAndConsole_untilItHasRoom() throws Exception {
         // Given a process that is only a gateway
         MusterNode small = muster.newGateway("small", shown);
+        String others = muster.others(shown).stream()
+                .map(node -> "\n  - {id: " + node.id() + ", raft: '" + node.raftAddress() + "', rpc: '"
+                        + node.adminAddress() + "'}")
+                .collect(Collectors.joining());
         small.addConfigEdit(file ->
-                file.replace("\ngateway:\n", "\ngateway:\n  maxConnections: 5\n  firstRequestTimeout: 5m\n"));
+                file.replace("\ngateway:\n", others + "\ngateway:\n  maxConnections: 5\n  firstRequestTimeout: 5m\n"));
         small.restart();
         open("#/");
         List<Socket> clients = new ArrayList<>();
