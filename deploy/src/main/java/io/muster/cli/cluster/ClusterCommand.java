@@ -34,15 +34,14 @@ public final class ClusterCommand {
                 "  muster cluster status --watch"
             },
             exitCodeList = {
-                "0:Healthy, perhaps with warnings; or a rolling restart can go on.",
+                "0:Healthy, perhaps with warnings.",
                 "1:No node could be asked.",
                 "2:Wrong usage.",
                 "3:Unhealthy."
             },
             description =
                     "Every node and shard: roles, terms, log indices, versions, disks, claims, and what muster doctor finds."
-                            + " Exits with 3 if that is a problem, or a node does not answer. During a rolling restart, only"
-                            + " problems with the nodes, leaders, disks or upstream count.")
+                            + " Exits with 3 if that is a problem, or a node does not answer.")
     int status(
             @Mixin AdminOptions options,
             @Option(

@@ -11,19 +11,18 @@ import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.support.Printable;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+
 
 /** The doctor's verdict, as {@code cluster status} shows it. Scripts wait for exit code 0 between restarts, so a warning does not change it. */
 record ClusterHealth(ClusterStatusResponse status) {
     /** 1 means that the node could not be asked, and 2 is wrong usage. */
     static final int UNHEALTHY_EXIT = 3;
 
-    /** The problems of other checks must not hold up a rolling restart, which is the remedy for a full shard or an old certificate. */
-    private static final Set<String> CHECKS_THAT_STOP_A_ROLL = Set.of("quorum", "threads", "upstream", "disk");
+    
 
     /**
-     * Adds the diagnosis to the status of a node of 0.4.0 or earlier. Such a node cannot tell a rolling restart, so one is assumed. Its doctor
-     * would wait long for a silent node, and the verdict is then clear without it.
+     * Adds the diagnosis to the status of a node of 0.4.0 or earlier. Its doctor would wait long for a silent node, and the verdict is
+     * then clear without it.
      */
     static ClusterStatusResponse diagnosed(ClusterStatusResponse status, AdminServiceBlockingStub stub) {
         if (status.hasDiagnosis()) {
@@ -32,7 +31,7 @@ record ClusterHealth(ClusterStatusResponse status) {
         DiagnoseResponse diagnosis =
                 silentNodes(status).isEmpty() ? DoctorCommand.diagnose(stub) : diagnoseWithoutFacts(status);
         return status.toBuilder()
-                .setDiagnosis(diagnosis.toBuilder().setRollingRestart(true))
+                .setDiagnosis(diagnosis)
                 .build();
     }
 
@@ -75,23 +74,16 @@ record ClusterHealth(ClusterStatusResponse status) {
     }
 
     int exitCode() {
-        return problems().isEmpty() || letsARollGoOn() ? 0 : UNHEALTHY_EXIT;
+        return problems().isEmpty()  ? 0 : UNHEALTHY_EXIT;
     }
 
-    private boolean letsARollGoOn() {
-        return status.getDiagnosis().getRollingRestart()
-                && silentNodes(status).isEmpty()
-                && results(Severity.SEVERITY_PROBLEM).stream()
-                        .noneMatch(problem -> CHECKS_THAT_STOP_A_ROLL.contains(problem.getCheck()));
-    }
+    
 
     /** The findings and the verdict, each after a line break. */
     String text() {
         String findings = findings().isEmpty() ? "" : "%n%n%s%n".formatted(DoctorCommand.table(findings()));
-        String roll = !problems().isEmpty() && letsARollGoOn()
-                ? "%nThe exit code is 0, so that a rolling restart can go on.".formatted()
-                : "";
-        return findings + roll + System.lineSeparator() + Printable.line(verdict());
+        
+        return findings + System.lineSeparator() + Printable.line(verdict());
     }
 
     private String verdict() {

@@ -15,8 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ClusterCommandTest {
-    private final Map<String, Duration> uptimes =
-            new HashMap<>(Map.of("a", Duration.ofDays(1), "b", Duration.ofDays(1)));
+    
 
     @Test
     void status_showsTheClaimsThatTheLeaderCounted() {
@@ -143,19 +142,7 @@ class ClusterCommandTest {
         assertThat(shown.text()).contains("take 85%").endsWith("Healthy, but see the 1 warning(s) above");
     }
 
-    @Test
-    void status_duringARollingRestart_saysThatAShardIsFull_butWaitsOnlyForTheNodes() {
-        var status = withShardAt(99);
-        uptimes.put("a", Duration.ofSeconds(5));
-
-        assertThat(show(status).exitCode()).isZero();
-        assertThat(show(status).text()).contains("UNHEALTHY", "rolling restart").doesNotContain("Healthy");
-
-        assertThat(show(status.clone().setShards(2)).exitCode()).isEqualTo(ClusterHealth.UNHEALTHY_EXIT);
-
-        uptimes.put("b", Duration.ofSeconds(7));
-        assertThat(show(status).exitCode()).as("the nodes started together").isEqualTo(ClusterHealth.UNHEALTHY_EXIT);
-    }
+    
 
     private static AdminWire.ClusterStatusResponse.Builder withShardAt(long percent) {
         var status = healthy();
@@ -184,17 +171,9 @@ class ClusterCommandTest {
     }
 
     private Output show(AdminWire.ClusterStatusResponse.Builder status) {
-        Map<String, Sample> facts = new HashMap<>();
-        uptimes.forEach((id, uptime) -> facts.put(
-                id,
-                new Sample(
-                        AdminWire.NodeFactsResponse.newBuilder()
-                                .setUptimeMillis(uptime.toMillis())
-                                .build(),
-                        0,
-                        0)));
+        
         return ClusterCommand.show(status.clone()
-                .setDiagnosis(Diagnosis.of(new ClusterReport(status.build(), facts)))
+                .setDiagnosis(Diagnosis.of(new ClusterReport(status.build(), Map.of())))
                 .build());
     }
 

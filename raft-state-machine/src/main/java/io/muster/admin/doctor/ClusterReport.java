@@ -4,11 +4,9 @@ import io.muster.rpc.proto.AdminWire.ClusterStatusResponse;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.rpc.proto.AdminWire.ShardState;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -20,9 +18,6 @@ import java.util.stream.IntStream;
  * @param facts by node id; lacks the nodes that are down, and those of a release that has no such call
  */
 public record ClusterReport(ClusterStatusResponse status, Map<String, Sample> facts) {
-    private static final long RECENT_START_MILLIS = Duration.ofMinutes(10).toMillis();
-    private static final long COMMON_START_MILLIS = Duration.ofSeconds(10).toMillis();
-
     /**
      * A node's facts, and when they were read.
      *
@@ -52,24 +47,6 @@ public record ClusterReport(ClusterStatusResponse status, Map<String, Sample> fa
                         ? node.getValue().facts().getRaftLinksCount() > 0
                         : node.getValue().facts().getRaftLinksOrDefault(nodeId, false));
         return facts.keySet().stream().filter(id -> runs && misses(id, nodeId)).toList();
-    }
-
-    /** Whether a node has started in the last ten minutes. */
-    boolean hasRecentStart() {
-        return uptimesMillis().getMin() < RECENT_START_MILLIS;
-    }
-
-    /** Whether such a node has started well after another one, unlike the nodes of a new cluster. */
-    boolean hasRecentRestart() {
-        return hasRecentStart() && uptimesMillis().getMax() - uptimesMillis().getMin() > COMMON_START_MILLIS;
-    }
-
-    private LongSummaryStatistics uptimesMillis() {
-        return facts.values().stream()
-                .map(Sample::facts)
-                .filter(NodeFactsResponse::hasUptimeMillis)
-                .mapToLong(NodeFactsResponse::getUptimeMillis)
-                .summaryStatistics();
     }
 
     /** Whether nothing is known of the shards, because no node answered and some may only be slow. */

@@ -41,7 +41,7 @@ public final class Diagnosis {
     public static DiagnoseResponse of(ClusterReport report) {
         return DiagnoseResponse.newBuilder()
                 .setClusterName(report.status().getClusterName())
-                .setRollingRestart(report.hasRecentRestart() || ReleaseChecks.areMixed(report))
+                
                 .addAllResults(CHECKS.stream()
                         .flatMap(check -> run(check, report).stream())
                         .toList())
