@@ -3,6 +3,7 @@ package io.muster.cli.client;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.security.ClusterCredentials;
 import io.muster.server.config.MusterConfig.Address;
+import io.muster.server.config.SecretAccess;
 import io.muster.server.config.SecretFile;
 import io.muster.server.config.TlsDirectory;
 import io.muster.server.config.yaml.ConfigDurations;
@@ -197,9 +198,9 @@ public final class AdminOptions {
         }
         try {
             if (tlsDirectory != null) {
-                return TlsDirectory.read("--tls-directory", tlsDirectory);
+                return TlsDirectory.read("--tls-directory", tlsDirectory, SecretAccess.SHARED);
             }
-            return secretFile == null ? null : SecretFile.read("--secret-file", secretFile);
+            return secretFile == null ? null : SecretFile.read("--secret-file", secretFile, SecretAccess.SHARED);
         } catch (InvalidConfigException e) {
             throw usageError(String.valueOf(e.getMessage()));
         }

@@ -23,15 +23,20 @@ public final class TlsDirectory {
 
     private TlsDirectory() {}
 
+    /** Reads a directory whose key only its owner can read. */
+    public static ClusterTls read(String setting, Path directory) throws InvalidConfigException {
+        return read(setting, directory, SecretAccess.OWNER);
+    }
+
     /**
      * Reads the three files and checks that they belong together.
      *
      * @param setting the setting that names the directory, for the error message
      * @throws InvalidConfigException if they cannot be used, with one line that says why
      */
-    public static ClusterTls read(String setting, Path directory) throws InvalidConfigException {
+    public static ClusterTls read(String setting, Path directory, SecretAccess access) throws InvalidConfigException {
         Path certificate = directory.resolve(CERTIFICATE);
-        CertifiedKey own = readKey(setting, certificate, directory.resolve(KEY));
+        CertifiedKey own = readKey(setting, certificate, directory.resolve(KEY), access);
         try {
             return new ClusterTls(own, certificates(setting, directory.resolve(AUTHORITIES)));
         } catch (GeneralSecurityException e) {
@@ -47,7 +52,12 @@ public final class TlsDirectory {
      */
     public static CertifiedKey readKey(String setting, Path certificateFile, Path keyFile)
             throws InvalidConfigException {
-        CertifiedKey pair = new CertifiedKey(key(setting, keyFile), certificates(setting, certificateFile));
+        return readKey(setting, certificateFile, keyFile, SecretAccess.OWNER);
+    }
+
+    private static CertifiedKey readKey(String setting, Path certificateFile, Path keyFile, SecretAccess access)
+            throws InvalidConfigException {
+        CertifiedKey pair = new CertifiedKey(key(setting, keyFile, access), certificates(setting, certificateFile));
         if (!pair.matches()) {
             throw new InvalidConfigException(setting + ": " + keyFile + " is not the key of " + certificateFile);
         }
@@ -75,10 +85,10 @@ public final class TlsDirectory {
     }
 
     /** The parser's message is dropped, because it may quote the key. */
-    private static PrivateKey key(String setting, Path file) throws InvalidConfigException {
+    private static PrivateKey key(String setting, Path file, SecretAccess access) throws InvalidConfigException {
         requireReadable(setting, file);
         try (InputStream in = Files.newInputStream(file)) {
-            SecretFile.requireOwnersOnly(setting, file);
+            access.check(setting, file);
             return CertificateUtils.getPrivateKey(in);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw new InvalidConfigException(
