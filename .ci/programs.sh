@@ -5,9 +5,11 @@ packages=(chromium chromium-driver curl gcc iproute2 libc6-dev logrotate nftable
 packages+=(liblua5.3-0 libopentracing-c-wrapper0) # for HAProxy
 client_programs=(nodejs=26.10.0 python=3.13 kafka-python=2.3.0)
 client_libraries=(kafkajs@2.2.4 @platformatic/kafka@2.15.0)
+kubernetes_programs=(etcd=3.4.16 kubernetes-server=1.32.3 kubernetes-client=1.32.3)
 tools=$PWD/target/tools
+kubernetes=$tools/kubernetes-$(echo "${kubernetes_programs[@]}" | cksum | cut -d ' ' -f 1)
 
-export PATH=$PATH:$tools/prometheus/usr/bin:$tools/haproxy/usr/sbin:$tools/conda/bin
+export PATH=$kubernetes/bin:$PATH:$tools/prometheus/usr/bin:$tools/haproxy/usr/sbin:$tools/conda/bin
 export CONFLUENT_KAFKA_PYTHON=${CONFLUENT_KAFKA_PYTHON:-$tools/librdkafka/bin/python}
 # The directory's name follows the versions, so a change of one installs them again.
 OTHER_CLIENTS=$tools/clients-$(echo "${client_programs[@]}" "${client_libraries[@]}" | cksum | cut -d ' ' -f 1)
@@ -47,6 +49,7 @@ install_programs() (
   id haproxy >/dev/null 2>&1 || useradd --system --user-group --shell /usr/sbin/nologin haproxy
   # Debian has no Helm.
   command -v helm >/dev/null || micromamba create -q -y -p "$tools/conda" -c conda-forge kubernetes-helm
+  [ -x "$kubernetes/bin/kube-apiserver" ] || micromamba create -q -y -p "$kubernetes" -c conda-forge "${kubernetes_programs[@]}"
   # Debian's librdkafka lacks the consumer protocol.
   [ -x "$CONFLUENT_KAFKA_PYTHON" ] || micromamba create -q -y -p "$tools/librdkafka" -c conda-forge python-confluent-kafka=2.14
   install_other_clients

@@ -30,15 +30,16 @@ config:
 #   - {name: ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
 racks: []
 
-# Keep the memory limit well above the heap: RocksDB and the network buffers are outside it (docs/install.md).
 heap: 1g
 # For the server only. Commands in kubectl exec do not get them, so an agent or a JMX port is safe here.
 jvmOptions: ""
+# auto is 1.5 times the heap plus 512Mi, and at least 2Gi: RocksDB and the network buffers are outside the heap (docs/install.md).
 resources:
-  requests: {cpu: "1", memory: 2Gi}
-  limits: {memory: 2Gi}
+  requests: {cpu: "1", memory: auto}
+  limits: {memory: auto}
 
 storage:
+  # If you raise it later, helm upgrade prints the steps.
   size: 10Gi
   # Default: the cluster's default class.
   className: ""
@@ -49,6 +50,16 @@ terminationGracePeriodSeconds: 90
 # The pods keep their volumes and run no node, so that kubectl exec can run muster restore or muster nodes recover. This stops the whole
 # cluster. Helm prints the steps.
 maintenance: false
+
+# Admission policies keep an update from stopping a ready pod while another is not ready. They need Kubernetes 1.30, and belong to no
+# namespace. Set this to false if you may not create them (docs/kubernetes.md).
+updateGuard: true
+
+# Replaces single keys of the pods' securityContext, in which runAsUser, runAsGroup and fsGroup are 10001.
+podSecurityContext: {}
+# Leaves those three ids to the cluster, as OpenShift requires.
+openShift: false
+priorityClassName: ""
 
 # Lets nodes share a machine, for a trial. On a small machine, lower their requests too:
 #   --set shareMachines=true,heap=512m,resources.requests.cpu=200m,resources.requests.memory=512Mi

@@ -1,4 +1,5 @@
 {{- $name := include "muster.name" . -}}
+{{- include "muster.checkStorage" . -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -8,8 +9,15 @@ metadata:
 spec:
   serviceName: {{ $name }}
   replicas: {{ .Values.replicas }}
-  # The first start needs all nodes, and no node is ready without a majority. Updates still roll one by one.
+  # The first start needs all nodes, and no node is ready without a majority. The admission policies make updates wait.
   podManagementPolicy: Parallel
+  {{- $hold := include "muster.hold" . }}
+  {{- if eq $hold "OnDelete" }}
+  updateStrategy: {type: OnDelete, rollingUpdate: null}
+  {{- else }}
+  # Without a partition, a deleted pod may return with its old revision.
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: {{ if $hold }}{{ .Values.replicas }}{{ else }}0{{ end }}}}
+  {{- end }}
   # Time for clients to return to a restarted node before the next one stops.
   minReadySeconds: 10
   selector:
@@ -26,13 +34,10 @@ spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: {type: RuntimeDefault}
+      {{- with .Values.priorityClassName }}
+      priorityClassName: {{ quote . }}
+      {{- end }}
+      securityContext: {{- include "muster.podSecurity" . | nindent 8 }}
       {{- with .Values.image.pullSecrets }}
       imagePullSecrets:
         {{- range . }}
@@ -53,7 +58,7 @@ spec:
       tolerations: {{- toYaml .Values.tolerations | nindent 8 }}
       topologySpreadConstraints: {{- toYaml .Values.topologySpreadConstraints | nindent 8 }}
       initContainers:
-        # Kubernetes lets the pod's group read a secret, and Muster refuses such a key. The data gets a directory of its own, because a
+        # Kubernetes lets the pod's group read a secret, and a node refuses such a key. The data gets a directory of its own, because a
         # volume's root may hold lost+found.
         - name: prepare
           image: {{ include "muster.image" . | quote }}
@@ -63,7 +68,7 @@ spec:
             - |
               install -m 0600 /etc/muster/tls-secret/* /etc/muster/tls
               mkdir -p /var/lib/muster/data
-          resources: {{- toYaml .Values.resources | nindent 12 }}
+          resources: {{- include "muster.resources" . | nindent 12 }}
           securityContext: {{- include "muster.containerSecurity" . | nindent 12 }}
           volumeMounts:
             - {name: tls-secret, mountPath: /etc/muster/tls-secret, readOnly: true}
@@ -123,7 +128,7 @@ spec:
             periodSeconds: 5
             timeoutSeconds: 3
             failureThreshold: 3
-          resources: {{- toYaml .Values.resources | nindent 12 }}
+          resources: {{- include "muster.resources" . | nindent 12 }}
           securityContext: {{- include "muster.containerSecurity" . | nindent 12 }}
           volumeMounts:
             - {name: config, mountPath: /etc/muster/config, readOnly: true}

@@ -14,6 +14,10 @@ jvmOptions: -Dmuster.loglevel=DEBUG
 resources: {requests: {cpu: "2", memory: 6Gi}, limits: {memory: 6Gi}}
 storage: {size: 50Gi, className: fast}
 terminationGracePeriodSeconds: 120
+updateGuard: false
+podSecurityContext: {runAsUser: 1234, supplementalGroups: [5]}
+openShift: true
+priorityClassName: high
 affinity:
   nodeAffinity:
     requiredDuringSchedulingIgnoredDuringExecution:

@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -27,10 +28,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Helm renders the packaged chart. Fabric8's classes, generated from Kubernetes' schemas, and Muster's parser read the result. */
 @Tag("full")
@@ -49,7 +54,7 @@ class HelmChartIT {
     void leastValues_giveThreeNodesThatFindEachOther() throws Exception {
         List<JsonNode> chart = render("prod", "--set", LEAST);
 
-        assertThat(chart).hasSize(4);
+        assertThat(chart).hasSize(8);
         StatefulSet set = read(chart, StatefulSet.class);
         PodTemplateSpec pod = set.getSpec().getTemplate();
         Service service = read(chart, Service.class);
@@ -138,6 +143,43 @@ class HelmChartIT {
         assertThat(pod(LEAST + trial).getAffinity().getPodAntiAffinity()).isNull();
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "heap=512m|2Gi|2Gi",
+                "heap=1g|2Gi|2Gi",
+                "heap=2g|3584Mi|3584Mi",
+                "heap=3GiB|5Gi|5Gi",
+                "heap=2g,resources.limits.memory=2.5Gi|2.5Gi|2.5Gi",
+                "heap=2g,resources.limits.memory=8Gi|3584Mi|8Gi",
+                "heap=2g,resources.requests.memory=1Gi|1Gi|3584Mi",
+                "resources.requests.memory=8G|8G|8G",
+                "resources.limits.memory=null|2Gi|",
+                "resources.limits.memory=1Gi,jvmOptions=-Xms256m -Xmx256m|1Gi|1Gi"
+            })
+    void memory_followsTheHeap_unlessItIsSet(String values, String request, @Nullable String limit) throws Exception {
+        ResourceRequirements resources =
+                pod(LEAST + "," + values).getContainers().get(0).getResources();
+
+        assertThat(resources.getRequests().get("memory")).hasToString(request);
+        assertThat(Objects.toString(resources.getLimits().get("memory"), null)).isEqualTo(limit);
+    }
+
+    @Test
+    void ids_canBeSet_orLeftToOpenShift() throws Exception {
+        PodSpec own = pod(LEAST + ",podSecurityContext.runAsUser=1234,podSecurityContext.runAsGroup=0");
+        PodSpec assigned = pod(LEAST + ",openShift=true,priorityClassName=high");
+
+        assertThat(own.getSecurityContext())
+                .extracting("runAsUser", "runAsGroup", "fsGroup", "runAsNonRoot")
+                .containsExactly(1234L, 0L, 10_001L, true);
+        assertThat(assigned.getSecurityContext())
+                .extracting("runAsUser", "runAsGroup", "fsGroup", "runAsNonRoot")
+                .containsExactly(null, null, null, true);
+        assertThat(assigned.getPriorityClassName()).isEqualTo("high");
+    }
+
     @Test
     void execInAPod_getsNoJvmOptions_andRestoresAndRecoversDuringMaintenance() throws Exception {
         String values = LEAST + ",replicas=1,heap=256m,jvmOptions=-XX:TieredStopAtLevel=1 -XX:+PrintCommandLineFlags";
@@ -170,6 +212,7 @@ class HelmChartIT {
         helm("muster", "--set", "tlsSecret=tls").assertFailed(1, "set config.upstream.bootstrapServers");
         helm("muster", "--set", LEAST + ",tlsSecret=").assertFailed(1, "set tlsSecret");
         helm("muster", "--set", LEAST + ",replicaCount=5").assertFailed(1, "replicaCount");
+        helm("muster", "--set", LEAST + ",heap=2g,resources.limits.memory=2Gi").assertFailed(1, "cannot hold a heap");
     }
 
     @Test
@@ -186,7 +229,8 @@ class HelmChartIT {
     }
 
     private static CommandRun helm(String release, String option, String values) throws Exception {
-        return Programs.run("helm", "template", release, Built.CHART, "--namespace", "kafka", option, values);
+        return Programs.run(
+                "helm", "template", release, Built.CHART, "--namespace=kafka", "--kube-version=1.30", option, values);
     }
 
     private static List<JsonNode> render(String release, String option, String values) throws Exception {

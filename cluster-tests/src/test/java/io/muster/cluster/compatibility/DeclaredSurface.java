@@ -17,6 +17,8 @@ final class DeclaredSurface {
     private static final String CHART = "deploy/helm/muster/";
     private static final List<String> TEMPLATES = List.of(
             "_helpers.tpl",
+            "_resources.tpl",
+            "_updates.tpl",
             "config.yaml",
             "pdb.yaml",
             "prometheusrule.yaml",
@@ -98,6 +100,9 @@ final class DeclaredSurface {
     private void addLeaves(String path, JsonNode value) {
         if (value.isObject() && !value.isEmpty()) {
             value.properties().forEach(each -> addLeaves(path + "." + each.getKey(), each.getValue()));
+        } else if (path.endsWith(".memory") && value.asText().equals("auto")) {
+            // What auto gives for the default heap, as HelmChartIT checks.
+            surface.add("helm defaults", path + "=\"2Gi\"");
         } else {
             surface.add("helm defaults", path + "=" + value);
         }
