@@ -62,8 +62,8 @@ record CertificateAuthority(CertifiedKey own) {
                 .addRDN(BCStyle.CN, holder.name())
                 .build();
         return holder.role() == ClusterRole.NODE
-                ? certify(subject, holder.hosts(), expiry, KeyPurposeId.id_kp_clientAuth, KeyPurposeId.id_kp_serverAuth)
-                : certify(subject, List.of(), expiry, KeyPurposeId.id_kp_clientAuth);
+                ? certify(subject, hosts(holder), expiry, KeyPurposeId.id_kp_clientAuth, KeyPurposeId.id_kp_serverAuth)
+                : certify(subject, groups(holder), expiry, KeyPurposeId.id_kp_clientAuth);
     }
 
     /** A certificate that a gateway shows to Kafka clients. It has no role, so it is worthless inside the cluster. */
@@ -71,14 +71,26 @@ record CertificateAuthority(CertifiedKey own) {
             throws GeneralSecurityException, IOException {
         X500Name subject =
                 new X500NameBuilder().addRDN(BCStyle.CN, holder.name()).build();
-        return certify(subject, holder.hosts(), expiry, KeyPurposeId.id_kp_serverAuth);
+        return certify(subject, hosts(holder), expiry, KeyPurposeId.id_kp_serverAuth);
     }
 
     static boolean isIpAddress(String host) {
         return IPAddress.isValid(host);
     }
 
-    private CertifiedKey certify(X500Name subject, List<String> hosts, Instant expiry, KeyPurposeId... purposes)
+    private static List<GeneralName> hosts(CertificateHolder holder) {
+        return holder.hosts().stream()
+                .map(host -> new GeneralName(isIpAddress(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
+                .toList();
+    }
+
+    private static List<GeneralName> groups(CertificateHolder holder) {
+        return holder.groups().uris().stream()
+                .map(uri -> new GeneralName(GeneralName.uniformResourceIdentifier, uri))
+                .toList();
+    }
+
+    CertifiedKey certify(X500Name subject, List<GeneralName> names, Instant expiry, KeyPurposeId... purposes)
             throws GeneralSecurityException, IOException {
         KeyPair keys = newKeys();
         X500Name issuer =
@@ -92,11 +104,9 @@ record CertificateAuthority(CertifiedKey own) {
                         false,
                         new JcaX509ExtensionUtils()
                                 .createAuthorityKeyIdentifier(own.certificate().getPublicKey()));
-        if (!hosts.isEmpty()) {
-            GeneralName[] names = hosts.stream()
-                    .map(host -> new GeneralName(isIpAddress(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
-                    .toArray(GeneralName[]::new);
-            draft.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
+        if (!names.isEmpty()) {
+            draft.addExtension(
+                    Extension.subjectAlternativeName, false, new GeneralNames(names.toArray(GeneralName[]::new)));
         }
         return new CertifiedKey(keys.getPrivate(), List.of(sign(draft, own.signatureAlgorithm(), own.key())));
     }

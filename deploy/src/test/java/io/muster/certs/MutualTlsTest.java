@@ -1,6 +1,7 @@
 package io.muster.certs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.CallOptions;
 import io.grpc.Grpc;
@@ -28,8 +29,10 @@ import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.CoordinatorServiceGrpc;
 import io.muster.rpc.proto.PeerServiceGrpc;
+import io.muster.security.CertifiedKey;
 import io.muster.security.ClusterRole;
 import io.muster.security.ClusterTls;
+import io.muster.security.GroupScope;
 import io.muster.server.config.TlsDirectory;
 import io.muster.server.config.yaml.InvalidConfigException;
 import io.muster.testing.TestPorts;
@@ -48,6 +51,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -80,6 +86,8 @@ class MutualTlsTest {
                         certs)
                 .assertSucceeded();
         CommandRun.of("certs --out %s --node node=127.0.0.1", certs.resolve("other"))
+                .assertSucceeded();
+        CommandRun.of("certs --out %s --ca %s --operator team --group orders", certs, certs.resolve("ca"))
                 .assertSucceeded();
         CertificateHolder expired = new CertificateHolder("expired", ClusterRole.NODE, List.of(HOST));
         new CertificateFiles(certs, List.of(expired), Instant.now().minusSeconds(60))
@@ -122,6 +130,9 @@ class MutualTlsTest {
                             "WatchCluster",
                             "GroupHistory");
             assertThat(allowed("operator/tls", node)).containsExactlyElementsOf(admin);
+            assertThat(allowed("team/tls", node))
+                    .contains("ListGroups", "DrainMembers")
+                    .doesNotContain("ClusterStatus", "Connect", "Greet", "Unlisted");
             assertThat(allowed("gateway/tls", node)).containsExactly("Connect");
             assertThat(allowed("node/tls", node)).containsAll(admin).contains("Connect", "Greet", "Unlisted");
             for (String untrusted : UNTRUSTED) {
@@ -145,7 +156,7 @@ class MutualTlsTest {
                 Long.MAX_VALUE,
                 (reason, cause) -> {});
         try (node) {
-            for (String holder : List.of("reader/tls", "operator/tls", "gateway/tls")) {
+            for (String holder : List.of("reader/tls", "operator/tls", "gateway/tls", "team/tls")) {
                 ManagedChannel channel = channel(holder, port);
                 assertThat(RAFT_METHODS)
                         .extracting(method -> call(channel, method).getCode())
@@ -194,9 +205,41 @@ class MutualTlsTest {
         ClusterTls node = tls("node");
 
         assertThat(node.caller(sessionWith("reader/tls")))
-                .contains(new ClusterTls.Caller("CN=reader,OU=muster-read", ClusterRole.READ));
+                .contains(new ClusterTls.Caller("CN=reader,OU=muster-read", ClusterRole.READ, GroupScope.ALL));
         assertThat(node.caller(sessionWith("expired/tls"))).isEmpty();
         assertThat(node.caller(sessionWith("other/node/tls"))).isEmpty();
+    }
+
+    /** Releases up to 0.4.0 read nothing but the subject, and refuse one without a role that they know. */
+    @Test
+    void limitedCertificate_namesNoRoleOfAnOlderRelease() throws Exception {
+        assertThat(tls("node").caller(sessionWith("team/tls")).orElseThrow().subject())
+                .isEqualTo("CN=team,OU=muster-limited-operate");
+    }
+
+    @Test
+    void groupOfAnotherToolsCertificate_isReadAsAUri() throws Exception {
+        X509Certificate certificate =
+                handMade("limited-operate", "muster:group:a+b%2Cc").certificate();
+
+        assertThat(tls("node").caller(sessionWith(certificate)).orElseThrow().groups().names())
+                .containsExactly("a+b,c");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "operate, muster:group:orders, needs a limited role",
+        "limited-operate, spiffe://example.com/orders, needs a group",
+        "limited-read, muster:group-prefix:, must not be empty",
+        "limited-read, muster:groups:orders, begins neither with"
+    })
+    void groupsThatDoNotFitTheRole_makeACertificateInvalid(String role, String uri, String expectedError)
+            throws Exception {
+        CertifiedKey own = handMade(role, uri);
+        List<X509Certificate> authorities = authority().chain();
+
+        assertThat(tls("node").caller(sessionWith(own.certificate()))).isEmpty();
+        assertThatThrownBy(() -> new ClusterTls(own, authorities)).hasMessageContaining(expectedError);
     }
 
     @ParameterizedTest
@@ -289,10 +332,27 @@ class MutualTlsTest {
     /** A session that knows only its peer's certificates. */
     private static SSLSession sessionWith(String holder) throws Exception {
         try (InputStream in = Files.newInputStream(certs.resolve(holder + ".crt"))) {
-            X509Certificate[] chain = CertificateUtils.getX509Certificates(in);
-            return (SSLSession) Proxy.newProxyInstance(
-                    null, new Class<?>[] {SSLSession.class}, (proxy, method, arguments) -> chain);
+            return sessionWith(CertificateUtils.getX509Certificates(in));
         }
+    }
+
+    private static SSLSession sessionWith(X509Certificate... chain) {
+        return (SSLSession)
+                Proxy.newProxyInstance(null, new Class<?>[] {SSLSession.class}, (proxy, method, arguments) -> chain);
+    }
+
+    private static CertifiedKey authority() throws InvalidConfigException {
+        return TlsDirectory.readKey("", certs.resolve("ca/ca.crt"), certs.resolve("ca/ca.key"));
+    }
+
+    /** A certificate that {@code muster certs} would not make. */
+    private static CertifiedKey handMade(String role, String uri) throws Exception {
+        return new CertificateAuthority(authority())
+                .certify(
+                        new X500Name("OU=muster-" + role),
+                        List.of(new GeneralName(GeneralName.uniformResourceIdentifier, uri)),
+                        Instant.now().plusSeconds(3600),
+                        KeyPurposeId.id_kp_clientAuth);
     }
 
     private static File file(String name) {

@@ -56,6 +56,46 @@ class CertsCommandTest {
         assertThat(TlsDirectory.read("", out.resolve("second")).role()).isEqualTo(ClusterRole.READ);
     }
 
+    @Test
+    void renewal_keepsRoleHostsAndGroups_andCannotDropALimitByAccident() throws Exception {
+        certs("--node n=muster1,10.0.0.1").assertSucceeded();
+        assertThat(more("--operator team --group a,b --group-prefix c*").output())
+                .contains("count as part of a group's id", "for group 'a,b', prefix 'c*'");
+        Path renewed = out.resolve("renewed");
+        String renewal = "certs --out " + renewed + " --ca " + out.resolve("ca");
+
+        CommandRun.of(renewal + " --operator team").assertFailed(1, "is limited to groups; keep them with --renew");
+        CommandRun.of(renewal + " --renew %s --renew %s", out.resolve("team"), out.resolve("n"))
+                .assertSucceeded();
+
+        for (String file : List.of("team/tls", "n/tls", "n/listener")) {
+            X509Certificate before = certificate(out, file);
+            X509Certificate after = certificate(renewed, file);
+            assertThat(after.getPublicKey()).isNotEqualTo(before.getPublicKey());
+            assertThat(after.getSubjectX500Principal()).isEqualTo(before.getSubjectX500Principal());
+            assertThat(after.getSubjectAlternativeNames())
+                    .hasSize(2)
+                    .containsExactlyElementsOf(before.getSubjectAlternativeNames());
+        }
+    }
+
+    @Test
+    void renewal_ofAnotherAuthoritysCertificate_isRefused(@TempDir Path other) {
+        certs("--reader r").assertSucceeded();
+        CommandRun.of("certs --out %s --operator o", other).assertSucceeded();
+
+        more("--renew " + other.resolve("o")).assertFailed(1, "has not issued");
+        more("--renew " + other.resolve("absent")).assertFailed(1, "cannot be read");
+    }
+
+    @Test
+    void groups_thatNoCertificateCanHold_areRefused() {
+        certs("--reader r --group " + "x".repeat(16_000)).assertFailed(2, "use --group-prefix");
+        certs("--reader r --group gr\uFFFDn").assertFailed(2, "this locale lacks");
+
+        assertThat(out).isEmptyDirectory();
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -66,6 +106,11 @@ class CertsCommandTest {
                 "--node n=muster1:7070     | 2 | neither a host name nor",
                 "--reader ../r             | 2 | is not a name",
                 "--reader r,OU=muster-node | 2 | is not a name",
+                "--group g                 | 2 | name a --node",
+                "--reader r --group=       | 2 | must not be empty",
+                "--reader r --group-prefix= | 2 | must not be empty",
+                "--node n=h --group g      | 2 | limit operators and readers only",
+                "--renew r                 | 2 | --renew needs",
                 "--reader ca               | 1 | the name ca is taken",
                 "--reader r --operator r   | 1 | the name r is taken",
                 "--reader r --ca nowhere   | 1 | ca.key cannot be read",
@@ -74,6 +119,11 @@ class CertsCommandTest {
         certs(options).assertFailed(exit, expectedError);
 
         assertThat(out).isEmptyDirectory();
+    }
+
+    private static X509Certificate certificate(Path directory, String file) throws Exception {
+        return TlsDirectory.readKey("", directory.resolve(file + ".crt"), directory.resolve(file + ".key"))
+                .certificate();
     }
 
     private CommandRun certs(String options) {

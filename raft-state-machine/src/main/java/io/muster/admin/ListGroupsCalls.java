@@ -6,6 +6,7 @@ import io.muster.admin.health.SampledGroups;
 import io.muster.cluster.ShardRouter;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
+import io.muster.rpc.Callers;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.GroupListing;
@@ -14,6 +15,7 @@ import io.muster.rpc.proto.AdminWire.ListGroupsRequest.Order;
 import io.muster.rpc.proto.AdminWire.ListGroupsResponse;
 import io.muster.runtime.query.GroupSelection;
 import io.muster.runtime.query.GroupSummary;
+import io.muster.security.GroupScope;
 import io.muster.wire.AdminGroupCodec;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,6 +25,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,15 +33,19 @@ import java.util.stream.Stream;
 /** Lists the groups of all shards in pages. Each shard's leader joins its groups with their last samples. */
 record ListGroupsCalls(int shards, LocalNode node, LeaderCalls leaders, SampledGroups samples) {
     private static final AdminWire.GroupType CLASSIC = AdminWire.GroupType.GROUP_TYPE_CLASSIC;
+    private static final int MAX_PREFIXES_TO_ASK = 8;
 
     CompletableFuture<ListGroupsResponse> list(ListGroupsRequest request) {
         GroupSelection selection = selection(request);
+        GroupScope scope = Callers.groups();
+        IntFunction<CompletableFuture<ListGroupsResponse>> part =
+                shard -> scope.isLimited() ? ofShardWithin(scope, shard, request) : ofShard(shard, request, selection);
         OptionalInt forwarded = ForwardingHeader.shardOf(request);
         if (forwarded.isPresent()) {
-            return ofShard(forwarded.getAsInt(), request, selection);
+            return part.apply(forwarded.getAsInt());
         }
         Stream<CompletableFuture<ListGroupsResponse>> parts =
-                IntStream.range(0, shards).mapToObj(shard -> orMissing(shard, ofShard(shard, request, selection)));
+                IntStream.range(0, shards).mapToObj(shard -> orMissing(shard, part.apply(shard)));
         return CallDeadlines.all(parts).thenApply(all -> merge(all, request));
     }
 
@@ -52,9 +59,50 @@ record ListGroupsCalls(int shards, LocalNode node, LeaderCalls leaders, SampledG
                 led -> node.leader(shard).listGroups(selection).thenApply(owned -> join(shard, owned, request)));
     }
 
+    /**
+     * As {@link #ofShard}, for a limited caller. The leader answers this node, and may be too old to know limits. So this node fetches all
+     * of the caller's groups, takes nothing else from the answers, and makes the page and the counts itself.
+     */
+    private CompletableFuture<ListGroupsResponse> ofShardWithin(
+            GroupScope scope, int shard, ListGroupsRequest request) {
+        leaders.requireShard(shard);
+        Stream<CompletableFuture<ListGroupsResponse>> answers = prefixesToAsk(scope, shard).stream()
+                .map(prefix -> ListGroupsRequest.newBuilder()
+                        .setIdPrefix(prefix)
+                        .setIncludeClassic(true)
+                        .setIncludeHealth(needsHealth(request))
+                        .build())
+                .map(all -> ofShard(shard, all, selection(all)));
+        return CallDeadlines.all(answers).thenApply(all -> {
+            Map<String, GroupListing> byId = new HashMap<>();
+            all.stream()
+                    .flatMap(answer -> answer.getGroupsList().stream())
+                    .filter(group -> scope.covers(group.getGroupId()))
+                    .forEach(group -> byId.put(group.getGroupId(), group));
+            Stream<GroupListing> wanted =
+                    byId.values().stream().filter(group -> withClassic(request) || group.getType() != CLASSIC);
+            ListGroupsResponse.Builder part = ListGroupsResponse.newBuilder().addAllGroups(next(wanted, request));
+            if (needsHealth(request)) {
+                List<GroupListing> sampled =
+                        byId.values().stream().filter(GroupListing::hasHealth).toList();
+                part.setCounts(
+                        HealthTotals.of(sampled).toBuilder().clearWorst().setUnsampled(byId.size() - sampled.size()));
+            }
+            return part.build();
+        });
+    }
+
+    /** Each prefix costs the leader a pass over its samples, so many of them give way to one list of all groups. */
+    private List<String> prefixesToAsk(GroupScope scope, int shard) {
+        ShardRouter router = new ShardRouter(shards);
+        List<String> prefixes = Stream.concat(
+                        scope.prefixes().stream(), scope.names().stream().filter(id -> router.shardOf(id) == shard))
+                .toList();
+        return prefixes.size() > MAX_PREFIXES_TO_ASK ? List.of("") : prefixes;
+    }
+
     private ListGroupsResponse join(int shard, List<GroupSummary> owned, ListGroupsRequest request) {
-        boolean withClassic =
-                request.getIncludeClassic() || request.getTypesList().contains(CLASSIC);
+        boolean withClassic = withClassic(request);
         List<GroupListing> sampled = withClassic || needsHealth(request)
                 ? samples.all().stream()
                         .filter(group -> group.getShard() == shard)
@@ -118,6 +166,10 @@ record ListGroupsCalls(int shards, LocalNode node, LeaderCalls leaders, SampledG
                     parts.stream().map(ListGroupsResponse::getCounts).toList()));
         }
         return page.build();
+    }
+
+    private static boolean withClassic(ListGroupsRequest request) {
+        return request.getIncludeClassic() || request.getTypesList().contains(CLASSIC);
     }
 
     private static boolean needsHealth(ListGroupsRequest request) {

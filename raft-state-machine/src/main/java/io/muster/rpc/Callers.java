@@ -3,8 +3,9 @@ package io.muster.rpc;
 import io.grpc.Context;
 import io.muster.security.ClusterRole;
 import io.muster.security.ClusterTls;
+import io.muster.security.GroupScope;
 
-/** Tells who makes the present call that changes something, for a group's history. */
+/** Tells who makes the present call, if it changes something or the caller is limited to groups. */
 public final class Callers {
     private static final Context.Key<ClusterTls.Caller> CALLER = Context.key("muster-caller");
 
@@ -12,6 +13,12 @@ public final class Callers {
 
     static Context contextOf(ClusterTls.Caller caller) {
         return Context.current().withValue(CALLER, caller);
+    }
+
+    /** The groups that the caller may see. Needs the call's gRPC context. */
+    public static GroupScope groups() {
+        ClusterTls.Caller caller = CALLER.get();
+        return caller == null ? GroupScope.ALL : caller.groups();
     }
 
     /**

@@ -18,7 +18,14 @@ public enum ClusterRole {
     /** May use all admin commands. */
     OPERATE,
     /** May use the admin commands that change nothing. */
-    READ;
+    READ,
+    /**
+     * As OPERATE, for the groups of its {@link GroupScope} only. It is a role of its own because releases up to 0.4.0 refuse a role that
+     * they do not know, but would overlook a limit beside one that they know.
+     */
+    LIMITED_OPERATE,
+    /** As READ, for the groups of its {@link GroupScope} only. */
+    LIMITED_READ;
 
     /** The role that a subject names; empty if it names none, or several. */
     public static Optional<ClusterRole> of(X500Principal subject) {
@@ -42,6 +49,19 @@ public enum ClusterRole {
         return "muster-" + this;
     }
 
+    public boolean isLimited() {
+        return this != withoutLimit();
+    }
+
+    /** The role whose rights this one has over its own groups. */
+    public ClusterRole withoutLimit() {
+        return switch (this) {
+            case LIMITED_OPERATE -> OPERATE;
+            case LIMITED_READ -> READ;
+            case NODE, GATEWAY, OPERATE, READ -> this;
+        };
+    }
+
     /** Whether this role may do all that the other may. */
     public boolean includes(ClusterRole other) {
         return this == other || this == NODE || (this == OPERATE && other == READ);
@@ -49,6 +69,6 @@ public enum ClusterRole {
 
     @Override
     public String toString() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -33,12 +33,13 @@ public final class ClusterTls implements ClusterCredentials {
     private final KeyManager keys;
     private final ClusterTrust trust;
 
-    /** @throws GeneralSecurityException if the certificate names no role, has expired, or is not signed by one of the authorities */
+    /** @throws GeneralSecurityException if the certificate names no role or the wrong groups for it, has expired, or is not signed by one of the authorities */
     public ClusterTls(CertifiedKey own, List<X509Certificate> authorities) throws GeneralSecurityException {
         X509Certificate[] chain = own.chain().toArray(X509Certificate[]::new);
         this.certificate = own.certificate();
         this.role = ClusterRole.of(certificate.getSubjectX500Principal())
                 .orElseThrow(() -> new CertificateException("its subject must name one role, such as OU=muster-node"));
+        var unused = GroupScope.of(certificate, role);
         X509ExtendedTrustManager signedByAuthority = trustIn(authorities);
         signedByAuthority.checkClientTrusted(chain, own.key().getAlgorithm());
         this.authorityExpiry = Collections.max(authorities.stream()
@@ -49,7 +50,7 @@ public final class ClusterTls implements ClusterCredentials {
     }
 
     /** The authenticated client of a connection. */
-    public record Caller(String subject, ClusterRole role) {
+    public record Caller(String subject, ClusterRole role, GroupScope groups) {
         /** The subject's common name, or the whole subject if it has none. */
         public String name() {
             try {
@@ -80,7 +81,10 @@ public final class ClusterTls implements ClusterCredentials {
                     .toArray(X509Certificate[]::new);
             trust.checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
             X500Principal subject = chain[0].getSubjectX500Principal();
-            return ClusterRole.of(subject).map(named -> new Caller(subject.getName(), named));
+            Optional<ClusterRole> named = ClusterRole.of(subject);
+            return named.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new Caller(subject.getName(), named.get(), GroupScope.of(chain[0], named.get())));
         } catch (SSLPeerUnverifiedException | CertificateException e) {
             return Optional.empty();
         }

@@ -60,12 +60,13 @@ final class ApiReference {
     }
 
     private void method(ServiceDescriptorProto service, MethodDescriptorProto method, List<Integer> path) {
+        String fullName = protoPackage + "." + service.getName() + "/" + method.getName();
         row(
                 method.getName(),
                 (method.getClientStreaming() ? "stream of " : "") + link(method.getInputType()),
                 (method.getServerStreaming() ? "stream of " : "") + link(method.getOutputType()),
-                RoleInterceptor.requiredRole(protoPackage + "." + service.getName() + "/" + method.getName())
-                        .toString(),
+                RoleInterceptor.requiredRole(fullName)
+                        + (LimitedAccess.of(fullName) == LimitedAccess.REFUSED ? "" : ", also limited"),
                 comments.get(path));
     }
 

@@ -43,6 +43,10 @@ final class ConsoleAccess {
             return Optional.of("The console needs a certificate of this cluster with the role read or operate."
                     + " docs/security.md says how to import one into a browser.");
         }
+        if (role.get().isLimited()) {
+            return Optional.of("The console shows the whole cluster, but the certificate is limited to some groups."
+                    + " Use the commands of muster groups.");
+        }
         return role.filter(held -> !held.includes(ClusterRole.READ))
                 .map(held -> "The console needs the role read, but the certificate has the role " + held + ".");
     }

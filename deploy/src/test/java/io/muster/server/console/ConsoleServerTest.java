@@ -159,8 +159,11 @@ class ConsoleServerTest {
                 .assertSucceeded();
         CommandRun.of("certs --out %s --node node=127.0.0.1 --reader reader", directory.resolve("other"))
                 .assertSucceeded();
+        CommandRun.of("certs --out %s --ca %s --operator team --group orders", directory, directory.resolve("ca"))
+                .assertSucceeded();
         start(tls("node"));
 
+        assertThat(getAs(tls("team").keyManager())).contains(" 403 ", "limited to some groups");
         assertThat(getAs(tls("reader").keyManager())).contains(" 200 ", "orders");
         assertThat(getAs(tls("operator").keyManager())).contains(" 200 ", "orders");
         assertThat(getAs(tls("gateway").keyManager())).contains(" 403 ", "has the role gateway");
