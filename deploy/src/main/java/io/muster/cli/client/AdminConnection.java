@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 final class AdminConnection implements ClientInterceptor, AutoCloseable {
     private static final Set<String> NOTHING_DONE = Set.of(ErrorDetails.NO_LEADER, ErrorDetails.NODE_STARTING);
     private static final String GIVE_RPC_ADDRESS = "give --admin a node's rpc address";
+    /** How releases 0.2 to 0.4.0 refuse a role that they do not know. Later ones use other words. */
+    private static final String UNKNOWN_ROLE = "the certificate is not valid for any role of this cluster";
 
     private final HandshakeTracker handshake = new HandshakeTracker();
     private final AtomicInteger changesSent = new AtomicInteger();
@@ -43,7 +45,11 @@ final class AdminConnection implements ClientInterceptor, AutoCloseable {
     private final ManagedChannel channel;
 
     /** The options that apply to all connections. */
-    record Settings(@Nullable ClusterCredentials credentials, Duration connectTimeout, Duration timeout) {}
+    record Settings(@Nullable ClusterCredentials credentials, Duration connectTimeout, Duration timeout) {
+        boolean isLimitedToGroups() {
+            return credentials instanceof ClusterTls tls && tls.role().isLimited();
+        }
+    }
 
     AdminConnection(Address address, Settings settings) {
         this.address = address;
@@ -106,7 +112,7 @@ final class AdminConnection implements ClientInterceptor, AutoCloseable {
     /**
      * Why a call failed.
      *
-     * @param unusable whether no node's rpc port answered, so that asking the address again is pointless
+     * @param unusable whether no node's rpc port answered, or the node does not know the caller's role, so that asking the address again is pointless
      */
     record Failure(String message, boolean unusable) {}
 
@@ -114,6 +120,10 @@ final class AdminConnection implements ClientInterceptor, AutoCloseable {
     Failure examine(Status status) {
         if (isMissingMethod(status) && !isRpcPort()) {
             return new Failure(address + " is not an rpc port, and may be a raft port; " + GIVE_RPC_ADDRESS, true);
+        }
+        if (settings.isLimitedToGroups() && UNKNOWN_ROLE.equals(status.getDescription())) {
+            return new Failure(
+                    address + " runs a version that refuses certificates limited to groups; finish the upgrade", true);
         }
         return new Failure(describe(status), !handshake.isCompleted());
     }

@@ -103,6 +103,24 @@ public final class AdminOptions {
         return watch.isOn() ? watch(changes, (stub, change) -> show.apply(stub)) : read(show);
     }
 
+    /** Reads once, or with {@code --watch} after each message of a stream about the whole cluster. A limited caller polls instead. */
+    public <T> int readOrPoll(
+            WatchOption watch,
+            Function<AdminServiceBlockingStub, Iterator<T>> changes,
+            Function<AdminServiceBlockingStub, Output> show) {
+        if (!watch.isOn()) {
+            return read(show);
+        }
+        return run(nodes -> {
+            if (nodes.isLimitedToGroups()) {
+                nodes.poll(stub -> output.printUpdate(show.apply(stub)));
+            } else {
+                nodes.follow(changes, (stub, change) -> output.printUpdate(show.apply(stub)));
+            }
+            return 0;
+        });
+    }
+
     /**
      * Repeats a change request that may safely be repeated until a leader takes it, and then {@code outcome} until it no longer fails with UNAVAILABLE; returns the exit code.
      *

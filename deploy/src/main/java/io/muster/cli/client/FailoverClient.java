@@ -21,11 +21,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Runs one command at the first of the {@code --admin} addresses that serves it. Every method throws {@link CommandFailure} if none does. */
 public final class FailoverClient {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Set<Status.Code> RETRIABLE =
             Set.of(Status.Code.UNAVAILABLE, Status.Code.CANCELLED, Status.Code.DEADLINE_EXCEEDED);
 
@@ -86,6 +88,24 @@ public final class FailoverClient {
                 }
                 return true;
             }
+        });
+    }
+
+    /** Whether the caller may use only the calls about its own groups. */
+    boolean isLimitedToGroups() {
+        return settings.isLimitedToGroups();
+    }
+
+    /** As {@link #follow} without a stream: calls {@code wanted} every second until it returns false. */
+    void poll(Predicate<AdminServiceBlockingStub> wanted) {
+        read(stub -> {
+            while (wanted.test(stub.withDeadline(deadline.minimum(after(settings.timeout()))))
+                    && !Thread.currentThread().isInterrupted()) {
+                following = true;
+                LockSupport.parkNanos(POLL_NANOS);
+                deadline = after(settings.timeout().plusSeconds(IDLE_TIMEOUT_SECONDS));
+            }
+            return true;
         });
     }
 

@@ -50,7 +50,7 @@ public final class GroupsCommand {
     int list(@Mixin AdminOptions options, @Mixin GroupList list, @Mixin WatchOption watch) {
         AdminWire.ListGroupsRequest request = list.request(options);
         // Every change of a group moves its shard's applied index.
-        return options.read(watch, ClusterCommand::updates, stub -> list.fetch(stub, request));
+        return options.readOrPoll(watch, ClusterCommand::updates, stub -> list.fetch(stub, request));
     }
 
     @Command(
