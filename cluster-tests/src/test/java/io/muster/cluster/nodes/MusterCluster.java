@@ -110,6 +110,10 @@ public final class MusterCluster implements AutoCloseable {
     public static MusterCluster startSharded(KafkaBrokers upstream, int shards, Consumer<MusterNode> prepare) {
         MusterLayout layout = MusterLayout.of(NODES, upstream, "", IntUnaryOperator.identity())
                 .withShards(shards);
+        return start(layout, upstream, prepare);
+    }
+
+    static MusterCluster start(MusterLayout layout, KafkaBrokers upstream, Consumer<MusterNode> prepare) {
         MusterCluster cluster = new MusterCluster(layout, upstream.count());
         cluster.nodes.forEach(prepare);
         return start(cluster);
@@ -125,8 +129,12 @@ public final class MusterCluster implements AutoCloseable {
         if (Benchmark.isOn()) {
             return startOneProcess(upstream, extra);
         }
-        MusterCluster cluster =
-                new MusterCluster(MusterLayout.of(1, upstream, extra, IntUnaryOperator.identity()), upstream.count());
+        return startEmbedded(MusterLayout.of(1, upstream, extra, IntUnaryOperator.identity()), upstream);
+    }
+
+    /** @param layout of one node */
+    static MusterCluster startEmbedded(MusterLayout layout, KafkaBrokers upstream) {
+        MusterCluster cluster = new MusterCluster(layout, upstream.count());
         return start(cluster, () -> {
             cluster.nodes.get(0).startEmbedded();
             cluster.awaitLeader(cluster.nodes);

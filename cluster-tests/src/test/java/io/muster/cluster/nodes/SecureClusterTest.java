@@ -106,6 +106,22 @@ class SecureClusterTest {
     }
 
     @Test
+    void limitedCertificate_isCheckedByTheFollowerThatForwardsItsCalls() {
+        MusterNode follower = muster.follower();
+        List.of("secure-own", "secure-own-not").forEach(group -> join(group, follower));
+        var unused = Team.issue(layout, "--operator", "team", List.of("--group=secure-own"));
+
+        awaitOutput("team", follower, "groups freeze secure-own", "is frozen");
+        awaitOutput("team", follower, "groups list", "secure-own");
+
+        assertThat(run("team", follower, "groups list")).doesNotContain("secure-own-not");
+        assertThat(run("team", follower, "groups freeze secure-own-not")).contains("limited to group 'secure-own'");
+        assertThat(follower.said())
+                .containsPattern("an admin call is admitted.*CN=team.*FreezeGroup.*secure-own")
+                .doesNotContainPattern("an admin call is admitted.*secure-own-not");
+    }
+
+    @Test
     void javaExample_waitsForAGroup() throws Exception {
         MusterNode follower = muster.follower();
         join("secure-java", follower);
