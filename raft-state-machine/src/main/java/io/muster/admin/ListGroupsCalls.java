@@ -69,7 +69,7 @@ record ListGroupsCalls(int shards, LocalNode node, LeaderCalls leaders, SampledG
         Stream<CompletableFuture<ListGroupsResponse>> answers = prefixesToAsk(scope, shard).stream()
                 .map(prefix -> ListGroupsRequest.newBuilder()
                         .setIdPrefix(prefix)
-                        .setIncludeClassic(true)
+                        .setIncludeClassic(withClassic(request) || needsHealth(request))
                         .setIncludeHealth(needsHealth(request))
                         .build())
                 .map(all -> ofShard(shard, all, selection(all)));
