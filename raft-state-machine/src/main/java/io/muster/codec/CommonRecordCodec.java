@@ -3,6 +3,7 @@ package io.muster.codec;
 import io.muster.codec.proto.Records;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.value.claim.Claim;
+import io.muster.core.value.claim.OffsetsDigest;
 import io.muster.core.value.history.HistoryEntry;
 import io.muster.core.value.member.ConnectionUse;
 import io.muster.core.value.member.MemberOrigin;
@@ -211,8 +212,11 @@ public record CommonRecordCodec(StoreBatch writes) implements RecordWriter, Comm
         } else if (claim instanceof Claim.Lost lost) {
             message.setLost(
                     Records.ClaimLost.newBuilder().setDetail(lost.detail()).setOpen(lost.open()));
-        } else {
-            message.setNone(Records.NotClaimed.getDefaultInstance());
+        } else if (claim instanceof Claim.None none) {
+            message.setNone(Records.NotClaimed.newBuilder()
+                    .setRestartAtMillis(none.restartAtMillis())
+                    .setOffsetsDigest(none.offsets().value())
+                    .setGeneration(none.generation()));
         }
         return message.build();
     }
@@ -220,7 +224,11 @@ public record CommonRecordCodec(StoreBatch writes) implements RecordWriter, Comm
     static CommonRecord decode(Records.ClaimSet message) {
         return new CommonRecord.ClaimSet(
                 switch (message.getClaimCase()) {
-                    case NONE -> new Claim.None();
+                    case NONE ->
+                        new Claim.None(
+                                message.getNone().getRestartAtMillis(),
+                                new OffsetsDigest(message.getNone().getOffsetsDigest()),
+                                message.getNone().getGeneration());
                     case HELD ->
                         new Claim.Held(
                                 ValueCodec.decode(message.getHeld().getIdentity()),

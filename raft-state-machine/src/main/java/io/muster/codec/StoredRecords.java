@@ -153,7 +153,7 @@ public final class StoredRecords {
     public static boolean isClaimed(ShardStore store, String groupId) {
         return store.get(Section.CLAIM.of(groupId))
                 .map(value -> GroupRecordCodec.decode(Section.CLAIM.key(), value))
-                .filter(record -> !record.equals(new CommonRecord.ClaimSet(new Claim.None())))
+                .filter(record -> record instanceof CommonRecord.ClaimSet set && !(set.claim() instanceof Claim.None))
                 .isPresent();
     }
 

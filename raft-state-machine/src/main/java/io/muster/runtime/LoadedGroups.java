@@ -96,7 +96,13 @@ final class LoadedGroups {
     /** Takes a decision whose records are applied. */
     void apply(GroupMailbox mailbox, PendingReplies replies, Token token) {
         boolean existed = mailbox.group().exists();
+        boolean wasHeld = mailbox.group().claim() instanceof Claim.Held;
         mailbox.applied(replies.decision(), token);
+        if (wasHeld && mailbox.group().claim() instanceof Claim.None none && none.awaitsRestart()) {
+            // The early release is for the brokers' tools, and must not hasten the eviction.
+            long remainingMillis = none.restartAtMillis() - ports.clock().wallMillis();
+            mailbox.keepAtLeastUntil(ports.clock().monotonicMillis() + remainingMillis);
+        }
         directory.note(mailbox.group());
         applyTimers(mailbox, replies);
         watchers.changed(mailbox.groupId());

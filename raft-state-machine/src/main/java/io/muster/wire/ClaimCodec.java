@@ -33,7 +33,8 @@ public final class ClaimCodec {
                     .setDeferrable(join.deferrable())
                     .putAllPartitionCounts(join.partitionCounts())
                     .addAllTopics(join.subscription().topics())
-                    .setAllTopics(join.subscription().all()));
+                    .setAllTopics(join.subscription().all())
+                    .setPastGeneration(join.pastGeneration()));
         }
 
         @Override
@@ -67,7 +68,9 @@ public final class ClaimCodec {
 
         @Override
         public Wire.ClaimOperation.Builder on(ClaimOperation.CheckExistence check) {
-            return message.setLook(Wire.ClaimOperation.Look.newBuilder().setAskedAtMillis(check.askedAtMillis()));
+            return message.setLook(Wire.ClaimOperation.Look.newBuilder()
+                    .setAskedAtMillis(check.askedAtMillis())
+                    .setFindsUsers(check.findsUsers()));
         }
 
         @Override
@@ -126,7 +129,8 @@ public final class ClaimCodec {
                         new TreeMap<>(message.getJoin().getPartitionCountsMap()),
                         new ClaimSubscription(
                                 new TreeSet<>(message.getJoin().getTopicsList()),
-                                message.getJoin().getAllTopics()));
+                                message.getJoin().getAllTopics()),
+                        message.getJoin().getPastGeneration());
             case HURRY -> new ClaimOperation.Prioritize();
             case FENCE ->
                 new ClaimOperation.Fence(
@@ -144,7 +148,9 @@ public final class ClaimCodec {
                 new ClaimOperation.Leave(
                         ValueCodec.decode(message.getLeave().getIdentity()),
                         ValueCodec.decode(message.getLeave().getSuccessors()));
-            case LOOK -> new ClaimOperation.CheckExistence(message.getLook().getAskedAtMillis());
+            case LOOK ->
+                new ClaimOperation.CheckExistence(
+                        message.getLook().getAskedAtMillis(), message.getLook().getFindsUsers());
             case ASK_GATEWAYS -> decode(message.getAskGateways());
             case READ_MEMBERS ->
                 new ClaimOperation.ReadMembers(
@@ -255,7 +261,9 @@ public final class ClaimCodec {
 
         @Override
         public void on(ClaimOutcome.Present outcome) {
-            message.setPresent(NOTHING);
+            message.setPresent(Wire.ClaimOutcome.Present.newBuilder()
+                    .setOffsetsDigest(outcome.vacantWith().value())
+                    .setListsClaim(outcome.listsClaim()));
         }
 
         @Override
@@ -313,7 +321,10 @@ public final class ClaimCodec {
             case HEARTBEAT_OK -> new ClaimOutcome.HeartbeatOk();
             case LEFT -> new ClaimOutcome.Left();
             case ABSENT -> new ClaimOutcome.Absent();
-            case PRESENT -> new ClaimOutcome.Present();
+            case PRESENT ->
+                new ClaimOutcome.Present(
+                        new OffsetsDigest(message.getPresent().getOffsetsDigest()),
+                        message.getPresent().getListsClaim());
             case OWNED_ELSEWHERE ->
                 new ClaimOutcome.OwnedElsewhere(decode(message.getOccupants()), message.getOwnedElsewhere());
             case LOST ->

@@ -14,6 +14,7 @@ import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.assignment.TaskOffset;
 import io.muster.core.value.claim.Claim;
 import io.muster.core.value.claim.ClaimIdentity;
+import io.muster.core.value.claim.OffsetsDigest;
 import io.muster.core.value.classic.ClassicMembers;
 import io.muster.core.value.classic.ClassicProfile;
 import io.muster.core.value.classic.Migration;
@@ -266,6 +267,7 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
 
     private static StoredSamples level10() {
         List<GroupRecord> records = new ArrayList<>();
+        records.add(new CommonRecord.ClaimSet(new Claim.None(TIME, new OffsetsDigest(-7), 5)));
         records.add(new CommonRecord.TenantSet("User:alice"));
         return new StoredSamples(
                 10,

@@ -39,6 +39,7 @@ import io.muster.runtime.port.ShardAnnouncements;
 import io.muster.runtime.port.ShardPorts;
 import io.muster.runtime.port.TimerService;
 import io.muster.runtime.port.TopicReport;
+import io.muster.runtime.port.UpstreamClaims;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.InMemoryShardStore;
@@ -81,7 +82,7 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
     private final ShardLeader leader;
     private final Defects defects;
     private @Nullable ProposalOutcome nextOutcome;
-    private @Nullable ScriptedClaims scriptedClaims;
+    private @Nullable UpstreamClaims scriptedClaims;
     private long claimMillis;
     private Set<String> watched = Set.of();
     private boolean offsetsExpired;
@@ -469,8 +470,13 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
 
     /** The test answers the claim operations from now on. */
     ScriptedClaims scriptClaims() {
-        scriptedClaims = new ScriptedClaims();
-        return scriptedClaims;
+        ScriptedClaims claims = new ScriptedClaims();
+        answerClaims(claims::start);
+        return claims;
+    }
+
+    void answerClaims(UpstreamClaims claims) {
+        scriptedClaims = claims;
     }
 
     private void startClaim(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {

@@ -103,6 +103,33 @@ interface EarlyCommitContract {
         }
     }
 
+    @Test
+    default void check_thatFindsUsers_tellsTheClaimFromAWriterWithoutAMember() throws InterruptedException {
+        try (RawKafka broker = connection()) {
+            // Given
+            Offsets offsets = new Offsets(broker);
+            String groupId = "checked-" + UUID.randomUUID();
+            ClaimOperation check = new ClaimOperation.CheckExistence(0, true);
+            ClaimIdentity identity = blue().take(groupId);
+            assertThat(offsets.commit(groupId, identity, 5)).isEqualTo(Errors.NONE);
+
+            // Then
+            assertThat(blue().run(groupId, check).outcome())
+                    .isEqualTo(new ClaimOutcome.Present(OffsetsDigest.UNKNOWN, true));
+            assertThat(blue().leave(groupId, identity)).isEqualTo(new ClaimOutcome.Left());
+            ClaimOutcome.Present left =
+                    (ClaimOutcome.Present) blue().run(groupId, check).outcome();
+            assertThat(left.listsClaim()).isFalse();
+            assertThat(left.vacantWith()).isNotIn(OffsetsDigest.UNKNOWN, OffsetsDigest.EMPTY);
+            assertThat(blue().run(groupId, check).outcome()).isEqualTo(left);
+            assertThat(offsets.commitWithoutMember(groupId, 6)).isEqualTo(Errors.NONE);
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() ->
+                            assertThat(blue().run(groupId, check).outcome()).isNotEqualTo(left));
+        }
+    }
+
     /** A new leader's fence may come before or after the end of the join. */
     @Test
     default void fence_ofAProvisionalIdentity_showsThatTheClaimNeverLeft() throws InterruptedException {

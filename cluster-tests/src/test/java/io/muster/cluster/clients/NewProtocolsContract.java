@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -25,6 +26,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -36,18 +38,24 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clients of Kafka 4.4 use the new group protocols through Muster, on brokers that do not have them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("NullAway.Init")
 abstract class NewProtocolsContract {
     private static final int PARTITIONS = 4;
     private static final int RECORDS = 40;
+    private static final TopicPartition STOPPED = new TopicPartition("stopped-in", 0);
     private static final String SETTINGS = """
             coordinator:
               consumer:
@@ -67,9 +75,18 @@ abstract class NewProtocolsContract {
     abstract KafkaBrokers brokers();
 
     @BeforeAll
-    void start() {
+    void start() throws Exception {
         muster = MusterCluster.startOne(brokers(), SETTINGS);
         admin = Admin.create(Map.of("bootstrap.servers", muster.bootstrap()));
+        // The group stops now, so that it waits for its release while the other tests run.
+        try (NumberedTopic numbers = new NumberedTopic(
+                        muster.bootstrap(), STOPPED.topic(), 1, brokers().count());
+                Copier member = new Copier(muster.bootstrap(), "stopped", numbers.name())) {
+            numbers.write(RECORDS);
+            member.join();
+            member.read(RECORDS).get(1, TimeUnit.MINUTES);
+            member.commit().get();
+        }
     }
 
     @AfterAll
@@ -203,6 +220,28 @@ abstract class NewProtocolsContract {
                 ConfigResource own = new ConfigResource(ConfigResource.Type.BROKER, broker.idString());
                 assertThat(configOf(own, "listeners")).contains(":" + brokers().port(broker.id()));
             }
+        }
+    }
+
+    @Test
+    @Tag("full")
+    @Order(Integer.MAX_VALUE)
+    void stoppedGroup_isResetAtTheBrokers_andGoesOnFromThere() throws Exception {
+        // When
+        try (Admin direct = Admin.create(Map.of("bootstrap.servers", brokers().bootstrap()))) {
+            await().untilAsserted(() -> assertThat(
+                            direct.alterConsumerGroupOffsets("stopped", Map.of(STOPPED, new OffsetAndMetadata(30)))
+                                    .all())
+                    .succeedsWithin(Duration.ofSeconds(30)));
+        }
+
+        // Then
+        assertListed("stopped", GroupType.CONSUMER);
+        ConcurrentMap<String, Integer> seen = new ConcurrentHashMap<>();
+        try (ConsumingMember member = new ConsumingMember(muster.bootstrap(), "stopped", STOPPED.topic(), seen)) {
+            awaitCommitted("stopped", RECORDS);
+            assertThat(member.partitions()).isOne();
+            assertThat(seen).hasSize(RECORDS - 30);
         }
     }
 

@@ -46,6 +46,10 @@ class CompatibilityTest {
                     "key raft.electionTimeoutMax: default=600ms",
                     "key coordinator.patternRefresh: default=30s"));
 
+    /** Facts of every release, and what must hold in their place. The value keeps its meaning, but leaving the key out now differs. */
+    private static final Map<String, String> CHANGED_DEFAULTS = Map.of(
+            "key coordinator.emptyGroupRelease: default=10m", "key coordinator.emptyGroupRelease: effective=10m");
+
     @TempDir
     Path directory;
 
@@ -90,6 +94,8 @@ class CompatibilityTest {
         config.addExample(Files.readString(RELEASES.resolve(release + ".yaml")), surface);
 
         Set<String> broken = released.missingIn(surface);
+        Set<String> added = surface.missingIn(released);
+        broken.removeIf(fact -> CHANGED_DEFAULTS.containsKey(fact) && added.contains(CHANGED_DEFAULTS.get(fact)));
         for (String superseded : SUPERSEDED.getOrDefault(release, List.of())) {
             if (!broken.removeIf(fact -> fact.matches(superseded))) {
                 broken.add("needs no exception for " + superseded);

@@ -18,8 +18,11 @@ final class SimulatedConfig {
     private static final TypeDefaults TYPE =
             new TypeDefaults(SESSION_MILLIS, 5_000, 60_000, HEARTBEAT_MILLIS, 1_000, 15_000, 0, Integer.MAX_VALUE);
 
+    /** With this time the claim leaves early, as it does by default, and returns briefly to restart the retention. */
+    private static final int RESTARTED_AFTER_MILLIS = 5_000;
+
     /** The short times let claims leave, and groups be evicted, before their members come back. */
-    private static final List<Integer> RELEASE_MILLIS = List.of(5_000, 1_000, 600_000);
+    private static final List<Integer> RELEASE_MILLIS = List.of(RESTARTED_AFTER_MILLIS, 1_000, 600_000);
 
     private SimulatedConfig() {}
 
@@ -40,6 +43,7 @@ final class SimulatedConfig {
     static CoordinatorConfig pick(VirtualTime time) {
         CoordinatorConfig defaults = CoordinatorConfig.defaults(CLUSTER_NAME);
         boolean aside = time.pick(2) == 0;
+        int releaseMillis = RELEASE_MILLIS.get(time.pick(RELEASE_MILLIS.size()));
         return new CoordinatorConfig(
                 CLUSTER_NAME,
                 TYPE,
@@ -47,7 +51,8 @@ final class SimulatedConfig {
                 defaults.onlyStreams(),
                 new CoordinatorConfig.Retention(
                         CLAIM_SESSION_MILLIS,
-                        RELEASE_MILLIS.get(time.pick(RELEASE_MILLIS.size())),
+                        releaseMillis == RESTARTED_AFTER_MILLIS ? 1_000 : releaseMillis,
+                        releaseMillis,
                         time.pick(3) == 0 ? 5_000 : defaults.retention().emptyGroupCheckIntervalMillis(),
                         10_000),
                 defaults.onlyConsumer(),

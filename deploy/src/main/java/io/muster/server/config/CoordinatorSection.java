@@ -47,11 +47,7 @@ final class CoordinatorSection {
                 type(consumer),
                 type(streams),
                 onlyStreams,
-                new Retention(
-                        section.millis("claimSessionTimeout", "30m", "30s", "30m"),
-                        section.millis("emptyGroupRelease", "10m", "1s", "20d"),
-                        section.millis("emptyGroupCheckInterval", "10m", "1s", "20d"),
-                        section.millis("historyRetention", "7d", "1m", "20d")),
+                retention(section),
                 new CoordinatorConfig.ConsumerDefaults(
                         section.millis("patternRefresh", "10s", "10s", "1h"), policy, partitionAssignors),
                 section.millis("brokerWaitTimeout", "3s", "100ms", "30s"),
@@ -59,6 +55,22 @@ final class CoordinatorSection {
                 section.flag("shortHeartbeats", true));
         section.requireNothingElse();
         return config;
+    }
+
+    /** Without {@code emptyGroupRelease} the claim leaves early, so no value of that key is its default. */
+    private static Retention retention(ConfigSection section) {
+        int sessionTimeoutMillis = section.millis("claimSessionTimeout", "30m", "30s", "30m");
+        section.declare("emptyGroupRelease", "1s to 20d", "");
+        int releaseMillis = section.millis("emptyGroupRelease", "10m", "1s", "20d");
+        boolean isSet = section.has("emptyGroupRelease");
+        // Older nodes report 10m in both cases, so doctor compares this under a name of its own.
+        section.share("emptyGroupRelease in the file", isSet ? "present" : "absent");
+        return new Retention(
+                sessionTimeoutMillis,
+                isSet ? releaseMillis : Retention.DEFAULT.emptyGroupHoldMillis(),
+                releaseMillis,
+                section.millis("emptyGroupCheckInterval", "10m", "1s", "20d"),
+                section.millis("historyRetention", "7d", "1m", "20d"));
     }
 
     private static TypeDefaults type(ConfigSection section) {

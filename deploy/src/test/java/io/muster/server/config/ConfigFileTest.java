@@ -41,6 +41,19 @@ class ConfigFileTest {
                         "127.0.0.1", 0, false, "", 1_000, new ConsoleConfig("127.0.0.1", 0, List.of())));
     }
 
+    @ParameterizedTest
+    @CsvSource({"1s, 1000", "25s, 25000", "10m, 600000", "1h, 3600000"})
+    void read_withEmptyGroupRelease_keepsTheClaimForAllOfIt(String value, long millis) throws Exception {
+        MusterConfig without = ConfigFile.read(file(minimal()));
+        MusterConfig config = ConfigFile.read(file(minimal() + "coordinator: {emptyGroupRelease: " + value + "}"));
+
+        assertThat(config.coordinator().retention().emptyGroupHoldMillis()).isEqualTo(millis);
+        assertThat(config.coordinator().retention().emptyGroupReleaseMillis()).isEqualTo(millis);
+        assertThat(config.cluster().sharedSettings())
+                .as("what doctor compares")
+                .isNotEqualTo(without.cluster().sharedSettings());
+    }
+
     @Test
     void read_withStandbyReplicas_acceptsUpToTheMaximum() throws Exception {
         MusterConfig config = ConfigFile.read(file(minimal() + "coordinator: {streams: {numStandbyReplicas: 2}}"));

@@ -31,6 +31,9 @@ final class ClaimDraft {
     }
 
     static void start(GroupDraft draft, ClaimOperation operation) {
+        if (operation.isFirstJoin()) {
+            OffsetRetention.onJoin(draft);
+        }
         change(draft, progress -> progress.started(operation));
         draft.effect(new Effect.ClaimUpstream(draft.group().id(), operation));
     }
@@ -108,11 +111,7 @@ final class ClaimDraft {
         if (idle) {
             boolean held = draft.group().claim() instanceof Claim.Held;
             draft.arm(
-                    TimerKey.RELEASE,
-                    held
-                            ? OffsetRetention.holdMillis(draft)
-                            : draft.context().config().retention().emptyGroupCheckIntervalMillis(),
-                    0);
+                    TimerKey.RELEASE, held ? OffsetRetention.holdMillis(draft) : EarlyRelease.checkDelayMillis(draft), 0);
         } else {
             draft.cancel(TimerKey.RELEASE);
         }

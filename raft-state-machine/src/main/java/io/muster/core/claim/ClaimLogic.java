@@ -124,6 +124,7 @@ public final class ClaimLogic implements ClaimRules {
         if (!hasIdentity(draft) && ClaimDraft.of(draft).operation().isEmpty()) {
             ClaimDraft.change(draft, progress -> progress.withDeletion(Optional.of(delete.admissionId())));
             ClaimDraft.armRetry(draft, ClaimReports.DELETION_WINDOW_MILLIS);
+            EarlyRelease.onChangeThroughGateway(draft);
             return true;
         }
         leaveFor(draft, index, arrival);
@@ -297,6 +298,7 @@ public final class ClaimLogic implements ClaimRules {
         if (arrival.mayWait() && OffsetRetention.restartFor(draft, admit)) {
             draft.await(index);
         } else {
+            EarlyRelease.onChangeThroughGateway(draft);
             draft.reply(index, new Response.CommitRefused(GroupError.GROUP_ID_NOT_FOUND, false));
         }
     }
@@ -417,8 +419,9 @@ public final class ClaimLogic implements ClaimRules {
     /** The claim leaves an empty group first, so that upstream's retention runs; when that is over, the group goes too. */
     private static void giveUpIdle(GroupDraft draft) {
         if (!hasIdentity(draft)) {
+            boolean findsUsers = EarlyRelease.state(draft).awaitsRestart();
             ClaimDraft.start(
-                    draft, new ClaimOperation.CheckExistence(draft.clock().nowMillis()));
+                    draft, new ClaimOperation.CheckExistence(draft.clock().nowMillis(), findsUsers));
         } else if (Admissions.isEmpty(draft)) {
             ClaimDraft.want(draft, Wanted.LEAVE);
         }

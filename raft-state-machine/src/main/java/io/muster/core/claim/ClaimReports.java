@@ -139,21 +139,26 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
         ClaimDraft.onSuccess(draft);
         ClaimDraft.wantOnly(draft, Wanted.NOTHING);
         draft.cancel(ClaimDraft.HEARTBEAT);
-        OffsetRetention.onLeft(draft);
         if (!draft.group().exists()) {
             draft.delete("");
         } else if (hasMembers()) {
             draft.emit(new CommonRecord.ClaimSet(Claim.Lost.SUSPENDED));
             ClaimDraft.armRetry(draft, DELETION_WINDOW_MILLIS);
         } else {
-            draft.emit(new CommonRecord.ClaimSet(new Claim.None()));
+            draft.emit(new CommonRecord.ClaimSet(
+                    operation instanceof ClaimOperation.Leave leave
+                            ? EarlyRelease.afterLeave(draft, leave.identity())
+                            : new Claim.None()));
         }
+        OffsetRetention.onLeft(draft);
     }
 
-    /** Deletes the group, unless a member wants to join by now, or a pause waits for one. */
+    /** Deletes the group, unless it has stopped only lately, a member wants to join by now, or a pause waits for one. */
     @Override
     public void on(ClaimOutcome.Absent absent) {
-        if (draft.group().exists()
+        if (EarlyRelease.state(draft).awaitsRestart()) {
+            EarlyRelease.onAbsent(draft);
+        } else if (draft.group().exists()
                 && before == ClaimPhase.UNCLAIMED
                 && !draft.group().constraints().hasPauses()
                 && ClaimDraft.of(draft).wanted() == Wanted.NOTHING) {
@@ -163,7 +168,7 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
 
     @Override
     public void on(ClaimOutcome.Present present) {
-        // The release timer repeats the check.
+        EarlyRelease.onChecked(draft, present);
     }
 
     @Override

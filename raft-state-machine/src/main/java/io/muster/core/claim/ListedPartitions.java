@@ -59,7 +59,8 @@ final class ListedPartitions {
                 draft.context().config().retention().claimSessionTimeoutMillis(),
                 deferrable,
                 countsOf(names, topics.existing(names)),
-                ListedTopics.of(draft, names)));
+                ListedTopics.of(draft, names),
+                EarlyRelease.state(draft).generation()));
     }
 
     static ClaimOperation.Fence fence(GroupDraft draft, Claim.Held held) {

@@ -33,7 +33,7 @@ final class ListedTopics {
     }
 
     /**
-     * The members' topics must have stayed the same for as long as an empty group keeps its claim. After a restore or a lost claim the members
+     * The members' topics must have stayed the same for {@code emptyGroupRelease}. After a restore or a lost claim the members
      * return one by one, and the first one's topics are not yet the group's.
      */
     static boolean mayDropOthers(GroupDraft draft, ClaimSubscription wanted) {

@@ -19,7 +19,7 @@ final class OffsetRetention {
     private OffsetRetention() {}
 
     /**
-     * Asks for a brief claim, unless the retention began lately: each one costs the commit the broker's initial rebalance delay. A join
+     * Asks for a brief claim, unless the retention began lately or will soon: each one costs the commit the broker's initial rebalance delay. A join
      * that failed may have left our member at the broker, which would refuse the commit. So it is repeated a few times.
      *
      * @return whether the commit must wait for the claim
@@ -32,11 +32,26 @@ final class OffsetRetention {
         long nowMillis = draft.clock().nowMillis();
         int failures = ClaimDraft.of(draft).failures().count();
         boolean repeats = restart.brief() && failures > 0 && failures < MAX_ATTEMPTS;
-        if (repeats || nowMillis - restart.atMillis() >= emptyGroupReleaseMillis(draft)) {
-            ClaimDraft.want(draft, Wanted.JOIN);
-            set(draft, true, nowMillis);
+        boolean isDue = nowMillis - restart.atMillis()
+                >= draft.context().config().retention().emptyGroupReleaseMillis();
+        if (repeats || (isDue && !EarlyRelease.isWaiting(draft))) {
+            restart(draft);
         }
         return ClaimDraft.of(draft).wanted() == Wanted.JOIN;
+    }
+
+    static void restart(GroupDraft draft) {
+        ClaimDraft.want(draft, Wanted.JOIN);
+        set(draft, true, draft.clock().nowMillis());
+    }
+
+    static boolean isBrief(GroupDraft draft) {
+        return ClaimDraft.of(draft).retention().brief();
+    }
+
+    static void onJoin(GroupDraft draft) {
+        RetentionRestart before = ClaimDraft.of(draft).retention();
+        set(draft, new RetentionRestart(before.brief(), before.atMillis(), draft.clock().nowMillis()));
     }
 
     /** A claim that has served members is no brief one. */
@@ -53,14 +68,14 @@ final class OffsetRetention {
 
     /** How long the claim stays in the empty group. */
     static long holdMillis(GroupDraft draft) {
-        return ClaimDraft.of(draft).retention().brief() ? BRIEF_HOLD_MILLIS : emptyGroupReleaseMillis(draft);
-    }
-
-    private static long emptyGroupReleaseMillis(GroupDraft draft) {
-        return draft.context().config().retention().emptyGroupReleaseMillis();
+        return isBrief(draft) ? BRIEF_HOLD_MILLIS : EarlyRelease.holdMillis(draft);
     }
 
     private static void set(GroupDraft draft, boolean brief, long atMillis) {
-        ClaimDraft.change(draft, progress -> progress.withRetention(new RetentionRestart(brief, atMillis)));
+        set(draft, new RetentionRestart(brief, atMillis, ClaimDraft.of(draft).retention().joinBeganAtMillis()));
+    }
+
+    private static void set(GroupDraft draft, RetentionRestart next) {
+        ClaimDraft.change(draft, progress -> progress.withRetention(next));
     }
 }

@@ -61,12 +61,14 @@ public sealed interface ClaimOperation {
      *     {@link ClaimOutcome.Vacant} instead of {@link ClaimOutcome.Locked} and queues behind the urgent joins
      * @param partitionCounts by topic, what the claim's first assignment shall name
      * @param subscription what the claim shall subscribe to, besides the topics that the group has offsets of
+     * @param pastGeneration one that the group has had upstream, from which on a provisional identity is searched for; 0 if none is known
      */
     record Join(
             int sessionTimeoutMillis,
             boolean deferrable,
             SortedMap<String, Integer> partitionCounts,
-            ClaimSubscription subscription)
+            ClaimSubscription subscription,
+            int pastGeneration)
             implements ClaimOperation {
         public Join {
             partitionCounts = Collections.unmodifiableSortedMap(new TreeMap<>(partitionCounts));
@@ -74,7 +76,7 @@ public sealed interface ClaimOperation {
 
         /** Leaves it to a fence to name the group's topics. */
         public Join(int sessionTimeoutMillis, boolean deferrable) {
-            this(sessionTimeoutMillis, deferrable, Collections.emptySortedMap(), ClaimSubscription.NONE);
+            this(sessionTimeoutMillis, deferrable, Collections.emptySortedMap(), ClaimSubscription.NONE, 0);
         }
         /** A join that members wait for. */
         public Join(int sessionTimeoutMillis) {
@@ -159,8 +161,18 @@ public sealed interface ClaimOperation {
      * {@link ClaimOutcome.Present}.
      *
      * @param askedAtMillis the leader's monotonic time; it matches a report to this check
+     * @param findsUsers whether the outcome shall have what shows who uses the group
      */
-    record CheckExistence(long askedAtMillis) implements ClaimOperation {
+    record CheckExistence(long askedAtMillis, boolean findsUsers) implements ClaimOperation {
+        public CheckExistence(long askedAtMillis) {
+            this(askedAtMillis, false);
+        }
+
+        @Override
+        public int featureLevel() {
+            return findsUsers ? FeatureLevel.EARLY_RELEASES : FeatureLevel.FIRST;
+        }
+
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

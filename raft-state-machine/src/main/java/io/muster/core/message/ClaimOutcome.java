@@ -181,8 +181,18 @@ public sealed interface ClaimOutcome {
         }
     }
 
-    /** The group or its offsets still exist upstream, or a transaction that {@link ClaimOperation.FenceProducer} has left open. */
-    record Present() implements ClaimOutcome {
+    /**
+     * The group or its offsets still exist upstream, or a transaction that {@link ClaimOperation.FenceProducer} has left open. Only a
+     * check that finds users sets the fields.
+     *
+     * @param vacantWith the group's offsets; unknown unless it is an empty classic group
+     * @param listsClaim whether it has a member with our instance id
+     */
+    record Present(OffsetsDigest vacantWith, boolean listsClaim) implements ClaimOutcome {
+        public Present() {
+            this(OffsetsDigest.UNKNOWN, false);
+        }
+
         @Override
         public void accept(Handler handler) {
             handler.on(this);

@@ -1,5 +1,6 @@
 package io.muster.core.message;
 
+import io.muster.core.value.claim.Claim;
 import io.muster.core.value.history.HistoryEntry;
 import io.muster.core.value.history.HistoryEntry.Reason;
 import io.muster.core.value.steering.Constraint;
@@ -110,6 +111,9 @@ public final class FeatureLevel {
     /** The level from which a group can turn short heartbeat intervals off. An older leader would ignore that. */
     public static final int SHORT_HEARTBEAT_CONFIGS = 10;
 
+    /** The level from which the claim leaves a stopped group early. An older leader would let its offsets expire that much sooner. */
+    public static final int EARLY_RELEASES = 10;
+
     /** The highest level that this version reads. */
     public static final int SUPPORTED = 10;
 
@@ -135,6 +139,11 @@ public final class FeatureLevel {
         }
         if (record instanceof CommonRecord.TenantSet) {
             return TENANTS;
+        }
+        if (record instanceof CommonRecord.ClaimSet set
+                && set.claim() instanceof Claim.None none
+                && none.awaitsRestart()) {
+            return EARLY_RELEASES;
         }
         if (record instanceof CommonRecord.OfFreeze) {
             return FREEZES;

@@ -392,9 +392,10 @@ public record LeaderMemory(
      *
      * @param brief whether the claim is taken only to restart it
      * @param atMillis when the claim last left, or tried to restart it
+     * @param joinBeganAtMillis when the claim's last join began
      */
-    public record RetentionRestart(boolean brief, long atMillis) {
-        public static final RetentionRestart NONE = new RetentionRestart(false, NEVER);
+    public record RetentionRestart(boolean brief, long atMillis, long joinBeganAtMillis) {
+        public static final RetentionRestart NONE = new RetentionRestart(false, NEVER, NEVER);
     }
 
     /**

@@ -91,20 +91,42 @@ public record CoordinatorConfig(
      * How long claims, empty groups and histories are kept.
      *
      * @param claimSessionTimeoutMillis session timeout of claims at the brokers
-     * @param emptyGroupReleaseMillis how long a group is empty before its claim leaves
+     * @param emptyGroupHoldMillis how long a group is empty before its claim leaves
+     * @param emptyGroupReleaseMillis how long a group is empty before the retention of its offsets begins; also the delay of all else that
+     *     lets offsets expire, and of an eviction
      * @param emptyGroupCheckIntervalMillis how often the brokers are asked whether an unclaimed empty group still has offsets
      * @param historyMillis how long the history of a deleted group is kept
      */
     public record Retention(
             int claimSessionTimeoutMillis,
+            long emptyGroupHoldMillis,
             long emptyGroupReleaseMillis,
             long emptyGroupCheckIntervalMillis,
             long historyMillis) {
-        public static final Retention DEFAULT = new Retention(1_800_000, 600_000, 600_000, 7L * 24 * 3_600_000);
+        /** The hold leaves time for an election and for a new leader's visit of all groups, within a minute of a group's stop. */
+        public static final Retention DEFAULT = new Retention(1_800_000, 25_000, 600_000, 600_000, 7L * 24 * 3_600_000);
+
+        /** The claim stays for all of {@code emptyGroupReleaseMillis}. */
+        public Retention(
+                int claimSessionTimeoutMillis,
+                long emptyGroupReleaseMillis,
+                long emptyGroupCheckIntervalMillis,
+                long historyMillis) {
+            this(
+                    claimSessionTimeoutMillis,
+                    emptyGroupReleaseMillis,
+                    emptyGroupReleaseMillis,
+                    emptyGroupCheckIntervalMillis,
+                    historyMillis);
+        }
 
         public Retention withHistoryMillis(long next) {
             return new Retention(
-                    claimSessionTimeoutMillis, emptyGroupReleaseMillis, emptyGroupCheckIntervalMillis, next);
+                    claimSessionTimeoutMillis,
+                    emptyGroupHoldMillis,
+                    emptyGroupReleaseMillis,
+                    emptyGroupCheckIntervalMillis,
+                    next);
         }
     }
 

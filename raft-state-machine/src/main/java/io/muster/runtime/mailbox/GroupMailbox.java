@@ -467,6 +467,10 @@ public final class GroupMailbox {
         neededUntilMillis = millis;
     }
 
+    public void keepAtLeastUntil(long millis) {
+        keepUntil(Math.max(neededUntilMillis, millis));
+    }
+
     /** Whether the group is dormant, nothing is pending, and nobody has asked for it lately (ADR 6). */
     public boolean isEvictable(Clock clock) {
         return memory.awaitsOnlyRelease()

@@ -41,6 +41,7 @@ final class ClaimStory {
     private ShardTime time = ShardTime.NONE;
     private LeaderMemory memory = LeaderMemory.UNKNOWN;
     private int featureLevel = FeatureLevel.SUPPORTED;
+    private CoordinatorConfig config = CoordinatorConfig.defaults("blue");
     private Decision last = step(draft -> {});
     private long nowMillis = 1_000;
     private boolean openedUp;
@@ -69,6 +70,12 @@ final class ClaimStory {
 
     void atLevel(int level) {
         featureLevel = level;
+    }
+
+    /** As if the configuration file set {@code emptyGroupRelease}. */
+    ClaimStory releasingAfter(long millis) {
+        config = config.withRetention(new CoordinatorConfig.Retention(SESSION_MILLIS, millis, 600_000, 600_000));
+        return this;
     }
 
     void members(String... memberIds) {
@@ -103,7 +110,7 @@ final class ClaimStory {
                 nowMillis,
                 LeaderMemory.NEVER,
                 TopicCatalogue.EMPTY,
-                CoordinatorConfig.defaults("blue"),
+                config,
                 memory,
                 featureLevel,
                 time);

@@ -25,13 +25,13 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of the claim and the group when the members are gone. */
+/** What becomes of the claim and the group when the members are gone. {@code EarlyReleaseTest} has the default settings. */
 class EmptyGroupClaimTest {
     private static final ClaimIdentity FIRST = new ClaimIdentity("first", 1);
     private static final ClaimIdentity SECOND = new ClaimIdentity("second", 1);
     private static final Response PASSED_ON = new Response.CommitRefused(GroupError.GROUP_ID_NOT_FOUND, false);
 
-    private final ClaimStory story = new ClaimStory();
+    private final ClaimStory story = new ClaimStory().releasingAfter(600_000);
 
     @Test
     void delete_ofAGroupWithMembers_isRefused() {

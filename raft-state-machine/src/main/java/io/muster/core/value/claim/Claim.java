@@ -2,8 +2,26 @@ package io.muster.core.value.claim;
 
 /** The durable part of a group's claim on the upstream cluster. */
 public sealed interface Claim {
-    /** Not claimed. */
-    record None() implements Claim {}
+    /**
+     * Not claimed. The fields are set only between an early release and the restart of the brokers' offset retention that makes up for it.
+     *
+     * @param restartAtMillis when that restart is due, in milliseconds since 1970; 0 if none is
+     * @param offsets the offsets as Muster and its clients left them; unknown until they are read
+     * @param generation that of the claim when it left
+     */
+    record None(long restartAtMillis, OffsetsDigest offsets, int generation) implements Claim {
+        public None() {
+            this(0, OffsetsDigest.UNKNOWN, 0);
+        }
+
+        public boolean awaitsRestart() {
+            return restartAtMillis != 0;
+        }
+
+        public None withOffsets(OffsetsDigest next) {
+            return new None(restartAtMillis, next, generation);
+        }
+    }
 
     /**
      * Held with this identity.

@@ -99,7 +99,11 @@ final class BrokerClaims {
 
             @Override
             public CompletableFuture<ClaimOutcome> on(ClaimOperation.CheckExistence check) {
-                return inspector.describe(task.groupId()).thenApply(BrokerClaims::presence);
+                return inspector
+                        .describe(task.groupId())
+                        .thenCompose(group -> check.findsUsers() && presence(group) instanceof ClaimOutcome.Present
+                                ? findUsers(group)
+                                : completedFuture(presence(group)));
             }
 
             @Override
@@ -166,8 +170,8 @@ final class BrokerClaims {
         return joins.use(connection -> user.apply(calls(connection, task)));
     }
 
-    CompletableFuture<Optional<ClaimIdentity>> findGeneration(ClaimTask task, String memberId) {
-        return others.use(connection -> calls(connection, task).findGeneration(new ClaimIdentity(memberId, 0)));
+    CompletableFuture<Optional<ClaimIdentity>> findGeneration(ClaimTask task, ClaimIdentity guess) {
+        return others.use(connection -> calls(connection, task).findGeneration(guess));
     }
 
     CompletableFuture<ClaimOutcome> leave(ClaimTask task, ClaimOperation.Leave leave) {
@@ -240,7 +244,11 @@ final class BrokerClaims {
     private CompletableFuture<ClaimOutcome> joinVacant(
             BrokerConnection connection, ClaimTask task, int sessionTimeoutMillis, DescribedGroup group) {
         CompletableFuture<ClaimOutcome> join = calls(connection, task).join(sessionTimeoutMillis, group);
-        WaitingJoin waiting = new WaitingJoin(this, shared, task, connection, join);
+        // A broker that has deleted the group counts its generations from 0 again.
+        int pastGeneration = task.operation() instanceof ClaimOperation.Join asked && !GroupInspector.isDead(group)
+                ? asked.pastGeneration()
+                : 0;
+        WaitingJoin waiting = new WaitingJoin(this, shared, task, connection, join, pastGeneration);
         var unused = task.prioritized().thenAccept(report -> waiting.reportIdentity(sessionTimeoutMillis, report));
         return join;
     }
@@ -307,6 +315,12 @@ final class BrokerClaims {
             return ClaimCalls.unavailable(group.groupId(), error);
         }
         return GroupInspector.isDead(group) ? new ClaimOutcome.Absent() : new ClaimOutcome.Present();
+    }
+
+    private CompletableFuture<ClaimOutcome> findUsers(DescribedGroup group) {
+        return GroupInspector.isVacant(group)
+                ? inspector.offsets(group.groupId()).thenApply(offsets -> new ClaimOutcome.Present(offsets, false))
+                : completedFuture(new ClaimOutcome.Present(OffsetsDigest.UNKNOWN, hasOurMember(group)));
     }
 
     private ClaimCalls calls(BrokerConnection connection, ClaimTask task) {

@@ -44,7 +44,7 @@ final class ClaimCalls {
     private static final int FIRST_JOIN_TIMEOUT_MILLIS = REBALANCE_TIMEOUT_MILLIS + 5_000;
     private static final int TIMEOUT_MILLIS = ConnectionPool.TIMEOUT_MILLIS;
     private static final int MAX_REJOINS = 5;
-    private static final int MAX_GUESSED_GENERATION = 32;
+    private static final int MAX_FURTHER_GUESSES = 32;
     private static final ClaimOutcome KEEPS_REBALANCING =
             new ClaimOutcome.Unavailable("the group keeps rebalancing upstream");
 
@@ -375,12 +375,16 @@ final class ClaimCalls {
 
     /**
      * The identity of a member whose join waits, from this guess upwards. No request tells a group's generation, but a heartbeat tells
-     * whether it is right. Empty if the join is over, or the group has had too many generations.
+     * whether it is right. Empty if the join is over, or the group has had too many generations since.
      */
     CompletableFuture<Optional<ClaimIdentity>> findGeneration(ClaimIdentity guess) {
+        return findGeneration(guess, MAX_FURTHER_GUESSES);
+    }
+
+    private CompletableFuture<Optional<ClaimIdentity>> findGeneration(ClaimIdentity guess, int furtherGuesses) {
         return sendHeartbeat(guess).thenCompose(error -> {
-            if (error == Errors.ILLEGAL_GENERATION && guess.generation() < MAX_GUESSED_GENERATION) {
-                return findGeneration(new ClaimIdentity(guess.memberId(), guess.generation() + 1));
+            if (error == Errors.ILLEGAL_GENERATION && furtherGuesses > 0) {
+                return findGeneration(new ClaimIdentity(guess.memberId(), guess.generation() + 1), furtherGuesses - 1);
             }
             return completedFuture(error == Errors.REBALANCE_IN_PROGRESS ? Optional.of(guess) : Optional.empty());
         });

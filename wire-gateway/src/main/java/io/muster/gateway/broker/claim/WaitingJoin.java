@@ -1,6 +1,7 @@
 package io.muster.gateway.broker.claim;
 
 import io.muster.core.message.ClaimOutcome;
+import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.gateway.broker.BrokerConnection;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -13,9 +14,15 @@ import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup
  * Confined to the network's thread.
  *
  * @param connection the one that the join blocks
+ * @param pastGeneration the group's generation is at least this one
  */
 record WaitingJoin(
-        BrokerClaims broker, BrokerClaims.Shared shared, ClaimTask task, BrokerConnection connection, Future<?> join) {
+        BrokerClaims broker,
+        BrokerClaims.Shared shared,
+        ClaimTask task,
+        BrokerConnection connection,
+        Future<?> join,
+        int pastGeneration) {
     /** Longer than the brokers' default delay, so that most joins are never checked. */
     private static final long CHECK_AFTER_MILLIS = 5_000;
 
@@ -28,7 +35,7 @@ record WaitingJoin(
     }
 
     private void onListed(String memberId, int sessionTimeoutMillis, Consumer<ClaimOutcome> report) {
-        var unused = broker.findGeneration(task, memberId)
+        var unused = broker.findGeneration(task, new ClaimIdentity(memberId, pastGeneration))
                 .thenAcceptBoth(broker.inspector().offsets(task.groupId()), (identity, offsets) -> {
                     if (identity.isPresent() && !join.isDone()) {
                         report.accept(new ClaimOutcome.Joined(

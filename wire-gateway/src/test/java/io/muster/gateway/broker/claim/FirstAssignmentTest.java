@@ -106,7 +106,7 @@ final class FirstAssignmentTest {
     }
 
     private ClaimOutcome.Joined join() throws Exception {
-        ClaimOperation join = new ClaimOperation.Join(60_000, false, new TreeMap<>(PARTITIONS), TOPICS);
+        ClaimOperation join = new ClaimOperation.Join(60_000, false, new TreeMap<>(PARTITIONS), TOPICS, 0);
         CompletableFuture<ClaimOutcome> outcome = new CompletableFuture<>();
         try (BrokerClaimExecutor claims = new BrokerClaimExecutor(client, 1)) {
             claims.start(
