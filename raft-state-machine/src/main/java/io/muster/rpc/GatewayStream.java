@@ -1,5 +1,6 @@
 package io.muster.rpc;
 
+import io.muster.core.limit.ServiceLimit;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -461,7 +462,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
         if (bytes <= MAX_REPLY_BYTES) {
             return reply;
         }
-        String message = "The answer has " + bytes + " bytes, and the most is " + MAX_REPLY_BYTES + ".";
+        String message = ServiceLimit.REQUEST_BYTES.refusal("The answer has " + bytes + " bytes, and the most is " + MAX_REPLY_BYTES);
         return Wire.Reply.newBuilder()
                 .setCorrelationId(pending.correlationId())
                 .setResponse(ResponseCodec.encode(new Response.Refused(GroupError.INVALID_REQUEST, message)))

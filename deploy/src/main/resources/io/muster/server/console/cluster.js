@@ -62,7 +62,8 @@ export class ClusterPage {
   #verdict() {
     const counts = this.#counts();
     const warnings = findings(this.#status, 'SEVERITY_WARNING').length;
-    if (findings(this.#status, 'SEVERITY_PROBLEM').length) return ['Unhealthy', 'bad'];
+    const isSilent = this.#status.nodes.some(node => !node.reachable);
+    if (isSilent || findings(this.#status, 'SEVERITY_PROBLEM').length) return ['Unhealthy', 'bad'];
     if (counts?.problems) return [`${count(counts.problems, 'group')} with a problem`, 'warn'];
     if (warnings) return [count(warnings, 'warning'), 'warn'];
     if (counts?.warnings) return [`${count(counts.warnings, 'group')} with a warning`, 'warn'];

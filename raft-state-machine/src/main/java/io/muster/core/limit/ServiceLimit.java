@@ -31,10 +31,14 @@ public enum ServiceLimit {
 
     private static final Pattern NAME = Pattern.compile("\\(([A-Z_]{1,40})\\)");
 
-    /** From the name in a message to the one that it is counted under. */
+    /** From the name in a message to the one that it is counted under. A message can quote a client, so the limits that gateways measure are left out. */
     private static final Map<String, String> COUNTED = Stream.<Enum<?>>concat(
-                    Arrays.stream(values()), Arrays.stream(ClientLimit.values()))
+                    Arrays.stream(values()).filter(limit -> !limit.isMeasured()), Arrays.stream(ClientLimit.values()))
             .collect(Collectors.toMap(Enum::name, ServiceLimit::countedAs, (first, same) -> first));
+
+    private boolean isMeasured() {
+        return this == MAX_CONNECTIONS || this == MAX_CONNECTIONS_PER_ADDRESS || this == OPEN_FILES;
+    }
 
     private static String countedAs(Enum<?> limit) {
         return (limit == ClientLimit.TOPICS_ADDED_TO_FULL_WATCH ? WATCHED_TOPICS : limit).name();

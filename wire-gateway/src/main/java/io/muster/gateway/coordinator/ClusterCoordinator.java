@@ -168,9 +168,8 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
                 && refused.error() == GroupError.GROUP_ID_NOT_FOUND) {
             owned.notFound(routing.shardOf(command.groupId()), command.groupId());
         }
-        // Kafka's responses to these have no message, so recordRefusal cannot tell the limit.
-        if (response instanceof Response.Refused refused
-                && (command instanceof ClassicCommand || command instanceof CommitCommand)) {
+        // Kafka's responses to these have no message, so recordRefusal cannot tell the limit. Commits are left out, because the gateway repeats them.
+        if (response instanceof Response.Refused refused && command instanceof ClassicCommand) {
             limits.onError(command.groupId(), refused.error().name(), refused.message());
         }
         decided.complete(response);

@@ -67,6 +67,7 @@ class LimitReportsTest {
     @Test
     void errors_countOnlyIfALimitOfMustersCausedThem() {
         reports.onError("g", "NOT_COORDINATOR", "There is no leader (MADE_UP).");
+        reports.onError("g", "UNSUPPORTED_ASSIGNOR", "ServerAssignor (OPEN_FILES) is not supported.");
         reports.onError("at-the-brokers", "GROUP_MAX_SIZE_REACHED", "");
         assertThat(reported()).isEmpty();
 
