@@ -234,6 +234,35 @@ abstract class ClaimContract
         }
     }
 
+    /** The generations begin again after such a client. A fence that joined, and whose report was lost, would hide the gap from the next one. */
+    @Test
+    void fence_afterAClientOfTheConsumerProtocol_showsTheGapHoweverOftenItIsRepeated() throws InterruptedException {
+        // Given
+        assumeThat(version).isEqualTo(KafkaVersion.V4_4);
+        ClaimIdentity old = blue.take("converted");
+        blue.leave("converted", old);
+        try (RawKafka broker = connection()) {
+            assertThat(consumerHeartbeat(broker, "converted")).isEqualTo(Errors.NONE);
+            ConsumerGroupHeartbeatRequestData leave = new ConsumerGroupHeartbeatRequestData()
+                    .setGroupId("converted")
+                    .setMemberId("direct")
+                    .setMemberEpoch(-1);
+            assertThat(broker.call(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, leave, ConsumerGroupHeartbeatResponseData.class)
+                            .errorCode())
+                    .isZero();
+        }
+        ClaimOperation fence = new ClaimOperation.Fence(old, Claims.SESSION_MILLIS);
+        blue.run("converted", fence);
+
+        // When
+        ClaimOutcome repeated = blue.run("converted", fence).outcome();
+
+        // Then
+        assertThat(repeated)
+                .isInstanceOfSatisfying(
+                        ClaimOutcome.Lost.class, lost -> assertThat(lost.gone()).isTrue());
+    }
+
     @Test
     void fence_refusesOpenTransactions_inEachVersionThatAGatewaySends() throws InterruptedException {
         // Given

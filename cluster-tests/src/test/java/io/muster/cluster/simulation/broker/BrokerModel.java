@@ -274,9 +274,9 @@ public final class BrokerModel {
         return response;
     }
 
-    /** The member gets no partitions, and never leaves. */
+    /** The member gets no partitions, and the group never becomes empty again. */
     private ApiMessage joinAsConsumer(ConsumerGroupHeartbeatRequestData request) {
-        if (!isEmpty(request.groupId())) {
+        if (!isEmpty(request.groupId()) && !consumerGroups.contains(request.groupId())) {
             return new ConsumerGroupHeartbeatResponseData().setErrorCode(Errors.GROUP_ID_NOT_FOUND.code());
         }
         groups.remove(request.groupId());

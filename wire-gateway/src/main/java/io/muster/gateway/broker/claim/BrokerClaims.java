@@ -149,12 +149,16 @@ final class BrokerClaims {
     /** A restarted broker has forgotten all provisional members. Their fences are first joins, which must not hold up other fences. */
     private CompletableFuture<ClaimOutcome> fence(ClaimTask task, ClaimOperation.Fence fence) {
         String memberId = fence.replaced().memberId();
-        return others.use(connection -> unlessForeignClaim(
-                        task,
-                        memberId,
-                        group -> GroupInspector.isVacant(group)
-                                ? completedFuture(new ClaimOutcome.Vacant(OffsetsDigest.UNKNOWN))
-                                : calls(connection, task).fence(fence, group)))
+        return others.use(connection -> unlessForeignClaim(task, memberId, group -> {
+                    if (GroupInspector.isVacant(group)) {
+                        return completedFuture(new ClaimOutcome.Vacant(OffsetsDigest.UNKNOWN));
+                    }
+                    // A join would count the generations from 1 again, and the next fence could take the new member for
+                    // the old one. So the loss must be in the log first.
+                    return group.errorCode() == Errors.GROUP_ID_NOT_FOUND.code()
+                            ? completedFuture(new ClaimOutcome.Lost("upstream has a group of another type now", true))
+                            : calls(connection, task).fence(fence, group);
+                }))
                 .thenCompose(outcome -> outcome instanceof ClaimOutcome.Vacant
                         ? onJoinConnection(
                                 task, calls -> unlessForeignClaim(task, memberId, group -> calls.fence(fence, group)))
