@@ -19,6 +19,8 @@
   <logger name="org.apache.kafka.common.security.ssl.DefaultSslEngineFactory" level="OFF"/>
   <!-- It warns of each offset whose transaction is still open. check-broker asks again, and reports what fails. -->
   <logger name="org.apache.kafka.clients.admin.internals.ListConsumerGroupOffsetsHandler" level="ERROR"/>
+  <!-- It logs an error for a classic group that is absent or has another type by now. The commands report what fails. -->
+  <logger name="org.apache.kafka.clients.admin.internals.DescribeConsumerGroupsHandler" level="OFF"/>
   <logger name="io.grpc" level="WARN"/>
   <!-- It logs a stack trace when a caller cancels a call whose response is being sent. -->
   <logger name="io.grpc.netty.NettyServerHandler" level="ERROR"/>

@@ -11,6 +11,7 @@ import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.message.SyncGroupRequestData.SyncGroupRequestAssignment;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -26,6 +27,22 @@ final class ClassicMember {
     /** Joins and syncs as a static member with one protocol, and returns the identity under which it commits. */
     static ClaimIdentity enter(RawKafka broker, String groupId, String instanceId, String protocol) {
         return sync(broker, groupId, instanceId, join(broker, groupId, instanceId, protocol));
+    }
+
+    /** Joins and syncs with an assignment that is cut off. */
+    static void enterWithMalformedAssignment(RawKafka broker, String groupId) {
+        JoinGroupResponseData joined = join(broker, groupId, "odd", "range");
+        sync(
+                broker,
+                groupId,
+                "odd",
+                joined,
+                new SyncGroupRequestAssignment().setMemberId(joined.memberId()).setAssignment(new byte[] {0, 0, 1}));
+    }
+
+    /** Sends a static member's join, and does not wait for the answer. */
+    static void beginJoin(RawKafka broker, String groupId, String instanceId, String protocol) {
+        broker.send(ApiKeys.JOIN_GROUP, 5, request(groupId, instanceId, protocol, NO_SUBSCRIPTION));
     }
 
     /** The metadata of the group's first member. */
@@ -55,14 +72,19 @@ final class ClassicMember {
     }
 
     private static ClaimIdentity sync(
-            RawKafka broker, String groupId, String instanceId, JoinGroupResponseData joined) {
+            RawKafka broker,
+            String groupId,
+            String instanceId,
+            JoinGroupResponseData joined,
+            SyncGroupRequestAssignment... assignments) {
         assertThat(Errors.forCode(joined.errorCode())).isEqualTo(Errors.NONE);
         assertThat(joined.members()).hasSize(1);
         SyncGroupRequestData sync = new SyncGroupRequestData()
                 .setGroupId(groupId)
                 .setGroupInstanceId(instanceId)
                 .setMemberId(joined.memberId())
-                .setGenerationId(joined.generationId());
+                .setGenerationId(joined.generationId())
+                .setAssignments(List.of(assignments));
         assertThat(broker.call(ApiKeys.SYNC_GROUP, 3, sync, SyncGroupResponseData.class)
                         .errorCode())
                 .isZero();

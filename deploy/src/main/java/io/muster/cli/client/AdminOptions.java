@@ -158,6 +158,20 @@ public final class AdminOptions {
         return output.print(answer);
     }
 
+    /** Runs a command that talks to the brokers within the given {@code --timeout}, and prints its answer; returns the exit code. */
+    public int withoutNode(Function<Duration, Output> command) {
+        for (String option : List.of("--admin", "--secret-file", "--tls-directory", "--connect-timeout")) {
+            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                throw usageError(option + " is for a node, and does not go with the options for the brokers");
+            }
+        }
+        try {
+            return output.print(command.apply(seconds("--timeout", timeout)));
+        } catch (CommandFailure e) {
+            return output.fail(e.getMessage());
+        }
+    }
+
     /** Prints a line to standard error, where it does not disturb JSON. */
     public void progress(String line) {
         output.progress(line);

@@ -3,33 +3,64 @@ package io.muster.cli.groups;
 import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.CommandFailure;
+import io.muster.cli.client.FailoverClient;
+import io.muster.cli.client.Json;
 import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.Constraint;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.transport.ErrorDetails;
+import io.muster.support.Printable;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** Gives one group back to the brokers, step by step. */
+/** Gives one group back to the brokers through its leader, step by step. */
 final class GroupRelease {
     private static final long PAUSE_MILLIS = 500;
+    private static final String NL = System.lineSeparator();
 
     private final AdminWire.GroupRequest request;
     private final boolean awaitsMembers;
     private boolean accepted;
+
+    /** As they were before the last attempt. The release ends them. */
+    private List<Constraint> pauses = List.of();
 
     GroupRelease(String groupId, boolean awaitsMembers) {
         this.request = GroupsCommand.request(groupId);
         this.awaitsMembers = awaitsMembers;
     }
 
+    /** Releases all groups that the nodes list. */
+    static Output all(FailoverClient nodes, boolean awaitsMembers, Consumer<String> progress) {
+        GroupList.Listing listing = nodes.read(GroupList::all);
+        Map<String, GroupRelease> releases = new TreeMap<>();
+        Output output = new BulkRemoval(
+                        new BulkRemoval.Verb("Releasing", "Released"),
+                        id -> releases.computeIfAbsent(id, any -> new GroupRelease(id, awaitsMembers))::step,
+                        progress)
+                .run(nodes, listing);
+        Output named = withEndedPauses(output, releases.values());
+        return new Output(
+                named.text() + NL + "This covers only the groups that the nodes know. To find the claims of a cluster"
+                        + " that lost its data, use --bootstrap-server and --cluster.",
+                named.value(),
+                named.exitCode());
+    }
+
     /** Returns once the group is released, and reports what it waits for meanwhile. */
-    void run(AdminServiceBlockingStub stub, Consumer<String> progress) {
+    Output run(AdminServiceBlockingStub stub, Consumer<String> progress) {
         progress.accept("Releasing group " + request.getGroupId() + ".");
         String reported = "";
         for (Optional<String> awaited = step(stub); awaited.isPresent(); awaited = step(stub)) {
@@ -38,9 +69,35 @@ final class GroupRelease {
                 progress.accept(reported);
             }
             if (!pause(stub)) {
+                endedPauses().forEach(pause -> progress.accept(text(pause)));
                 throw new CommandFailure("group " + request.getGroupId() + " was not released within --timeout");
             }
         }
+        String groupId = request.getGroupId();
+        return withEndedPauses(
+                new Output("Group " + groupId + " is the brokers' again.", new Json().put("released", groupId)),
+                List.of(this));
+    }
+
+    /** @param output its value is a {@link Json} */
+    private static Output withEndedPauses(Output output, Collection<GroupRelease> releases) {
+        StringBuilder text = new StringBuilder(output.text());
+        List<Json> ended = new ArrayList<>();
+        for (GroupRelease release : releases) {
+            for (Constraint pause : release.endedPauses()) {
+                text.append(NL).append(release.text(pause));
+                ended.add(ConstraintOutput.json(pause).put("groupId", release.request.getGroupId()));
+            }
+        }
+        return new Output(text.toString(), ((Json) output.value()).put("endedPauses", ended), output.exitCode());
+    }
+
+    private List<Constraint> endedPauses() {
+        return accepted ? pauses : List.of();
+    }
+
+    private String text(Constraint pause) {
+        return Printable.line("Ended in group " + request.getGroupId() + ": " + pause.getSummary());
     }
 
     /**
@@ -66,9 +123,12 @@ final class GroupRelease {
     /** Returns false after a refusal, which means that Muster still owns the group. */
     private boolean tryRelease(AdminServiceBlockingStub stub) {
         try {
+            pauses = readPauses(stub);
             var unused = stub.releaseGroup(request);
             return true;
         } catch (StatusRuntimeException e) {
+            // An earlier attempt, whose answer was lost, may have released it.
+            accepted = e.getStatus().getCode() == Status.Code.NOT_FOUND;
             String reason = ErrorDetails.reasonOf(e);
             boolean hasMembers = reason.equals(GroupError.NON_EMPTY_GROUP.name());
             if (hasMembers && !awaitsMembers) {
@@ -79,6 +139,22 @@ final class GroupRelease {
                 throw e;
             }
             return false;
+        }
+    }
+
+    /** A node that lacks the call is too old to have pauses. A group that is gone keeps those that it had last. */
+    private List<Constraint> readPauses(AdminServiceBlockingStub stub) {
+        try {
+            return stub.listConstraints(request).getConstraintsList().stream()
+                    .map(AdminWire.ConstraintProgress::getConstraint)
+                    .filter(constraint -> constraint.getKind() == Constraint.Kind.KIND_PAUSE)
+                    .toList();
+        } catch (StatusRuntimeException e) {
+            Status.Code code = e.getStatus().getCode();
+            if (code != Status.Code.UNIMPLEMENTED && code != Status.Code.NOT_FOUND) {
+                throw e;
+            }
+            return pauses;
         }
     }
 

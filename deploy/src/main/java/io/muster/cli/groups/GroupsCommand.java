@@ -273,36 +273,38 @@ public final class GroupsCommand {
                 "%nExamples:",
                 "  muster groups release orders --admin muster1:7070",
                 "  muster groups release orders --wait --timeout 120",
-                "  muster groups release --all --wait --timeout 120"
+                "  muster groups release --all --wait --timeout 120",
+                "%nWhen no node is left:",
+                "  muster groups release --all --bootstrap-server kafka1:9092 --cluster muster",
+                "  muster groups release --all --config /etc/muster/muster.yaml --execute"
             },
             exitCodeList = {
                 "0:Done.",
                 "1:Refused or failed.",
                 "2:Wrong usage.",
-                "3:With --all: some groups were not released."
+                "3:With --all: some groups were not released, or could not be listed."
             },
             description =
-                    "Gives a group without members, or with classic ones only, back to the brokers, offsets and all.")
+                    "Gives a group without members, or with classic ones only, back to the brokers, offsets and all."
+                            + " That ends its pauses. With --bootstrap-server or --config, it needs no node, and removes"
+                            + " the cluster's claims at the brokers.")
     int release(
             @Mixin AdminOptions options,
             @Parameters(paramLabel = "GROUP", arity = "0..1") @Nullable String groupId,
             @Option(names = "--all", description = "Every group that can be released; names the others, with reasons.")
                     boolean all,
-            @Option(names = "--wait", description = "Waits for the members to leave, up to --timeout.") boolean wait) {
+            @Option(names = "--wait", description = "Waits for the members to leave, up to --timeout.") boolean wait,
+            @Mixin DirectRelease direct) {
         if (all == (groupId != null)) {
             throw options.usageError("give either GROUP or --all");
         }
-        if (groupId == null) {
-            BulkRemoval removal = new BulkRemoval(
-                    new BulkRemoval.Verb("Releasing", "Released"),
-                    id -> new GroupRelease(id, wait)::step,
-                    options::progress);
-            return options.with(nodes -> removal.run(nodes, nodes.read(GroupList::all)));
+        if (direct.isAsked()) {
+            return direct.run(options, groupId, wait);
         }
-        return options.change(stub -> {
-            new GroupRelease(groupId, wait).run(stub, options::progress);
-            return new Output("Group " + groupId + " is the brokers' again.", Map.of("released", groupId));
-        });
+        if (groupId == null) {
+            return options.with(nodes -> GroupRelease.all(nodes, wait, options::progress));
+        }
+        return options.change(stub -> new GroupRelease(groupId, wait).run(stub, options::progress));
     }
 
     @Command(

@@ -36,7 +36,9 @@ public final class ConfigFile {
 
     private static final int MAX_MEGABYTES = 1024 * 1024;
     private static final int MAX_REQUEST_BYTES = Integer.MAX_VALUE / 2;
-    private static final String NAME_RULE = "may hold letters, digits, '.', '_' and '-' only, at most 64 of them";
+
+    /** What {@link #isName} demands, as the rest of a sentence. */
+    public static final String NAME_RULE = "may hold letters, digits, '.', '_' and '-' only, at most 64 of them";
 
     private ConfigFile() {}
 
@@ -343,9 +345,14 @@ public final class ConfigFile {
         return raft;
     }
 
-    private static String name(ConfigSection section, String key) {
+    /** Whether a cluster or a node can have this name. */
+    public static boolean isName(String text) {
+        return text.matches("[A-Za-z0-9._-]{1,64}");
+    }
+
+    static String name(ConfigSection section, String key) {
         String name = section.string(key).strip();
-        if (!name.matches("[A-Za-z0-9._-]{1,64}")) {
+        if (!isName(name)) {
             section.refuse(key, NAME_RULE);
             return "unnamed";
         }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads only the section {@code upstream}, for a command that talks to the brokers and needs no node. */
+/** Reads only what a command needs to talk to the brokers without a node. The rest of a node's file may not fit this machine. */
 public final class UpstreamSettings {
     /** Stands for a file's name in messages, and makes paths relative to the working directory. */
     private static final String NO_FILE = "options";
@@ -46,5 +46,20 @@ public final class UpstreamSettings {
         Upstream upstream = ConfigFile.upstream(reading.root().section("upstream"), EnumSet.of(Role.GATEWAY));
         reading.requireNoFault();
         return upstream;
+    }
+
+    /** @throws InvalidConfigException if the file has no valid {@code cluster.name} */
+    public static String clusterName(Path configFile) throws InvalidConfigException {
+        YamlDocument file = YamlDocument.read(configFile);
+        ObjectNode root = JsonNodeFactory.instance.objectNode();
+        ObjectNode section = root.putObject("cluster");
+        if (file.tree().path("cluster") instanceof ObjectNode written) {
+            section.setAll(written);
+        }
+        section.retain("name");
+        ConfigReading reading = new ConfigReading(new YamlDocument(file.name(), root, file.lines()));
+        String name = ConfigFile.name(reading.root().section("cluster"), "name");
+        reading.requireNoFault();
+        return name;
     }
 }

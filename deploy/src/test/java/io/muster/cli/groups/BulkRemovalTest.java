@@ -87,6 +87,28 @@ class BulkRemovalTest {
     }
 
     @Test
+    void pauses_areNamed_ifTheReleaseHasEndedThem() {
+        group("paused-busy", notEmpty());
+        group(
+                "paused-unanswered",
+                ErrorDetails.error(Status.UNAVAILABLE, ErrorDetails.LEADER_UNREACHABLE),
+                ErrorDetails.error(Status.NOT_FOUND, "GROUP_ID_NOT_FOUND"));
+
+        CommandRun all = release("--timeout 60");
+        CommandRun one = CommandRun.of("groups release paused-busy -o json --admin 127.0.0.1:" + node.port());
+
+        assertThat(all.output().lines().filter(line -> line.startsWith("Ended")))
+                .containsExactly("Ended in group paused-unanswered: KIND_PAUSE by alice.");
+        assertThat(one.output())
+                .contains("\"released\" : \"paused-busy\"", "\"endedPauses\"", "\"setBy\" : \"alice\"");
+    }
+
+    @Test
+    void clusterWithoutGroups_pointsToTheBrokers() {
+        assertThat(release("--timeout 60").output()).contains("Released 0 of 0", "--bootstrap-server");
+    }
+
+    @Test
     void refusalOfTheCaller_isTheReasonOfEveryGroup() {
         group("a", Status.PERMISSION_DENIED.withDescription("needs operate").asRuntimeException());
 
@@ -157,6 +179,22 @@ class BulkRemovalTest {
                 return;
             }
             out.onNext(AdminWire.GroupResponse.getDefaultInstance());
+            out.onCompleted();
+        }
+
+        @Override
+        public void listConstraints(GroupRequest request, StreamObserver<AdminWire.ListConstraintsResponse> out) {
+            var list = AdminWire.ListConstraintsResponse.newBuilder();
+            if (request.getGroupId().startsWith("paused")) {
+                for (var kind : List.of(AdminWire.Constraint.Kind.KIND_PAUSE, AdminWire.Constraint.Kind.KIND_DRAIN)) {
+                    list.addConstraintsBuilder()
+                            .getConstraintBuilder()
+                            .setKind(kind)
+                            .setSetBy("alice")
+                            .setSummary(kind + " by alice.");
+                }
+            }
+            out.onNext(list.build());
             out.onCompleted();
         }
 

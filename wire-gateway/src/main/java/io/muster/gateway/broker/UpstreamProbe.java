@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,27 @@ public final class UpstreamProbe {
                             .toList())
                     .join();
         }
+    }
+
+    /**
+     * Asks the bootstrap servers in turn, until one answers.
+     *
+     * @throws UpstreamException with one line, if none does, or no client can be made with the properties
+     */
+    public static BrokerAnswer firstAnswer(UpstreamConfig config) throws UpstreamException {
+        List<String> failures = new ArrayList<>();
+        try {
+            for (String address : config.bootstrapServers()) {
+                BrokerAnswer answer = ask(config, List.of(address)).get(0);
+                if (answer.answered()) {
+                    return answer;
+                }
+                failures.add(address + ": " + answer.failure());
+            }
+        } catch (IllegalArgumentException unusable) {
+            throw new UpstreamException(String.valueOf(unusable.getMessage()));
+        }
+        throw new UpstreamException("no broker answers. " + String.join("; ", failures));
     }
 
     private static CompletableFuture<BrokerAnswer> ask(BrokerClient client, String address) {

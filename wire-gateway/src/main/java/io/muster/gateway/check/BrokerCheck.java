@@ -1,6 +1,7 @@
 package io.muster.gateway.check;
 
 import io.muster.gateway.broker.BrokerClient;
+import io.muster.gateway.broker.UpstreamException;
 import io.muster.gateway.broker.UpstreamProbe;
 import io.muster.gateway.broker.UpstreamProbe.BrokerAnswer;
 import io.muster.gateway.check.BrokerReport.Finding;
@@ -70,20 +71,11 @@ public final class BrokerCheck {
     }
 
     private BrokerAnswer firstAnswer() throws CannotCheckException {
-        List<String> failures = new ArrayList<>();
         try {
-            for (String address : config.bootstrapServers()) {
-                BrokerAnswer answer =
-                        UpstreamProbe.ask(config, List.of(address)).get(0);
-                if (answer.answered()) {
-                    return answer;
-                }
-                failures.add(address + ": " + answer.failure());
-            }
-        } catch (IllegalArgumentException unusable) {
-            throw new CannotCheckException(String.valueOf(unusable.getMessage()));
+            return UpstreamProbe.firstAnswer(config);
+        } catch (UpstreamException e) {
+            throw new CannotCheckException(String.valueOf(e.getMessage()));
         }
-        throw new CannotCheckException("no broker answers. " + String.join("; ", failures));
     }
 
     private void create(ScratchResources resources) throws CannotCheckException {
