@@ -34,7 +34,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("soak")
 class InterruptedMigrationTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
-    private static final String CLAIM = "muster-tests";
 
     private static final List<Step> UPGRADE = List.of(
             new Step("members-leave", ApiKeys.LEAVE_GROUP, 0),
@@ -107,7 +106,7 @@ class InterruptedMigrationTest {
             interrupt(run, UPGRADE, fault, group -> group.upgrade(0));
 
             // Then
-            awaitOnTheBroker(run, List.of(CLAIM));
+            awaitOnTheBroker(run, List.of(claim()));
             awaitAssignedClaims(run);
 
             // When
@@ -127,7 +126,7 @@ class InterruptedMigrationTest {
             barriers.add(toBroker.hold(
                     step.api(),
                     step.earlier(),
-                    List.of(CLAIM, run.groups().get(i).id())));
+                    List.of(claim(), run.groups().get(i).id())));
         }
         CompletableFuture<Void> migrated =
                 CompletableFuture.runAsync(() -> MigratingGroup.inEach(run.groups(), migration));
@@ -184,5 +183,9 @@ class InterruptedMigrationTest {
                                             member -> member.groupInstanceId().orElse(""))
                                     .isEqualTo(instanceIds)));
         }
+    }
+
+    private static String claim() {
+        return "muster-" + muster.name();
     }
 }

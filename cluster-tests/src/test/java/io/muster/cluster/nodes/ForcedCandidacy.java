@@ -21,8 +21,6 @@ import org.apache.ratis.thirdparty.io.grpc.stub.MetadataUtils;
 /** Makes followers of the first shard candidates without timeout and pre-vote, by the call that a fast fail-over uses. */
 public final class ForcedCandidacy {
     private static final int ANSWER_SECONDS = 10;
-    private static final RaftGroupId SHARD =
-            RaftGroupId.valueOf(UUID.nameUUIDFromBytes("muster/tests/0".getBytes(StandardCharsets.UTF_8)));
 
     private ForcedCandidacy() {}
 
@@ -33,11 +31,13 @@ public final class ForcedCandidacy {
     }
 
     private static boolean stand(MusterNode node, ShardState before) {
+        String shardName = "muster/" + node.clusterName() + "/0";
+        RaftGroupId shard = RaftGroupId.valueOf(UUID.nameUUIDFromBytes(shardName.getBytes(StandardCharsets.UTF_8)));
         StartLeaderElectionRequestProto request = StartLeaderElectionRequestProto.newBuilder()
                 .setServerRequest(RaftRpcRequestProto.newBuilder()
                         .setRequestorId(RaftPeerId.valueOf(before.getLeaderId()).toByteString())
                         .setReplyId(RaftPeerId.valueOf(node.id()).toByteString())
-                        .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(SHARD.toByteString())))
+                        .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(shard.toByteString())))
                 .setLeaderLastEntry(TermIndex.valueOf(before.getTerm(), 0).toProto())
                 .build();
         Metadata headers = new Metadata();

@@ -184,6 +184,11 @@ public final class MusterCluster implements AutoCloseable {
         }
     }
 
+    /** Its {@code cluster.name}. */
+    public String name() {
+        return layout.name();
+    }
+
     public List<MusterNode> nodes() {
         return nodes;
     }

@@ -157,6 +157,11 @@ record MusterLayout(
         return new MusterLayout(List.of(founder, own), upstream, extra, rpcProxies, advertise, shards, tls);
     }
 
+    /** Clusters that share brokers must differ in their names, or each reports the others' claims. */
+    String name() {
+        return "tests-" + Integer.toHexString(places.get(0).directory().hashCode());
+    }
+
     /** The option with which admin commands act as an operator. */
     String operatorOption() {
         return tls ? "--tls-directory=" + tlsDirectory("operator") : "--secret-file=" + secretFile();
@@ -202,7 +207,7 @@ record MusterLayout(
                 .collect(Collectors.joining());
         return """
                 cluster:
-                  name: tests
+                  name: %s
                   shards: %d
                   %s
                 node:
@@ -219,6 +224,7 @@ record MusterLayout(
                 %supstream:
                   bootstrapServers: [%s]
                 %s""".formatted(
+                        name(),
                         shards,
                         credentialKeys(place),
                         place.id(),

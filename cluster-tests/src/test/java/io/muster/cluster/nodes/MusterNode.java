@@ -54,6 +54,10 @@ public final class MusterNode implements AutoCloseable {
         return place.id();
     }
 
+    String clusterName() {
+        return layout.name();
+    }
+
     /** The address of its machine. */
     public String host() {
         return place.host().address();
