@@ -361,6 +361,7 @@ public final class ClaimCodec {
     private static Wire.ClaimOutcome.Occupants encode(ClaimOutcome.Occupants occupants) {
         return switch (occupants) {
             case CONSUMERS -> Wire.ClaimOutcome.Occupants.CONSUMERS;
+            case OTHER_CLUSTER -> Wire.ClaimOutcome.Occupants.OTHER_CLUSTER;
             case OTHER_CLASSIC_MEMBERS -> Wire.ClaimOutcome.Occupants.OTHER_CLASSIC_MEMBERS;
             case CLASSIC_CONSUMERS -> Wire.ClaimOutcome.Occupants.CLASSIC_CONSUMERS;
             case UNCONVERTIBLE_CONSUMERS -> Wire.ClaimOutcome.Occupants.UNCONVERTIBLE_CONSUMERS;
@@ -372,6 +373,7 @@ public final class ClaimCodec {
     private static ClaimOutcome.Occupants decode(Wire.ClaimOutcome.Occupants occupants) {
         return switch (occupants) {
             case CONSUMERS, UNRECOGNIZED -> ClaimOutcome.Occupants.CONSUMERS;
+            case OTHER_CLUSTER -> ClaimOutcome.Occupants.OTHER_CLUSTER;
             case OTHER_CLASSIC_MEMBERS -> ClaimOutcome.Occupants.OTHER_CLASSIC_MEMBERS;
             case CLASSIC_CONSUMERS -> ClaimOutcome.Occupants.CLASSIC_CONSUMERS;
             case UNCONVERTIBLE_CONSUMERS -> ClaimOutcome.Occupants.UNCONVERTIBLE_CONSUMERS;

@@ -3,6 +3,7 @@ package io.muster.core.claim;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome.Occupants;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
@@ -59,7 +60,12 @@ public final class ClaimLogic implements ClaimRules {
         if (occupied && arrival.command() instanceof ConsumerHeartbeat join && Upgrade.isPossible(draft)) {
             ClaimDraft.start(draft, Upgrade.begin(join));
         } else if (occupied) {
-            draft.refuse(index, GroupError.GROUP_ID_NOT_FOUND, ClaimMessages.occupied(draft, arrival.command()));
+            // Another cluster's claim ends with its session if that cluster is gone, so its clients must outlive it.
+            boolean retriable = progress.failures().occupants().equals(Optional.of(Occupants.OTHER_CLUSTER));
+            draft.refuse(
+                    index,
+                    retriable ? GroupError.COORDINATOR_LOAD_IN_PROGRESS : GroupError.GROUP_ID_NOT_FOUND,
+                    ClaimMessages.occupied(draft, arrival.command()));
             return false;
         } else if (phase != ClaimPhase.LEAVING) {
             ClaimDraft.want(draft, Wanted.JOIN);

@@ -11,6 +11,7 @@ import io.muster.core.state.LeaderMemory;
 import io.muster.core.state.LeaderMemory.ClaimProgress;
 import io.muster.core.value.claim.Claim;
 import io.muster.core.value.claim.ClaimIdentity;
+import io.muster.core.value.claim.ClaimMarks;
 
 /** Describes the claim for clients and operators. */
 final class ClaimMessages {
@@ -21,7 +22,7 @@ final class ClaimMessages {
         String id = draft.group().id();
         LeaderMemory.ClaimFailures failures = ClaimDraft.of(draft).failures();
         Occupants occupants = failures.occupants().orElse(Occupants.CONSUMERS);
-        if (join instanceof StreamsHeartbeat) {
+        if (join instanceof StreamsHeartbeat && occupants != Occupants.OTHER_CLUSTER) {
             return "Group " + id + " is not a streams group."
                     + (occupants == Occupants.CLASSIC_STREAMS
                             ? " Waiting for its classic instances to leave needs feature level "
@@ -31,6 +32,7 @@ final class ClaimMessages {
         return switch (occupants) {
             case CONSUMERS ->
                 "Group " + id + " is in use on the brokers and cannot be coordinated here: " + failures.detail();
+            case OTHER_CLUSTER -> ClaimMarks.WAITING + ": " + failures.detail();
             case CLASSIC_CONSUMERS -> cannotUpgrade(id, whyNotTried(draft));
             case UNCONVERTIBLE_CONSUMERS -> cannotUpgrade(id, failures.detail());
             case CLASSIC_STREAMS ->

@@ -61,6 +61,12 @@ public final class GroupValidation {
                 GroupError.GROUP_ID_NOT_FOUND, "Group " + draft.group().id() + " not found.");
     }
 
+    /** Whether the group does not exist. One of another type gets the same error. */
+    public static boolean isAbsent(Refused refused) {
+        return refused.error() == GroupError.GROUP_ID_NOT_FOUND
+                && refused.message().endsWith(" not found.");
+    }
+
     /** The refusal for a group that is of another type, or does not exist. */
     public static Refused notOfType(GroupDraft draft, GroupType type) {
         return draft.group().exists()

@@ -250,8 +250,10 @@ public sealed interface ClaimOutcome {
 
     /** The kind of members that a group has upstream. It determines the error message for a refused join. */
     enum Occupants {
-        /** Another Muster cluster's claim, or consumers of which nothing more is known. */
+        /** The claim of a Muster cluster of another name, or consumers of which nothing more is known. */
         CONSUMERS,
+        /** The claim of another Muster cluster of the same name, which may be gone. */
+        OTHER_CLUSTER,
         /** Classic consumers, whose group Muster may be able to upgrade. */
         CLASSIC_CONSUMERS,
         /** Classic consumers whose group cannot be upgraded. The detail says why, as the end of a sentence. */

@@ -18,6 +18,7 @@ import io.muster.core.value.TimerChange;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.claim.Claim;
 import io.muster.core.value.claim.ClaimIdentity;
+import io.muster.core.value.claim.ClaimMarks;
 import io.muster.core.value.member.ClientInfo;
 import java.util.HashSet;
 import java.util.Set;
@@ -108,6 +109,23 @@ class ClaimTakingTest {
         assertThat(refusal()).isEqualTo(GroupError.GROUP_ID_NOT_FOUND);
         assertThat(((Response.Refused) story.last().replies().get(0).response()).message())
                 .contains("a classic group lives there");
+        assertThat(story.join(true)).isFalse();
+        assertThat(story.asked()).hasSize(1);
+    }
+
+    @Test
+    void join_ofGroupThatAnotherClusterOfOurNameClaims_getsARetriableError_andALaterOneAsksAgain() {
+        // Given
+        story.join(true);
+        story.report(new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.OTHER_CLUSTER, "the reason"));
+
+        // When
+        story.joinFrom(5);
+
+        // Then
+        assertThat(story.last().replies().get(0).response())
+                .isEqualTo(new Response.Refused(
+                        GroupError.COORDINATOR_LOAD_IN_PROGRESS, ClaimMarks.WAITING + ": the reason"));
         assertThat(story.join(true)).isFalse();
         assertThat(story.asked()).hasSize(1);
     }

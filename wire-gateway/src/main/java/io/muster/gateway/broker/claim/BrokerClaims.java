@@ -294,14 +294,14 @@ final class BrokerClaims {
     private ClaimOutcome ownedByAnotherCluster(String mark, ClaimMarks own) {
         if (ClaimLineage.supersedes(mark, own.current())) {
             return new ClaimOutcome.OwnedElsewhere(
-                    Occupants.CONSUMERS,
+                    Occupants.OTHER_CLUSTER,
                     "a cluster that was restored from a backup has replaced this one (mark " + mark
                             + "): stop this one for good");
         }
         return new ClaimOutcome.OwnedElsewhere(
-                Occupants.CONSUMERS,
+                Occupants.OTHER_CLUSTER,
                 "another Muster cluster claims it under the same name, " + shared.claimName() + " (mark " + mark
-                        + "): give this one another cluster.name, or see cluster.takeOverClaims");
+                        + "): set cluster.takeOverClaims if that one is gone, or give this one another cluster.name");
     }
 
     private boolean hasOurMember(DescribedGroup group) {

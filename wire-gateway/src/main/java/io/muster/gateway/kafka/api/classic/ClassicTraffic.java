@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -91,7 +92,8 @@ final class ClassicTraffic {
         }
     }
 
-    Forwarded join(JoinGroupRequestData asked, short version) {
+    /** @param isClaimed asks the broker whether the group has a claim of this cluster's name */
+    Forwarded join(JoinGroupRequestData asked, short version, Supplier<CompletableFuture<Boolean>> isClaimed) {
         coordinator.observedGroups().joinPassed(asked.groupId(), asked.rebalanceTimeoutMs());
         Function<ApiMessage, Optional<ApiMessage>> answered = answer -> {
             Optional<Errors> instead = onJoinResponse(asked, (JoinGroupResponseData) answer);
@@ -108,14 +110,15 @@ final class ClassicTraffic {
                 version,
                 asked,
                 answered,
-                answer -> unlessByANewClaim(asked, (JoinGroupResponseData) answer));
+                answer -> unlessByAClaim(asked, (JoinGroupResponseData) answer, isClaimed));
     }
 
     /**
      * INCONSISTENT_GROUP_PROTOCOL ends a consumer, and the broker may have a claim before this gateway learns of its group. So the refusal
-     * stands only if the coordinator knows nothing of the group.
+     * stands only if the coordinator knows nothing of the group, and no earlier cluster has left its claim there.
      */
-    private CompletableFuture<ApiMessage> unlessByANewClaim(JoinGroupRequestData asked, JoinGroupResponseData answer) {
+    private CompletableFuture<ApiMessage> unlessByAClaim(
+            JoinGroupRequestData asked, JoinGroupResponseData answer, Supplier<CompletableFuture<Boolean>> isClaimed) {
         if (answer.errorCode() != Errors.INCONSISTENT_GROUP_PROTOCOL.code()
                 || !asked.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL)) {
             return CompletableFuture.completedFuture(answer);
@@ -123,9 +126,9 @@ final class ClassicTraffic {
         return coordinator
                 .submit(new ClassicCommand.Heartbeat(
                         new ClassicCommand.Sender(asked.groupId(), PROBE_MEMBER_ID, null), -1))
-                .thenApply(response -> Answers.isNotFound(response)
-                        ? answer
-                        : answer.setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code()));
+                .thenCompose(response ->
+                        Answers.isNotFound(response) ? isClaimed.get() : CompletableFuture.completedFuture(true))
+                .thenApply(claimed -> claimed ? answer.setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code()) : answer);
     }
 
     Forwarded sync(SyncGroupRequestData asked, short version) {

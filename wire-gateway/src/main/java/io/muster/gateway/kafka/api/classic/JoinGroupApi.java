@@ -8,6 +8,9 @@ import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.common.Answers;
+import io.muster.gateway.kafka.api.common.BrokerGroupLookup;
+import io.muster.gateway.kafka.api.common.HiddenMembers;
+import io.muster.gateway.kafka.api.common.MemberRequests;
 import io.muster.gateway.kafka.message.EmbeddedProtocol;
 import io.muster.gateway.kafka.message.ErrorMapper;
 import io.muster.gateway.kafka.message.KafkaRequest;
@@ -15,6 +18,7 @@ import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.order.OrderingKey;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocolCollection;
 import org.apache.kafka.common.message.JoinGroupResponseData;
@@ -35,9 +39,11 @@ final class JoinGroupApi implements Api {
             Errors.NONE, Errors.INCONSISTENT_GROUP_PROTOCOL, Errors.UNKNOWN_MEMBER_ID, Errors.GROUP_MAX_SIZE_REACHED);
 
     private final ClassicTraffic traffic;
+    private final HiddenMembers ours;
 
-    JoinGroupApi(Coordinator coordinator) {
+    JoinGroupApi(Coordinator coordinator, HiddenMembers ours) {
         this.traffic = new ClassicTraffic(coordinator);
+        this.ours = ours;
     }
 
     @Override
@@ -49,16 +55,25 @@ final class JoinGroupApi implements Api {
     @Override
     public Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         JoinGroupRequestData head = withoutProtocols(request);
+        Supplier<CompletableFuture<Boolean>> isClaimed = () -> isClaimed(head.groupId(), session);
         if (!traffic.isForCoordinator(head.groupId())) {
             JoinGroupRequestData asked =
                     request.bodyIfAffordable(JoinGroupRequestData.class).orElse(head);
-            return traffic.join(asked, request.version()).route();
+            return traffic.join(asked, request.version(), isClaimed).route();
         }
-        Join join = new Join(traffic, request.body(JoinGroupRequestData.class), request, session);
+        Join join = new Join(traffic, request.body(JoinGroupRequestData.class), request, session, isClaimed);
         return Route.Answer.of(join.probe()
                 .thenCompose(upstream -> ABOUT_THE_GROUP.contains(Errors.forCode(upstream.errorCode()))
                         ? join.decide()
                         : CompletableFuture.<ApiMessage>completedFuture(upstream)));
+    }
+
+    /** For a group that Muster does not have, so the claim is another cluster's and may stay for long. Any thread. */
+    private CompletableFuture<Boolean> isClaimed(String groupId, ClientSession session) {
+        return CompletableFuture.completedFuture(groupId)
+                .thenComposeAsync(id -> BrokerGroupLookup.isClaimed(id, ours, session.upstream()), session.thread())
+                .thenCompose(claimed ->
+                        claimed ? MemberRequests.delayed(true, session) : CompletableFuture.completedFuture(false));
     }
 
     private static JoinGroupRequestData withoutProtocols(KafkaRequest request) throws MalformedRequestException {
@@ -67,7 +82,11 @@ final class JoinGroupApi implements Api {
 
     /** One request on its way. */
     private record Join(
-            ClassicTraffic traffic, JoinGroupRequestData asked, KafkaRequest request, ClientSession session) {
+            ClassicTraffic traffic,
+            JoinGroupRequestData asked,
+            KafkaRequest request,
+            ClientSession session,
+            Supplier<CompletableFuture<Boolean>> isClaimed) {
         /**
          * Probes the broker with a join that has no protocol and so cannot succeed. The broker checks permissions and the session
          * timeout first, and creates no group for an unknown member.
@@ -153,7 +172,7 @@ final class JoinGroupApi implements Api {
         }
 
         private CompletableFuture<ApiMessage> pass() {
-            return traffic.join(asked, request.version()).send(session);
+            return traffic.join(asked, request.version(), isClaimed).send(session);
         }
 
         private JoinGroupResponseData refusal(Errors error) {

@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.api.common;
 
+import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.GroupDescription;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
@@ -18,6 +19,7 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
+import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -26,10 +28,14 @@ public final class BrokerGroupLookup {
     /** This version distinguishes an absent group from one of another type. Older versions know only classic groups. */
     private static final short DESCRIBE_GROUPS = 6;
 
+    private static final Response REJOIN = new Response.Refused(
+            GroupError.UNKNOWN_MEMBER_ID, "The coordinator does not have the member's group. The member must join again.");
+
     private BrokerGroupLookup() {}
 
     /**
-     * The refusal for a group that Muster does not know, with Kafka's message: the group may be of another type upstream.
+     * The refusal for a member of a group that Muster does not know. GROUP_ID_NOT_FOUND ends a client, so it stands only if the broker
+     * shows that the group is gone or of another type. Otherwise the sender may be a member of a cluster that has lost its data.
      *
      * @param type of the group that was asked for
      */
@@ -39,8 +45,26 @@ public final class BrokerGroupLookup {
             return CompletableFuture.completedFuture(response);
         }
         return describe(groupId, upstream)
-                .thenApply(group -> exists(group) ? ofAnotherType(groupId, type) : response)
-                .exceptionally(unreachable -> response);
+                .thenApply(group ->
+                        mayHaveBeenMusters(group) ? REJOIN : exists(group) ? ofAnotherType(groupId, type) : response)
+                .exceptionally(unreachable -> REJOIN);
+    }
+
+    /** A claim that has expired or was removed leaves an empty classic group of consumers behind. */
+    private static boolean mayHaveBeenMusters(DescribedGroup group) {
+        return Errors.forCode(group.errorCode()).exception() instanceof RetriableException
+                || (group.groupState().equals(ClassicView.EMPTY)
+                        && group.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL))
+                || group.members().stream()
+                        .map(DescribedGroupMember::groupInstanceId)
+                        .anyMatch(id -> MusterMembers.isOurs(id) && !MusterMembers.isPlaceholder(id));
+    }
+
+    /** Whether the broker lists a member of a cluster with this one's name. */
+    public static CompletableFuture<Boolean> isClaimed(String groupId, HiddenMembers ours, ClientUpstream upstream) {
+        return describe(groupId, upstream)
+                .thenApply(group -> ours.areIn(group, version(upstream)))
+                .exceptionally(unreachable -> false);
     }
 
     /**
@@ -128,9 +152,12 @@ public final class BrokerGroupLookup {
 
     private static CompletableFuture<List<DescribedGroup>> describe(List<String> groupIds, ClientUpstream upstream) {
         DescribeGroupsRequestData request = new DescribeGroupsRequestData().setGroups(groupIds);
-        short version = (short) Math.min(DESCRIBE_GROUPS, upstream.maxVersion(ApiKeys.DESCRIBE_GROUPS));
-        return upstream.call(ApiKeys.DESCRIBE_GROUPS, version, request)
+        return upstream.call(ApiKeys.DESCRIBE_GROUPS, version(upstream), request)
                 .thenApply(answer -> ((DescribeGroupsResponseData) answer).groups());
+    }
+
+    private static short version(ClientUpstream upstream) {
+        return (short) Math.min(DESCRIBE_GROUPS, upstream.maxVersion(ApiKeys.DESCRIBE_GROUPS));
     }
 
     private static boolean exists(DescribedGroup group) {

@@ -5,6 +5,7 @@ import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.ClientTrait;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -18,7 +19,24 @@ public final class MemberRequests {
     /** Time for a new group's claim, however short {@code gateway.retryTimeout} is. */
     public static final long MIN_WAIT_NANOS = TimeUnit.SECONDS.toNanos(8);
 
+    private static final Duration REFUSAL_DELAY = Duration.ofSeconds(2);
+
+    /** Shorter than any heartbeat interval. */
+    private static final Duration SHORT_REFUSAL_DELAY = Duration.ofMillis(250);
+
     private MemberRequests() {}
+
+    /**
+     * Delays the refusal of a join that may have to be repeated for many minutes. The Java client does not back off while it is joining,
+     * whatever the error.
+     */
+    public static <T> CompletableFuture<T> delayed(T refusal, ClientSession session) {
+        Duration delay =
+                session.software().has(ClientTrait.TIMES_OUT_AFTER_INTERVAL) ? SHORT_REFUSAL_DELAY : REFUSAL_DELAY;
+        CompletableFuture<T> later = new CompletableFuture<>();
+        var unused = session.thread().schedule(delay, () -> later.complete(refusal));
+        return later;
+    }
 
     /** Asks once. */
     public static CompletableFuture<Response> submit(

@@ -1,11 +1,13 @@
 package io.muster.gateway.kafka.api.heartbeat;
 
+import io.muster.core.group.GroupValidation;
 import io.muster.core.group.HeartbeatValidation;
 import io.muster.core.limit.ClientText;
 import io.muster.core.limit.ServiceLimit;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
+import io.muster.core.value.claim.ClaimMarks;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
@@ -19,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +68,20 @@ final class HeartbeatPipeline {
                     ? decide(heartbeat, session, deadlineNanos)
                     : authorize(heartbeat, session, deadlineNanos);
         }
+        if (heartbeat.command().joins()) {
+            // The join's turn is over by now, so the delay holds up no other group.
+            answer = answer.thenCompose(message -> waitsForForeignClaim(message)
+                    ? MemberRequests.delayed(message, session)
+                    : CompletableFuture.completedFuture(message));
+        }
         return new Route.Answer(answer, Optional.of(() -> heartbeat.refusal(Errors.COORDINATOR_NOT_AVAILABLE)));
+    }
+
+    private static boolean waitsForForeignClaim(ApiMessage answer) {
+        String message = answer instanceof ConsumerGroupHeartbeatResponseData consumer
+                ? consumer.errorMessage()
+                : ((StreamsGroupHeartbeatResponseData) answer).errorMessage();
+        return message != null && message.startsWith(ClaimMarks.WAITING);
     }
 
     private CompletableFuture<ApiMessage> inItsTurn(GroupHeartbeat join, ClientSession session, long deadlineNanos) {
@@ -163,7 +180,8 @@ final class HeartbeatPipeline {
             session.permissions().onJoinDecided(groupId);
         }
         if (answer instanceof Response.Refused refused) {
-            return heartbeat.command().joins() || coordinator.owns(groupId)
+            // Another member may have founded the group since the coordinator's answer.
+            return heartbeat.command().joins() || (coordinator.owns(groupId) && !GroupValidation.isAbsent(refused))
                     ? authorizer.redact(session, refused)
                     : BrokerGroupLookup.explainNotFound(
                             answer, groupId, heartbeat.command().groupType(), session.upstream());

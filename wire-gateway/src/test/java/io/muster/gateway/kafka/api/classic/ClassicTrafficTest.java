@@ -34,6 +34,7 @@ class ClassicTrafficTest {
 
     private final Shard coordinator = new Shard();
     private final ClassicTraffic traffic = new ClassicTraffic(coordinator);
+    private boolean claimedAtBroker;
 
     @Test
     void answers_ofAGroupOnTheBrokers_areKeptAndNoted() {
@@ -192,6 +193,17 @@ class ClassicTrafficTest {
                 .isCompletedWithValue(joined(expected));
     }
 
+    @Test
+    void join_thatTheClaimOfALostClusterHasRefused_isTriedAgain() {
+        // Given
+        coordinator.answer = new Response.Refused(GroupError.GROUP_ID_NOT_FOUND, "");
+        claimedAtBroker = true;
+
+        // Then
+        assertThat(join("consumer").review(joined(Errors.INCONSISTENT_GROUP_PROTOCOL)))
+                .isCompletedWithValue(joined(Errors.COORDINATOR_NOT_AVAILABLE));
+    }
+
     @ParameterizedTest
     @CsvSource({"connect, INCONSISTENT_GROUP_PROTOCOL", "consumer, GROUP_AUTHORIZATION_FAILED"})
     void join_thatIsRefusedOtherwise_asksNoCoordinator(String protocolType, Errors error) {
@@ -212,7 +224,7 @@ class ClassicTrafficTest {
             join.protocols()
                     .add(new JoinGroupRequestProtocol().setName(name).setMetadata(EmbeddedBytes.subscription(3)));
         }
-        return traffic.join(join, (short) 9);
+        return traffic.join(join, (short) 9, () -> CompletableFuture.completedFuture(claimedAtBroker));
     }
 
     private Forwarded sync() {

@@ -11,6 +11,7 @@ import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.GroupOwner;
 import io.muster.gateway.kafka.api.OpenSession;
+import io.muster.gateway.kafka.api.common.HiddenMembers;
 import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
@@ -35,7 +36,7 @@ class JoinGroupApiTest {
 
     private final OneGroup coordinator = new OneGroup();
     private final Session session = new Session(coordinator);
-    private final JoinGroupApi api = new JoinGroupApi(coordinator);
+    private final JoinGroupApi api = new JoinGroupApi(coordinator, new HiddenMembers("blue"));
 
     @Test
     void join_thatTheCoordinatorRefuses_letsNobodyInUpstream() throws MalformedRequestException {
