@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.muster.admin.health.ClassicGroups;
+import io.muster.admin.health.ForeignClaimSearch;
 import io.muster.admin.health.HealthSampler;
 import io.muster.admin.health.LagHistory;
 import io.muster.admin.health.SampledGroups;
@@ -79,6 +80,13 @@ public final class AdminService implements BindableService, AutoCloseable {
                 topologies,
                 new LagCalls(environment.offsets(), lagHistory, threads),
                 new ClassicGroups(environment.sampler().classicGroups(), gateways.upstreamClaims(), samples, threads));
+        ForeignClaimSearch foreignClaims = new ForeignClaimSearch(
+                self.clusterName(),
+                environment.sampler().classicGroups(),
+                shards,
+                shard -> node.leader(shard).groupIds(),
+                InstantSource.system(),
+                threads);
         startSampler(environment.sampler(), gateways, lagHistory);
         Scheduler watchThread = new Scheduler("admin-watch");
         pools.add(watchThread);
@@ -92,10 +100,10 @@ public final class AdminService implements BindableService, AutoCloseable {
         new ListBrokersCalls(environment.brokers()).addTo(methods);
         new SeekCalls(local, startOffsets, gateways.upstreamClaims(), explainThread).addTo(methods);
         new NodeCalls(self, node, states, leaders, peers).addTo(methods);
-        DoctorCalls doctor = new DoctorCalls(node, peers, states, gateways, environment, samples, System.nanoTime());
+        DoctorCalls doctor = new DoctorCalls(node, peers, states, gateways, environment, samples, foreignClaims, System.nanoTime());
         doctor.addTo(methods);
         new WatchCalls(doctor, leaders, groups, watchThread).addTo(methods);
-        new ExplainCalls(local, leaders, gateways.refusals(), health, drifts, explainThread, pool("admin-what-if", 1))
+        new ExplainCalls(local, leaders, gateways.refusals(), health, drifts, foreignClaims, explainThread, pool("admin-what-if", 1))
                 .addTo(methods);
         methods.add(AdminServiceGrpc.getNodeStatusMethod(), request -> states.ofThisNode(request.getDigests()))
                 .add(AdminServiceGrpc.getTransferLeadershipMethod(), this::transferLeadership)
@@ -103,7 +111,7 @@ public final class AdminService implements BindableService, AutoCloseable {
                 .add(AdminServiceGrpc.getRaiseFeatureLevelMethod(), this::raiseFeatureLevel)
                 .add(
                         AdminServiceGrpc.getListGroupsMethod(),
-                        new ListGroupsCalls(shards.count(), node, leaders, samples)::list)
+                        new ListGroupsCalls(shards.count(), node, leaders, samples, foreignClaims)::list)
                 .addStream(AdminServiceGrpc.getBackupMethod(), new BackupCalls(node, pool("admin-backup", 1))::start);
     }
 

@@ -37,6 +37,11 @@ final class CallDeadlines {
         return remainingMillis(LeaderCalls.TIMEOUT_MILLIS) / 5 * 4;
     }
 
+    /** How long to wait for the brokers, where their silence must not make this node look slow. */
+    static long brokersMillis() {
+        return partMillis() / 2;
+    }
+
     /** Throws if the caller has cancelled, or its deadline has passed. */
     static void requireNotCancelled() {
         Status ended = Contexts.statusFromCancelled(Context.current());

@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.muster.admin.doctor.ClusterReport;
 import io.muster.admin.doctor.ClusterReport.Sample;
 import io.muster.admin.doctor.Diagnosis;
+import io.muster.admin.health.ForeignClaimSearch;
 import io.muster.admin.health.SampledGroups;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminServiceGrpc;
@@ -29,6 +30,7 @@ record DoctorCalls(
         ConnectedGateways gateways,
         NodeEnvironment environment,
         SampledGroups sampledGroups,
+        ForeignClaimSearch foreignClaims,
         long startedNanos) {
     /** The least that a status waits for the facts of a node that has just answered. */
     private static final long QUICK_FACTS_MILLIS = 3_000;
@@ -36,7 +38,7 @@ record DoctorCalls(
     void addTo(MethodTable methods) {
         methods.add(
                         AdminServiceGrpc.getNodeFactsMethod(),
-                        request -> CompletableFuture.completedFuture(ownFacts(request)))
+                        request -> foreignClaims.facts(CallDeadlines.brokersMillis()).thenApply(claims -> ownFacts(request).toBuilder().mergeFrom(claims).build()))
                 .add(
                         AdminServiceGrpc.getDiagnoseMethod(),
                         request -> states.ofAll()

@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.muster.admin.explain.Explanations;
 import io.muster.admin.explain.TopicDrift;
 import io.muster.admin.explain.WhatIf;
+import io.muster.admin.health.ForeignClaimSearch;
 import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
@@ -34,6 +35,7 @@ record ExplainCalls(
         RefusalTable refusals,
         HealthCalls health,
         TopicDriftCalls drifts,
+        ForeignClaimSearch foreignClaims,
         Executor explainThread,
         Executor assignorThread) {
     private static final long MIN_LAG_TIMEOUT_MILLIS = 3_000;
@@ -50,7 +52,10 @@ record ExplainCalls(
                 leaders.shardOf(request.getGroupId()),
                 request,
                 led -> withSnapshot(led.getGroupId(), this::begin, explainThread)
-                        .thenCompose(Begun::withDrift));
+                        .thenCompose(Begun::withDrift)
+                        .thenComposeAsync(
+                                found -> foreignClaims.explain(found, CallDeadlines.brokersMillis()),
+                                CallDeadlines.sameCall()));
         return LeaderCalls.isForwarded(request)
                 ? ofLeader
                 : ofLeader.thenComposeAsync(found -> health.withClassic(request, found), CallDeadlines.sameCall())

@@ -1,5 +1,7 @@
 package io.muster.admin;
 
+import io.muster.admin.explain.ForeignClaimFindings;
+import io.muster.admin.health.ForeignClaimSearch;
 import io.muster.admin.health.GroupOrder;
 import io.muster.admin.health.HealthTotals;
 import io.muster.admin.health.SampledGroups;
@@ -31,7 +33,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Lists the groups of all shards in pages. Each shard's leader joins its groups with their last samples. */
-record ListGroupsCalls(int shards, LocalNode node, LeaderCalls leaders, SampledGroups samples) {
+record ListGroupsCalls(
+        int shards, LocalNode node, LeaderCalls leaders, SampledGroups samples, ForeignClaimSearch foreignClaims) {
     private static final AdminWire.GroupType CLASSIC = AdminWire.GroupType.GROUP_TYPE_CLASSIC;
     private static final int MAX_PREFIXES_TO_ASK = 8;
 
@@ -56,7 +59,9 @@ record ListGroupsCalls(int shards, LocalNode node, LeaderCalls leaders, SampledG
                 AdminServiceGrpc.getListGroupsMethod(),
                 shard,
                 request,
-                led -> node.leader(shard).listGroups(selection).thenApply(owned -> join(shard, owned, request)));
+                led -> node.leader(shard)
+                        .listGroups(selection)
+                        .thenCombine(foreign(shard, request), (owned, foreign) -> join(shard, owned, foreign, request)));
     }
 
     /**
@@ -69,7 +74,7 @@ record ListGroupsCalls(int shards, LocalNode node, LeaderCalls leaders, SampledG
         Stream<CompletableFuture<ListGroupsResponse>> answers = prefixesToAsk(scope, shard).stream()
                 .map(prefix -> ListGroupsRequest.newBuilder()
                         .setIdPrefix(prefix)
-                        .setIncludeClassic(withClassic(request) || needsHealth(request))
+                        .setIncludeClassic(includesClassic(request) || needsHealth(request))
                         .setIncludeHealth(needsHealth(request))
                         .build())
                 .map(all -> ofShard(shard, all, selection(all)));
@@ -80,7 +85,7 @@ record ListGroupsCalls(int shards, LocalNode node, LeaderCalls leaders, SampledG
                     .filter(group -> scope.covers(group.getGroupId()))
                     .forEach(group -> byId.put(group.getGroupId(), group));
             Stream<GroupListing> wanted =
-                    byId.values().stream().filter(group -> withClassic(request) || group.getType() != CLASSIC);
+                    byId.values().stream().filter(group -> includesClassic(request) || group.getType() != CLASSIC || (request.getIllOnly() && ForeignClaimFindings.is(group.getHealth().getWorst())));
             ListGroupsResponse.Builder part = ListGroupsResponse.newBuilder().addAllGroups(next(wanted, request));
             if (needsHealth(request)) {
                 List<GroupListing> sampled =
@@ -101,8 +106,20 @@ record ListGroupsCalls(int shards, LocalNode node, LeaderCalls leaders, SampledG
         return prefixes.size() > MAX_PREFIXES_TO_ASK ? List.of("") : prefixes;
     }
 
-    private ListGroupsResponse join(int shard, List<GroupSummary> owned, ListGroupsRequest request) {
-        boolean withClassic = withClassic(request);
+    
+    private CompletableFuture<List<GroupListing>> foreign(int shard, ListGroupsRequest request) {
+        return includesClassic(request) || request.getIllOnly()
+                ? foreignClaims.listings(shard, CallDeadlines.brokersMillis())
+                : CompletableFuture.completedFuture(List.of());
+    }
+
+    private static boolean includesClassic(ListGroupsRequest request) {
+        return request.getIncludeClassic() || request.getTypesList().contains(CLASSIC);
+    }
+
+    private ListGroupsResponse join(
+            int shard, List<GroupSummary> owned, List<GroupListing> foreign, ListGroupsRequest request) {
+        boolean withClassic = includesClassic(request);
         List<GroupListing> sampled = withClassic || needsHealth(request)
                 ? samples.all().stream()
                         .filter(group -> group.getShard() == shard)
@@ -122,6 +139,9 @@ record ListGroupsCalls(int shards, LocalNode node, LeaderCalls leaders, SampledG
                                 group.toBuilder().setHealth(sample.getHealth()).build());
             }
         }
+        // A classic client that waits for such a claim makes its group look like a classic one.
+        foreign.forEach(group -> byId.merge(
+                group.getGroupId(), group, (known, claimed) -> known.getType() == CLASSIC ? claimed : known));
         ListGroupsResponse.Builder part =
                 ListGroupsResponse.newBuilder().addAllGroups(next(byId.values().stream(), request));
         if (needsHealth(request)) {
@@ -168,9 +188,7 @@ record ListGroupsCalls(int shards, LocalNode node, LeaderCalls leaders, SampledG
         return page.build();
     }
 
-    private static boolean withClassic(ListGroupsRequest request) {
-        return request.getIncludeClassic() || request.getTypesList().contains(CLASSIC);
-    }
+    
 
     private static boolean needsHealth(ListGroupsRequest request) {
         return request.getIncludeHealth() || dependsOnSamples(request);

@@ -16,6 +16,12 @@ public interface BrokerClassicGroups {
      */
     CompletableFuture<Optional<Description>> describe(String groupId);
 
+    /**
+     * The mark of the group's claim; empty if no member has this instance id. The mark is an empty text while the group rebalances.
+     * Otherwise like {@link #describe}.
+     */
+    CompletableFuture<Optional<String>> markOf(String groupId, String claimName);
+
     /** @param live those with members, which include the groups that Muster has claimed */
     record GroupIds(List<String> live, List<String> empty) {
         public GroupIds {

@@ -407,6 +407,11 @@ class SampledShardTest {
                             ids.stream().map(id -> member(id, ids.indexOf(id))).toList())));
         }
 
+        @Override
+        public CompletableFuture<Optional<String>> markOf(String groupId, String claimName) {
+            throw new AssertionError("is not sampled");
+        }
+
         private static ClassicConversion.Listed member(String id, int partition) {
             return new ClassicConversion.Listed(
                     id,

@@ -156,6 +156,14 @@ public final class MusterNode implements AutoCloseable {
         embedded = EmbeddedNode.start(place.config(), InstantSource.system());
     }
 
+    /** Stops it in this JVM, and keeps its data. */
+    void stopEmbedded() {
+        if (embedded != null) {
+            embedded.close();
+            embedded = null;
+        }
+    }
+
     private void writeConfig() {
         try {
             Files.createDirectories(place.data());
@@ -303,9 +311,7 @@ public final class MusterNode implements AutoCloseable {
         if (process != null) {
             process.close();
         }
-        if (embedded != null) {
-            embedded.close();
-        }
+        stopEmbedded();
         place.deleteData();
     }
 

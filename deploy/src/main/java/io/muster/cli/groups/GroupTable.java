@@ -1,5 +1,6 @@
 package io.muster.cli.groups;
 
+import io.muster.admin.explain.ForeignClaimFindings;
 import io.muster.cli.client.Table;
 import io.muster.core.value.Durations;
 import io.muster.rpc.proto.AdminWire.Finding;
@@ -37,7 +38,8 @@ final class GroupTable {
                             : "-",
                     health(group) + pause(health) + migration(group));
         }
-        List<String> sentences = groups.stream().flatMap(GroupTable::sentences).toList();
+        List<String> sentences = Stream.concat(foreignClaims(groups), groups.stream().flatMap(GroupTable::sentences))
+                .toList();
         String shown = sentences.stream()
                 .limit(MAX_SENTENCES)
                 .map(sentence -> NL + NL + ExplainOutput.wrap("", sentence))
@@ -83,7 +85,19 @@ final class GroupTable {
         };
     }
 
+    /** A lost cluster leaves all of its groups with the same finding and the same remedy. */
+    private static Stream<String> foreignClaims(List<GroupListing> groups) {
+        return groups.stream()
+                .map(group -> group.getHealth().getWorst())
+                .filter(ForeignClaimFindings::is)
+                .distinct()
+                .map(finding -> finding.getKind() + ": " + finding.getText() + " " + finding.getAdvice());
+    }
+
     private static Stream<String> sentences(GroupListing group) {
+        if (ForeignClaimFindings.is(group.getHealth().getWorst())) {
+            return Stream.empty();
+        }
         String obstacle = group.getMigration().getVerdict() == Verdict.VERDICT_BLOCKED
                 ? group.getMigration().getText()
                 : "";

@@ -1,5 +1,6 @@
 package io.muster.cli.groups;
 
+import io.muster.admin.explain.ForeignClaimFindings;
 import io.muster.cli.client.Json;
 import io.muster.rpc.proto.AdminWire.Finding;
 import io.muster.rpc.proto.AdminWire.GroupHealth;
@@ -39,7 +40,8 @@ final class HealthJson {
         return new Json()
                 .put("kind", finding.getKind())
                 .put("severity", GroupTable.severity(finding))
-                .put("text", finding.getText());
+                .put("text", finding.getText())
+                .putIf(ForeignClaimFindings.is(finding), "advice", finding.getAdvice());
     }
 
     private static Json of(Rebalance rebalance) {

@@ -158,6 +158,7 @@ final class ClusterChecks {
                     failing + " claim(s) are in trouble, which can hold up commits and hand-overs",
                     "muster groups describe GROUP says why. Check upstream, and that Muster's principal may READ the groups.");
         }
+        ForeignClaimChecks.addTo(results, report);
         int uncounted = report.status().getShards() - counts.size();
         if (uncounted > 0) {
             results.note("not counted in " + uncounted + " shard(s), whose leader is missing or busy", "");

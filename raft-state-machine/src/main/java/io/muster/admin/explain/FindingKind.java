@@ -9,6 +9,7 @@ import java.util.List;
 /** What a finding is about. The names are part of the admin API, and docs/reference/findings.md lists them. */
 enum FindingKind {
     CLAIM,
+    FOREIGN_CLAIM,
     MIGRATION,
     TOPOLOGY,
     TARGET,

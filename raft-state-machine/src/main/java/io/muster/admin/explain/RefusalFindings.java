@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 
 import io.muster.core.value.Durations;
 import io.muster.core.value.GroupState;
+import io.muster.core.value.claim.ClaimMarks;
 import io.muster.core.value.history.HistoryEntry.Reason;
 import io.muster.core.value.member.MemberNames;
 import io.muster.rpc.proto.AdminWire;
@@ -66,7 +67,7 @@ final class RefusalFindings {
 
     private static final String FULL_SHARD = "(SHARD_STATE_BYTES)";
 
-    /** Advice by the limit that a refusal's message names. It replaces that of the error. */
+    /** Advice by the limit or the cause that a refusal's message names. It replaces that of the error. */
     private static final List<Map.Entry<String, String>> LIMITS = List.of(
             entry(
                     FULL_SHARD,
@@ -77,6 +78,7 @@ final class RefusalFindings {
             entry(
                     "(QUEUED_REQUEST_BYTES)",
                     "Clients retry these. The requests that wait for the coordinator have filled their share of its memory."),
+            entry(ClaimMarks.WAITING, "Clients retry these until that claim ends or is taken over."),
             entry("(TENANT_LIMIT)", "muster tenants list shows the limit, and muster tenants unlimit lifts it."));
 
     private static final String SAME_INSTANCE =

@@ -12,6 +12,7 @@ import io.muster.rpc.proto.AdminWire.ClusterStatusResponse;
 import io.muster.rpc.proto.AdminWire.DiagnoseResponse;
 import io.muster.rpc.proto.AdminWire.DiskStatus;
 import io.muster.rpc.proto.AdminWire.Finding;
+import io.muster.rpc.proto.AdminWire.ForeignClaims;
 import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.rpc.proto.AdminWire.HealthCounts;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
@@ -77,6 +78,28 @@ class DiagnosisTest {
     void healthyCluster_hasOneOkPerCheck() {
         assertThat(results()).extracting(CheckResult::getCheck).hasSize(17).doesNotHaveDuplicates();
         assertThat(remarks()).isEmpty();
+    }
+
+    @Test
+    void foreignClaims_areCountedAcrossNodes_andAreAProblemIfClientsWait() {
+        ForeignClaims.Builder blocking = ForeignClaims.newBuilder().setKind(ForeignClaims.Kind.KIND_BLOCKING);
+        facts.get("a").addForeignClaims(blocking.clone().setCount(1).addGroupIds("orders"));
+        facts.get("b").addForeignClaims(blocking.setCount(7).addAllGroupIds(List.of("b", "c", "d", "e", "x")));
+        facts.get("c")
+                .setForeignClaimsIncomplete(true)
+                .addForeignClaimsBuilder()
+                .setKind(ForeignClaims.Kind.KIND_LEFT_BEHIND)
+                .setCount(1)
+                .addGroupIds("idle");
+
+        assertThat(remarks())
+                .satisfiesExactly(
+                        first -> assertThat(first)
+                                .startsWith("PROBLEM claims")
+                                .endsWith("8 group(s) at the brokers: b, c, d, e, orders and others"),
+                        second ->
+                                assertThat(second).startsWith("WARNING claims").endsWith(": idle"),
+                        third -> assertThat(third).startsWith("NOTE claims: the brokers have not described"));
     }
 
     @Test

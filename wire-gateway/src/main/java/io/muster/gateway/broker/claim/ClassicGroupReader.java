@@ -79,14 +79,29 @@ public final class ClassicGroupReader implements BrokerClassicGroups {
 
     @Override
     public CompletableFuture<Optional<Description>> describe(String groupId) {
-        return client.submit(() -> linger().thenCompose(due -> coordinators.find(groupId))
-                        .thenCompose(coordinator -> {
-                            coordinators.forget(groupId);
-                            return inspectors
-                                    .computeIfAbsent(coordinator, added -> new GroupInspector(client, added))
-                                    .describe(groupId);
-                        }))
-                .thenApply(ClassicGroupReader::description);
+        return read(groupId).thenApply(ClassicGroupReader::description);
+    }
+
+    /** Muster's principal has claimed no group that it may not describe. */
+    @Override
+    public CompletableFuture<Optional<String>> markOf(String groupId, String claimName) {
+        return read(groupId)
+                .thenApply(group -> group.errorCode() == Errors.GROUP_AUTHORIZATION_FAILED.code()
+                        ? Optional.empty()
+                        : requireAnswer(group).members().stream()
+                                .filter(member -> claimName.equals(member.groupInstanceId()))
+                                .map(member -> ClaimMetadata.markIn(member.memberMetadata()))
+                                .findFirst());
+    }
+
+    private CompletableFuture<DescribedGroup> read(String groupId) {
+        return client.submit(
+                () -> linger().thenCompose(due -> coordinators.find(groupId)).thenCompose(coordinator -> {
+                    coordinators.forget(groupId);
+                    return inspectors
+                            .computeIfAbsent(coordinator, added -> new GroupInspector(client, added))
+                            .describe(groupId);
+                }));
     }
 
     private CompletableFuture<Boolean> linger() {
@@ -98,13 +113,17 @@ public final class ClassicGroupReader implements BrokerClassicGroups {
         return lingered;
     }
 
-    private static Optional<Description> description(DescribedGroup group) {
+    private static DescribedGroup requireAnswer(DescribedGroup group) {
         Errors error = Errors.forCode(group.errorCode());
         if (error != Errors.NONE && error != Errors.GROUP_ID_NOT_FOUND) {
             throw new CompletionException(new UpstreamException("the broker answers " + error.name()));
         }
+        return group;
+    }
+
+    private static Optional<Description> description(DescribedGroup group) {
         // A group keeps its protocol type without members, and a group that is gone has none.
-        if (!group.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL)) {
+        if (!requireAnswer(group).protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL)) {
             return Optional.empty();
         }
         return Optional.of(new Description(

@@ -1,0 +1,19 @@
+package io.muster.cluster.nodes;
+
+import io.muster.cluster.kafka.KafkaBrokers;
+import io.muster.cluster.kafka.KafkaSetup;
+import io.muster.cluster.kafka.KafkaVersion;
+import io.muster.cluster.kafka.SharedKafka;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@Tag("soak")
+class ReturningClusterOnKafka39Test extends ReturningCluster {
+    @RegisterExtension
+    static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.of(KafkaVersion.V3_9));
+
+    @Override
+    KafkaBrokers brokers() {
+        return KAFKA.brokers();
+    }
+}

@@ -1,0 +1,64 @@
+package io.muster.admin.explain;
+
+import io.muster.rpc.proto.AdminWire.Finding;
+import io.muster.rpc.proto.AdminWire.ForeignClaims.Kind;
+import io.muster.rpc.proto.AdminWire.GroupExplanation;
+
+/** Says what the claim of another cluster of the same name means, in the same words for doctor, the list and explain. */
+public final class ForeignClaimFindings {
+    private ForeignClaimFindings() {}
+
+    /** For one group. Its text is the same for all groups, so a list needs it only once. */
+    public static Finding of(Kind kind, String clusterName) {
+        return FindingKind.FOREIGN_CLAIM
+                .of(
+                        kind == Kind.KIND_LEFT_BEHIND
+                                ? Finding.Severity.SEVERITY_WARNING
+                                : Finding.Severity.SEVERITY_PROBLEM,
+                        holder(kind, clusterName) + " holds the group at the brokers. " + effect(kind))
+                .setAdvice(advice(kind, clusterName))
+                .build();
+    }
+
+    public static boolean is(Finding finding) {
+        return FindingKind.FOREIGN_CLAIM.is(finding);
+    }
+
+    /** @param ofAbsent the leader's explanation of a group that it does not have */
+    public static GroupExplanation explain(GroupExplanation ofAbsent, Finding claim) {
+        return ofAbsent.toBuilder()
+                .setSummary("Another cluster has claimed the group, and this one does not have it. "
+                        + "Its offsets are on the brokers.")
+                .addWaits(claim)
+                .build();
+    }
+
+    /** The subject of a sentence. */
+    public static String holder(Kind kind, String clusterName) {
+        return switch (kind) {
+            case KIND_LEFT_BEHIND -> "the claim of an earlier cluster named " + clusterName;
+            case KIND_SUCCESSOR -> "the claim of a cluster that was restored from this one's backup";
+            case KIND_BLOCKING, KIND_UNSPECIFIED, UNRECOGNIZED -> "the claim of another cluster named " + clusterName;
+        };
+    }
+
+    public static String effect(Kind kind) {
+        return kind == Kind.KIND_LEFT_BEHIND
+                ? "It keeps classic clients and those at the brokers out."
+                : "Clients of this cluster wait, and those at the brokers are refused.";
+    }
+
+    public static String advice(Kind kind, String clusterName) {
+        String release =
+                "muster groups release --all --bootstrap-server HOST:PORT --cluster " + clusterName + " --execute";
+        return switch (kind) {
+            case KIND_LEFT_BEHIND ->
+                "This cluster takes a claim over when a member joins with a new protocol, and the others expire."
+                        + " To free all groups now, which makes this cluster's members rejoin: " + release;
+            case KIND_SUCCESSOR -> "Stop this cluster for good, and send its clients to the restored one.";
+            case KIND_BLOCKING, KIND_UNSPECIFIED, UNRECOGNIZED ->
+                "If the other cluster still runs, one of the two needs another cluster.name. If it is gone, set"
+                        + " cluster.takeOverClaims: true on all nodes and restart them, or free its groups: " + release;
+        };
+    }
+}

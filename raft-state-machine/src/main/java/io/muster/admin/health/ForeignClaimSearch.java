@@ -1,0 +1,241 @@
+package io.muster.admin.health;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.muster.admin.explain.ForeignClaimFindings;
+import io.muster.cluster.ShardRouter;
+import io.muster.core.value.GroupState;
+import io.muster.core.value.claim.ClaimLineage;
+import io.muster.core.value.claim.ClaimMarks;
+import io.muster.core.value.claim.MusterMembers;
+import io.muster.rpc.proto.AdminWire.ForeignClaims;
+import io.muster.rpc.proto.AdminWire.ForeignClaims.Kind;
+import io.muster.rpc.proto.AdminWire.GroupExplanation;
+import io.muster.rpc.proto.AdminWire.GroupHealth;
+import io.muster.rpc.proto.AdminWire.GroupListing;
+import io.muster.rpc.proto.AdminWire.GroupType;
+import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
+import io.muster.session.BrokerClassicGroups;
+import io.muster.session.BrokerClassicGroups.GroupIds;
+import io.muster.session.LocalShards;
+import io.muster.support.Futures;
+import java.time.InstantSource;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/**
+ * Finds the groups that this cluster lacks and another cluster of its name has claimed, in the shards that this node leads. It asks the
+ * brokers only when an operator asks. Their list does not tell a claim from classic consumers, so the other live groups in it must be
+ * described. Thread-safe; nothing blocks.
+ */
+public final class ForeignClaimSearch {
+    /** Callers wait this long after the start of a search, and then take what it has found so far. */
+    private static final long MAX_WAIT_MILLIS = 3_000;
+
+    /** A result with claims is reused for three times as long as it took to get, because an operator is waiting for them to go. */
+    private static final long MIN_REUSE_MILLIS = 1_000;
+
+    /** For a result without claims, which an open console asks for all day. */
+    private static final long MAX_REUSE_MILLIS = 10_000;
+
+    /** A live group gets a claim only through a migration, so one without is rarely described again. */
+    private static final long UNCLAIMED_REUSE_MILLIS = 600_000;
+
+    private static final int MAX_NAMED = 5;
+
+    private final String clusterName;
+    private final Optional<BrokerClassicGroups> brokers;
+    private final LocalShards shards;
+    private final IntFunction<List<String>> ownGroupIds;
+    private final InstantSource clock;
+    private final Executor thread;
+    private final ShardRouter router;
+    private final Map<String, Kind> found = new ConcurrentSkipListMap<>();
+
+    /** When each live group without a claim was described. */
+    private final Map<String, Long> unclaimedAtMillis = new ConcurrentHashMap<>();
+
+    /** Gives whether the brokers have described every group. */
+    @GuardedBy("this")
+    private CompletableFuture<Boolean> search = completedFuture(true);
+
+    @GuardedBy("this")
+    private List<Integer> searchedShards = List.of();
+
+    @GuardedBy("this")
+    private long begunAtMillis;
+
+    @GuardedBy("this")
+    private long reusableUntilMillis;
+
+    /**
+     * @param brokers empty if this node knows none
+     * @param ownGroupIds of a shard that this node leads
+     */
+    public ForeignClaimSearch(
+            String clusterName,
+            Optional<BrokerClassicGroups> brokers,
+            LocalShards shards,
+            IntFunction<List<String>> ownGroupIds,
+            InstantSource clock,
+            Executor thread) {
+        this.clusterName = clusterName;
+        this.brokers = brokers;
+        this.shards = shards;
+        this.ownGroupIds = ownGroupIds;
+        this.clock = clock;
+        this.thread = thread;
+        this.router = new ShardRouter(shards.count());
+    }
+
+    /** The fields of a node's facts that are about foreign claims. Never fails. */
+    public CompletableFuture<NodeFactsResponse> facts(long timeoutMillis) {
+        return refresh(timeoutMillis).thenApplyAsync(this::factsOf, thread);
+    }
+
+    private NodeFactsResponse factsOf(boolean complete) {
+        Map<Kind, ForeignClaims.Builder> byKind = new EnumMap<>(Kind.class);
+        List<Integer> led = ledShards();
+        found.forEach((groupId, kind) -> {
+            if (led.contains(router.shardOf(groupId))) {
+                ForeignClaims.Builder claims = byKind.computeIfAbsent(
+                        kind, first -> ForeignClaims.newBuilder().setKind(first));
+                claims.setCount(claims.getCount() + 1);
+                if (claims.getGroupIdsCount() < MAX_NAMED) {
+                    claims.addGroupIds(groupId);
+                }
+            }
+        });
+        NodeFactsResponse.Builder facts = NodeFactsResponse.newBuilder().setForeignClaimsIncomplete(!complete);
+        byKind.values().forEach(facts::addForeignClaims);
+        return facts.build();
+    }
+
+    /** Each group as the brokers see it: a classic one whose only member is the claim. Never fails. */
+    public CompletableFuture<List<GroupListing>> listings(int shard, long timeoutMillis) {
+        return refresh(timeoutMillis)
+                .thenApplyAsync(
+                        complete -> found.entrySet().stream()
+                                .filter(claim -> router.shardOf(claim.getKey()) == shard)
+                                .map(claim -> listing(claim.getKey(), claim.getValue()))
+                                .toList(),
+                        thread);
+    }
+
+    private GroupListing listing(String groupId, Kind kind) {
+        GroupHealth.Builder health = GroupHealth.newBuilder()
+                .setSampledAtMillis(clock.millis())
+                .setWorst(ForeignClaimFindings.of(kind, clusterName));
+        return GroupListing.newBuilder()
+                .setGroupId(groupId)
+                .setType(GroupType.GROUP_TYPE_CLASSIC)
+                .setState(GroupState.STABLE.name())
+                .setMembers(1)
+                .setHealth(health.addKinds(health.getWorst().getKind()))
+                .build();
+    }
+
+    /** Adds a foreign claim to the leader's explanation of a group that it does not have. Describes only that group, and never fails. */
+    public CompletableFuture<GroupExplanation> explain(GroupExplanation explanation, long timeoutMillis) {
+        if (brokers.isEmpty() || explanation.getType() != GroupType.GROUP_TYPE_UNSPECIFIED) {
+            return completedFuture(explanation);
+        }
+        String groupId = explanation.getGroupId();
+        return markOf(groupId)
+                .thenApply(mark -> mark.flatMap(some -> kindOf(groupId, some))
+                        .map(kind ->
+                                ForeignClaimFindings.explain(explanation, ForeignClaimFindings.of(kind, clusterName)))
+                        .orElse(explanation))
+                .orTimeout(Math.min(timeoutMillis, MAX_WAIT_MILLIS), TimeUnit.MILLISECONDS)
+                .exceptionally(unknown -> explanation);
+    }
+
+    /** Begins a search if one is due, and gives whether the result is complete. */
+    private synchronized CompletableFuture<Boolean> refresh(long timeoutMillis) {
+        List<Integer> led = ledShards();
+        long now = clock.millis();
+        boolean isDue = now >= reusableUntilMillis || now < begunAtMillis || !led.equals(searchedShards);
+        if (brokers.isPresent() && !led.isEmpty() && search.isDone() && isDue) {
+            searchedShards = led;
+            begunAtMillis = now;
+            search = brokers.orElseThrow()
+                    .list()
+                    .thenComposeAsync(
+                            listed -> describe(listed.live(), led).thenApply(complete -> onEnd(listed, complete)),
+                            thread)
+                    .exceptionally(failure -> false);
+        }
+        return search.copy()
+                .completeOnTimeout(
+                        false, Math.min(timeoutMillis, begunAtMillis + MAX_WAIT_MILLIS - now), TimeUnit.MILLISECONDS);
+    }
+
+    /** An empty list may only mean that no broker has answered. */
+    private synchronized boolean onEnd(GroupIds listed, boolean complete) {
+        long now = clock.millis();
+        boolean isClear = complete && found.isEmpty() && !listed.live().isEmpty();
+        long byCost = Math.min(MAX_REUSE_MILLIS, Math.max(MIN_REUSE_MILLIS, 3 * (now - begunAtMillis)));
+        reusableUntilMillis = now + (isClear ? MAX_REUSE_MILLIS : byCost);
+        return complete;
+    }
+
+    private CompletableFuture<Boolean> describe(List<String> live, List<Integer> led) {
+        Set<String> others = new HashSet<>(live);
+        others.removeIf(groupId -> !led.contains(router.shardOf(groupId)));
+        led.forEach(shard -> ownGroupIds.apply(shard).forEach(others::remove));
+        found.keySet().retainAll(others);
+        unclaimedAtMillis.keySet().retainAll(others);
+        long now = clock.millis();
+        unclaimedAtMillis.values().removeIf(atMillis -> now - atMillis >= UNCLAIMED_REUSE_MILLIS);
+        return Futures.all(others.stream()
+                        .filter(groupId -> !unclaimedAtMillis.containsKey(groupId))
+                        .map(groupId -> markOf(groupId)
+                                .thenAcceptAsync(mark -> note(groupId, mark, now), thread)
+                                .handle((noted, failure) -> failure == null))
+                        .toList())
+                .thenApply(answered -> !answered.contains(false));
+    }
+
+    private void note(String groupId, Optional<String> mark, long nowMillis) {
+        mark.flatMap(some -> kindOf(groupId, some))
+                .ifPresentOrElse(kind -> found.put(groupId, kind), () -> found.remove(groupId));
+        if (mark.isEmpty()) {
+            unclaimedAtMillis.put(groupId, nowMillis);
+        }
+    }
+
+    private CompletableFuture<Optional<String>> markOf(String groupId) {
+        return brokers.orElseThrow().markOf(groupId, MusterMembers.CLAIM_PREFIX + clusterName);
+    }
+
+    /** Empty if the claim may be this cluster's own. A restored cluster knows the older marks of the one that it replaces. */
+    private Optional<Kind> kindOf(String groupId, String mark) {
+        ClaimMarks own = shards.claimMarks(router.shardOf(groupId));
+        if (own.isForeign(mark)) {
+            return Optional.of(ClaimLineage.supersedes(mark, own.current()) ? Kind.KIND_SUCCESSOR : Kind.KIND_BLOCKING);
+        }
+        boolean mayBeOwn = mark.isEmpty()
+                || own.current().isEmpty()
+                || (own.known().contains(mark) && !ClaimLineage.supersedes(own.current(), mark));
+        return mayBeOwn ? Optional.empty() : Optional.of(Kind.KIND_LEFT_BEHIND);
+    }
+
+    private List<Integer> ledShards() {
+        return IntStream.range(0, shards.count())
+                .filter(shard -> shards.leadership(shard).here())
+                .boxed()
+                .toList();
+    }
+}
