@@ -19,9 +19,10 @@ public final class MemberRequests {
     /** Time for a new group's claim, however short {@code gateway.retryTimeout} is. */
     public static final long MIN_WAIT_NANOS = TimeUnit.SECONDS.toNanos(8);
 
-    private static final Duration REFUSAL_DELAY = Duration.ofSeconds(2);
+    /** Below the Java client's longest default back-off, less its jitter. Its threads busy-wait for a join once that has passed. */
+    private static final Duration REFUSAL_DELAY = Duration.ofMillis(700);
 
-    /** Shorter than any heartbeat interval. */
+    /** For a client that gives up a heartbeat after one interval. */
     private static final Duration SHORT_REFUSAL_DELAY = Duration.ofMillis(250);
 
     private MemberRequests() {}

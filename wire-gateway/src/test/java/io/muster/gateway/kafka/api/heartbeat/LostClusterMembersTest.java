@@ -71,7 +71,7 @@ class LostClusterMembersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"JAVA, 2000", "LIBRDKAFKA, 250"})
+    @CsvSource({"JAVA, 700", "LIBRDKAFKA, 250"})
     void join_thatWaitsForAForeignClaim_isRefusedAfterADelay(ClientSoftware client, long delayMillis)
             throws MalformedRequestException {
         // Given
