@@ -63,6 +63,9 @@ abstract class EmergencyContract {
     private Admin admin;
     private Shop atBrokers;
 
+    /** The name of the cluster that was started last. */
+    private String cluster;
+
     EmergencyContract(KafkaVersion version) {
         this.version = version;
     }
@@ -114,9 +117,9 @@ abstract class EmergencyContract {
         }
 
         // When
-        JsonNode preview = json(release("rescuer", "--all --cluster tests -o json"), 0);
-        assertThat(membersOf("shop-billing")).containsExactly("muster-tests");
-        assertRun(release("rescuer", "shop-billing --cluster tests --execute"), 0, "Released 1 group(s).");
+        JsonNode preview = json(release("rescuer", "--all --cluster " + cluster + " -o json"), 0);
+        assertThat(membersOf("shop-billing")).containsExactly("muster-" + cluster);
+        assertRun(release("rescuer", "shop-billing --cluster " + cluster + " --execute"), 0, "Released 1 group(s).");
         JsonNode rest = json(
                 AdminRun.of(List.of("groups", "release", "--all", "--config=" + nodeFile, "--execute", "-o=json")), 0);
 
@@ -135,8 +138,8 @@ abstract class EmergencyContract {
             await().untilAsserted(() -> assertThat(offsetOf("shop-counter")).isEqualTo(200));
             assertThat(counts.readUpTo(200).seen).isEqualTo(numbers(0, 200));
 
-            assertRun(release("rescuer", "--all --cluster tests --execute"), 0, "Found no claim");
-            assertRun(release("rescuer", "shop-shipping --cluster tests --execute"), 0, "Found no claim");
+            assertRun(release("rescuer", "--all --cluster " + cluster + " --execute"), 0, "Found no claim");
+            assertRun(release("rescuer", "shop-shipping --cluster " + cluster + " --execute"), 0, "Found no claim");
             billing.consumer.commitSync();
             shipping.consumer.commitSync();
             assertThat(counter.state()).isEqualTo(KafkaStreams.State.RUNNING);
@@ -215,7 +218,7 @@ abstract class EmergencyContract {
                         && old.consumer.groupMetadata().generationId() > oldEpoch;
             });
             assertThat(old.consumer.position(new TopicPartition(id, 0))).isEqualTo(20);
-            assertThat(membersOf(id)).containsExactly("muster-tests");
+            assertThat(membersOf(id)).containsExactly("muster-" + cluster);
         }
     }
 
@@ -225,7 +228,7 @@ abstract class EmergencyContract {
             assertThatThrownBy(old.consumer::commitSync).isInstanceOf(CommitFailedException.class);
 
             assertThat(offsetOf(id)).isEqualTo(5);
-            assertRun(release("rescuer", id + " --cluster tests"), 0, "these 1 group(s)", "If the cluster still runs");
+            assertRun(release("rescuer", id + " --cluster " + cluster), 0, "these 1 group(s)", "If the cluster still runs");
         }
     }
 
@@ -238,7 +241,7 @@ abstract class EmergencyContract {
         // Until the claim names the partition, a fence is due, which would take it again.
         await().until(() -> describe(id).members().stream()
                 .anyMatch(claim -> !claim.assignment().topicPartitions().isEmpty()));
-        assertRun(release("rescuer", id + " --cluster tests --execute"), 0, "Released 1 group(s).");
+        assertRun(release("rescuer", id + " --cluster " + cluster + " --execute"), 0, "Released 1 group(s).");
         return member;
     }
 
@@ -308,7 +311,9 @@ abstract class EmergencyContract {
     }
 
     private MusterCluster startMuster() {
-        return MusterCluster.startOne(brokers, USERS.upstreamProperties("muster") + MusterCluster.HOUR_LONG_SESSIONS);
+        MusterCluster muster = MusterCluster.startOne(brokers, USERS.upstreamProperties("muster") + MusterCluster.HOUR_LONG_SESSIONS);
+        cluster = muster.name();
+        return muster;
     }
 
     private KafkaStreams counter(Shop shop, String protocol, String stateDir) {
