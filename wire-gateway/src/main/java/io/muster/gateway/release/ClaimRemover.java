@@ -195,7 +195,7 @@ public final class ClaimRemover implements AutoCloseable {
         find(answers.keySet(), report)
                 .keySet()
                 .forEach(groupId ->
-                        report.failed().put(groupId, "The claim is back, so the cluster still runs. Stop its nodes."));
+                        report.failed().put(groupId, "A running cluster of this name has claimed it again. Stop that cluster if you are leaving Muster."));
     }
 
     private List<KafkaFuture<Void>> startRemoval(String groupId, ClaimedGroup group) {

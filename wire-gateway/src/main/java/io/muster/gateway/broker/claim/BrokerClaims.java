@@ -149,20 +149,26 @@ final class BrokerClaims {
     /** A restarted broker has forgotten all provisional members. Their fences are first joins, which must not hold up other fences. */
     private CompletableFuture<ClaimOutcome> fence(ClaimTask task, ClaimOperation.Fence fence) {
         String memberId = fence.replaced().memberId();
-        return others.use(connection -> unlessForeignClaim(task, memberId, group -> {
-                    if (GroupInspector.isVacant(group)) {
-                        return completedFuture(new ClaimOutcome.Vacant(OffsetsDigest.UNKNOWN));
-                    }
-                    // A join would count the generations from 1 again, and the next fence could take the new member for
-                    // the old one. So the loss must be in the log first.
-                    return group.errorCode() == Errors.GROUP_ID_NOT_FOUND.code()
-                            ? completedFuture(new ClaimOutcome.Lost("upstream has a group of another type now", true))
-                            : calls(connection, task).fence(fence, group);
-                }))
+        return others.use(connection -> unlessForeignClaim(
+                        task,
+                        memberId,
+                        group -> GroupInspector.isVacant(group)
+                                ? completedFuture(new ClaimOutcome.Vacant(OffsetsDigest.UNKNOWN))
+                                : fenceClassicGroup(calls(connection, task), fence, group)))
                 .thenCompose(outcome -> outcome instanceof ClaimOutcome.Vacant
                         ? onJoinConnection(
-                                task, calls -> unlessForeignClaim(task, memberId, group -> calls.fence(fence, group)))
+                                task, calls -> unlessForeignClaim(task, memberId, group -> fenceClassicGroup(calls, fence, group)))
                         : completedFuture(outcome));
+    }
+
+    /**
+     * In a group of another type, a join would count the generations from 1 again, and the next fence could take the new member for the old
+     * one. So the loss must be in the log first.
+     */
+    private static CompletableFuture<ClaimOutcome> fenceClassicGroup(ClaimCalls calls, ClaimOperation.Fence fence, DescribedGroup group) {
+        return group.errorCode() == Errors.GROUP_ID_NOT_FOUND.code() && !GroupInspector.isVacant(group)
+                ? completedFuture(new ClaimOutcome.Lost("upstream has a group of another type now", true))
+                : calls.fence(fence, group);
     }
 
     private CompletableFuture<ClaimOutcome> migrate(ClaimTask task, MemberSwap swap) {
@@ -293,9 +299,10 @@ final class BrokerClaims {
 
     private ClaimOutcome ownedByAnotherCluster(String mark, ClaimMarks own) {
         if (ClaimLineage.supersedes(mark, own.current())) {
+            // Its clients must not wait here, or they would take the group when it next stops.
             return new ClaimOutcome.OwnedElsewhere(
-                    Occupants.OTHER_CLUSTER,
-                    "a cluster that was restored from a backup has replaced this one (mark " + mark
+ Occupants.CONSUMERS,
+ "a cluster that was restored from a backup has replaced this one (mark " + mark
                             + "): stop this one for good");
         }
         return new ClaimOutcome.OwnedElsewhere(

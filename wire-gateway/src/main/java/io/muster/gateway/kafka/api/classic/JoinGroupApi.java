@@ -71,7 +71,7 @@ final class JoinGroupApi implements Api {
     /** For a group that Muster does not have, so the claim is another cluster's and may stay for long. Any thread. */
     private CompletableFuture<Boolean> isClaimed(String groupId, ClientSession session) {
         return CompletableFuture.completedFuture(groupId)
-                .thenComposeAsync(id -> BrokerGroupLookup.isClaimed(id, ours, session.upstream()), session.thread())
+                .thenComposeAsync(id -> BrokerGroupLookup.mayBeClaimed(id, ours, session.upstream()), session.thread())
                 .thenCompose(claimed ->
                         claimed ? MemberRequests.delayed(true, session) : CompletableFuture.completedFuture(false));
     }

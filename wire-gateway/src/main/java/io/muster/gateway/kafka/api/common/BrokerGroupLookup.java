@@ -52,19 +52,22 @@ public final class BrokerGroupLookup {
 
     /** A claim that has expired or was removed leaves an empty classic group of consumers behind. */
     private static boolean mayHaveBeenMusters(DescribedGroup group) {
-        return Errors.forCode(group.errorCode()).exception() instanceof RetriableException
-                || (group.groupState().equals(ClassicView.EMPTY)
+        return isRetriable(group) || (group.groupState().equals(ClassicView.EMPTY)
                         && group.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL))
                 || group.members().stream()
                         .map(DescribedGroupMember::groupInstanceId)
                         .anyMatch(id -> MusterMembers.isOurs(id) && !MusterMembers.isPlaceholder(id));
     }
 
-    /** Whether the broker lists a member of a cluster with this one's name. */
-    public static CompletableFuture<Boolean> isClaimed(String groupId, HiddenMembers ours, ClientUpstream upstream) {
+    /** Whether a member of a cluster with this one's name may have been in the group a moment ago. It may have left since. */
+    public static CompletableFuture<Boolean> mayBeClaimed(String groupId, HiddenMembers ours, ClientUpstream upstream) {
         return describe(groupId, upstream)
-                .thenApply(group -> ours.areIn(group, version(upstream)))
-                .exceptionally(unreachable -> false);
+                .thenApply(group -> ours.areIn(group, version(upstream)) || group.groupState().equals(ClassicView.EMPTY) || isRetriable(group))
+.exceptionally(unreachable -> true);
+    }
+
+    private static boolean isRetriable(DescribedGroup group) {
+ return Errors.forCode(group.errorCode()).exception() instanceof RetriableException;
     }
 
     /**
