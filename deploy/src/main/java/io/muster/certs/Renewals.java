@@ -75,9 +75,10 @@ public record Renewals(Path authority) {
     private static List<X509Certificate> read(Path file) throws InvalidConfigException {
         String message = file + " cannot be read as a certificate in PEM format";
         try (InputStream in = Files.newInputStream(file)) {
-            List<X509Certificate> certificates = CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
-                    .map(X509Certificate.class::cast)
-                    .toList();
+            List<X509Certificate> certificates =
+                    CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
+                            .map(X509Certificate.class::cast)
+                            .toList();
             if (certificates.isEmpty()) {
                 throw new InvalidConfigException(message);
             }

@@ -222,7 +222,11 @@ class MutualTlsTest {
         X509Certificate certificate =
                 handMade("limited-operate", "muster:group:a+b%2Cc").certificate();
 
-        assertThat(tls("node").caller(sessionWith(certificate)).orElseThrow().groups().names())
+        assertThat(tls("node")
+                        .caller(sessionWith(certificate))
+                        .orElseThrow()
+                        .groups()
+                        .names())
                 .containsExactly("a+b,c");
     }
 

@@ -59,7 +59,8 @@ class ChartUpdatesIT {
         setReady(0, false, LONG_AGO);
         awaitGuard();
 
-        for (String update : List.of(upgrade("heap=2g"), "helm rollback muster", "kubectl rollout restart sts/muster")) {
+        for (String update :
+                List.of(upgrade("heap=2g"), "helm rollback muster", "kubectl rollout restart sts/muster")) {
             run(update);
             assertThat(podsAfterSync()).as(update).isEqualTo(first);
         }
@@ -208,8 +209,7 @@ class ChartUpdatesIT {
     private void setReady(int pod, boolean ready, Instant since) throws Exception {
         run("kubectl patch pod muster-" + pod + " --subresource=status -p "
                 + """
-                {"status":{"phase":"Running","conditions":[{"type":"Ready","status":"%s","lastTransitionTime":"%s"}]}}"""
-                        .formatted(ready ? "True" : "False", since));
+                {"status":{"phase":"Running","conditions":[{"type":"Ready","status":"%s","lastTransitionTime":"%s"}]}}""".formatted(ready ? "True" : "False", since));
     }
 
     /** The API server loads new policies within a second. Needs an unready pod, and muster-1 to be ready. */

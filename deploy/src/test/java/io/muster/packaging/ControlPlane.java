@@ -40,7 +40,8 @@ final class ControlPlane implements AutoCloseable {
                 --service-account-issuer=test --service-account-key-file=signing.key
                 --service-account-signing-key-file=signing.key""".formatted(etcd, port));
         await().atMost(LIMIT)
-                .until(() -> !server.isAlive() || run("default", "kubectl get --raw /readyz").exit() == 0);
+                .until(() -> !server.isAlive()
+                        || run("default", "kubectl get --raw /readyz").exit() == 0);
         assertThat(server.isAlive())
                 .as(Files.readString(directory.resolve("kube-apiserver.log")))
                 .isTrue();
@@ -65,7 +66,10 @@ final class ControlPlane implements AutoCloseable {
     }
 
     private void writeCredentials(int port) throws Exception {
-        byte[] key = KeyPairGenerator.getInstance("RSA").generateKeyPair().getPrivate().getEncoded();
+        byte[] key = KeyPairGenerator.getInstance("RSA")
+                .generateKeyPair()
+                .getPrivate()
+                .getEncoded();
         Files.writeString(
                 directory.resolve("signing.key"),
                 "-----BEGIN PRIVATE KEY-----\n" + Base64.getMimeEncoder().encodeToString(key)

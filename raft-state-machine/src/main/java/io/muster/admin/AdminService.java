@@ -100,10 +100,19 @@ public final class AdminService implements BindableService, AutoCloseable {
         new ListBrokersCalls(environment.brokers()).addTo(methods);
         new SeekCalls(local, startOffsets, gateways.upstreamClaims(), explainThread).addTo(methods);
         new NodeCalls(self, node, states, leaders, peers).addTo(methods);
-        DoctorCalls doctor = new DoctorCalls(node, peers, states, gateways, environment, samples, foreignClaims, System.nanoTime());
+        DoctorCalls doctor =
+                new DoctorCalls(node, peers, states, gateways, environment, samples, foreignClaims, System.nanoTime());
         doctor.addTo(methods);
         new WatchCalls(doctor, leaders, groups, watchThread).addTo(methods);
-        new ExplainCalls(local, leaders, gateways.refusals(), health, drifts, foreignClaims, explainThread, pool("admin-what-if", 1))
+        new ExplainCalls(
+                        local,
+                        leaders,
+                        gateways.refusals(),
+                        health,
+                        drifts,
+                        foreignClaims,
+                        explainThread,
+                        pool("admin-what-if", 1))
                 .addTo(methods);
         methods.add(AdminServiceGrpc.getNodeStatusMethod(), request -> states.ofThisNode(request.getDigests()))
                 .add(AdminServiceGrpc.getTransferLeadershipMethod(), this::transferLeadership)

@@ -38,7 +38,11 @@ record DoctorCalls(
     void addTo(MethodTable methods) {
         methods.add(
                         AdminServiceGrpc.getNodeFactsMethod(),
-                        request -> foreignClaims.facts(CallDeadlines.brokersMillis()).thenApply(claims -> ownFacts(request).toBuilder().mergeFrom(claims).build()))
+                        request -> foreignClaims
+                                .facts(CallDeadlines.brokersMillis())
+                                .thenApply(claims -> ownFacts(request).toBuilder()
+                                        .mergeFrom(claims)
+                                        .build()))
                 .add(
                         AdminServiceGrpc.getDiagnoseMethod(),
                         request -> states.ofAll()

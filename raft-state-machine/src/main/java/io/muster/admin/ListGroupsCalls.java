@@ -61,7 +61,8 @@ record ListGroupsCalls(
                 request,
                 led -> node.leader(shard)
                         .listGroups(selection)
-                        .thenCombine(foreign(shard, request), (owned, foreign) -> join(shard, owned, foreign, request)));
+                        .thenCombine(
+                                foreign(shard, request), (owned, foreign) -> join(shard, owned, foreign, request)));
     }
 
     /**
@@ -84,8 +85,11 @@ record ListGroupsCalls(
                     .flatMap(answer -> answer.getGroupsList().stream())
                     .filter(group -> scope.covers(group.getGroupId()))
                     .forEach(group -> byId.put(group.getGroupId(), group));
-            Stream<GroupListing> wanted =
-                    byId.values().stream().filter(group -> includesClassic(request) || group.getType() != CLASSIC || (request.getIllOnly() && ForeignClaimFindings.is(group.getHealth().getWorst())));
+            Stream<GroupListing> wanted = byId.values().stream()
+                    .filter(group -> includesClassic(request)
+                            || group.getType() != CLASSIC
+                            || (request.getIllOnly()
+                                    && ForeignClaimFindings.is(group.getHealth().getWorst())));
             ListGroupsResponse.Builder part = ListGroupsResponse.newBuilder().addAllGroups(next(wanted, request));
             if (needsHealth(request)) {
                 List<GroupListing> sampled =
@@ -106,7 +110,6 @@ record ListGroupsCalls(
         return prefixes.size() > MAX_PREFIXES_TO_ASK ? List.of("") : prefixes;
     }
 
-    
     private CompletableFuture<List<GroupListing>> foreign(int shard, ListGroupsRequest request) {
         return includesClassic(request) || request.getIllOnly()
                 ? foreignClaims.listings(shard, CallDeadlines.brokersMillis())
@@ -187,8 +190,6 @@ record ListGroupsCalls(
         }
         return page.build();
     }
-
-    
 
     private static boolean needsHealth(ListGroupsRequest request) {
         return request.getIncludeHealth() || dependsOnSamples(request);

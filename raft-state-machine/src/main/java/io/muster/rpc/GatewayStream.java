@@ -1,6 +1,5 @@
 package io.muster.rpc;
 
-import io.muster.core.limit.ServiceLimit;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -9,6 +8,7 @@ import io.muster.cluster.NodeDirectory;
 import io.muster.codec.ValueCodec;
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.limit.MessageSizeLimits;
+import io.muster.core.limit.ServiceLimit;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
@@ -462,7 +462,8 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
         if (bytes <= MAX_REPLY_BYTES) {
             return reply;
         }
-        String message = ServiceLimit.REQUEST_BYTES.refusal("The answer has " + bytes + " bytes, and the most is " + MAX_REPLY_BYTES);
+        String message = ServiceLimit.REQUEST_BYTES.refusal(
+                "The answer has " + bytes + " bytes, and the most is " + MAX_REPLY_BYTES);
         return Wire.Reply.newBuilder()
                 .setCorrelationId(pending.correlationId())
                 .setResponse(ResponseCodec.encode(new Response.Refused(GroupError.INVALID_REQUEST, message)))

@@ -10,4 +10,10 @@ package io.muster.session;
  * @param lastRefusal who was refused last, and why; empty without refusals
  */
 public record LimitUse(
-        String limit, long used, long max, long refusals, int firstMinutesAgo, int lastMinutesAgo, String lastRefusal) {}
+        String limit,
+        long used,
+        long max,
+        long refusals,
+        int firstMinutesAgo,
+        int lastMinutesAgo,
+        String lastRefusal) {}

@@ -48,8 +48,8 @@ final class LimitWatch implements AutoCloseable {
         var unused = client.closeFuture().addListener(closed -> {
             CloseReason.Noted noted = CloseReason.of(client);
             limitOf(noted)
-                    .ifPresent(limit ->
-                            reports.add(limit, "a client at " + address.getAddress().getHostAddress(), messageOf(noted)));
+                    .ifPresent(limit -> reports.add(
+                            limit, "a client at " + address.getAddress().getHostAddress(), messageOf(noted)));
         });
     }
 

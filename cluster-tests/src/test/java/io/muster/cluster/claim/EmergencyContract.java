@@ -93,7 +93,8 @@ abstract class EmergencyContract {
                 allow("viewer", AclOperation.DESCRIBE, ResourceType.CLUSTER, Resource.CLUSTER_NAME),
                 allow("viewer", AclOperation.DESCRIBE, ResourceType.GROUP, "acl-shown"));
         admin.createAcls(acls).all().get();
-        await().until(() -> admin.describeAcls(AclBindingFilter.ANY).values().get().size() == acls.size());
+        await().until(() ->
+                admin.describeAcls(AclBindingFilter.ANY).values().get().size() == acls.size());
         // This waits for the topic of the offsets, which the raw requests cannot.
         admin.listConsumerGroupOffsets("warm-up").all().get();
     }
@@ -228,7 +229,11 @@ abstract class EmergencyContract {
             assertThatThrownBy(old.consumer::commitSync).isInstanceOf(CommitFailedException.class);
 
             assertThat(offsetOf(id)).isEqualTo(5);
-            assertRun(release("rescuer", id + " --cluster " + cluster), 0, "these 1 group(s)", "If the cluster still runs");
+            assertRun(
+                    release("rescuer", id + " --cluster " + cluster),
+                    0,
+                    "these 1 group(s)",
+                    "If the cluster still runs");
         }
     }
 
@@ -311,7 +316,8 @@ abstract class EmergencyContract {
     }
 
     private MusterCluster startMuster() {
-        MusterCluster muster = MusterCluster.startOne(brokers, USERS.upstreamProperties("muster") + MusterCluster.HOUR_LONG_SESSIONS);
+        MusterCluster muster =
+                MusterCluster.startOne(brokers, USERS.upstreamProperties("muster") + MusterCluster.HOUR_LONG_SESSIONS);
         cluster = muster.name();
         return muster;
     }

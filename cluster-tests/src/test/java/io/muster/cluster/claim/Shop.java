@@ -75,11 +75,16 @@ record Shop(String bootstrap, Map<String, String> login) {
 
     Reader reader(String groupId, String protocol, String topic) {
         Map<String, Object> config = with(Map.of(
-                "group.id", groupId,
-                "group.protocol", protocol,
-                "auto.offset.reset", "earliest",
-                "isolation.level", "read_committed",
-                "enable.auto.commit", false));
+                "group.id",
+                groupId,
+                "group.protocol",
+                protocol,
+                "auto.offset.reset",
+                "earliest",
+                "isolation.level",
+                "read_committed",
+                "enable.auto.commit",
+                false));
         Reader reader = new Reader(new KafkaConsumer<>(config, new IntegerDeserializer(), new IntegerDeserializer()));
         reader.consumer.subscribe(List.of(topic));
         return reader;
@@ -97,13 +102,20 @@ record Shop(String bootstrap, Map<String, String> login) {
         KafkaStreams streams = new KafkaStreams(
                 builder.build(),
                 new StreamsConfig(with(Map.of(
-                        StreamsConfig.APPLICATION_ID_CONFIG, id,
-                        StreamsConfig.GROUP_PROTOCOL_CONFIG, protocol,
-                        StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2,
-                        StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, 0,
-                        StreamsConfig.STATE_DIR_CONFIG, stateDir.toString(),
-                        StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG, Serdes.IntegerSerde.class,
-                        StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG, Serdes.IntegerSerde.class))));
+                        StreamsConfig.APPLICATION_ID_CONFIG,
+                        id,
+                        StreamsConfig.GROUP_PROTOCOL_CONFIG,
+                        protocol,
+                        StreamsConfig.PROCESSING_GUARANTEE_CONFIG,
+                        StreamsConfig.EXACTLY_ONCE_V2,
+                        StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG,
+                        0,
+                        StreamsConfig.STATE_DIR_CONFIG,
+                        stateDir.toString(),
+                        StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG,
+                        Serdes.IntegerSerde.class,
+                        StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG,
+                        Serdes.IntegerSerde.class))));
         streams.start();
         return streams;
     }

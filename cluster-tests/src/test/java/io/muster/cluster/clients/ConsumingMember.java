@@ -45,7 +45,8 @@ public final class ConsumingMember implements AutoCloseable {
      *
      * @param client how it finds the brokers and says who it is
      */
-    public ConsumingMember(Map<String, String> client, String group, String topic, ConcurrentMap<String, Integer> seen) {
+    public ConsumingMember(
+            Map<String, String> client, String group, String topic, ConcurrentMap<String, Integer> seen) {
         this.seen = seen;
         Map<String, Object> config = new HashMap<>(client);
         config.put("group.id", group);

@@ -176,8 +176,8 @@ class LimitedCertificateTest {
             ListGroupsRequest one =
                     all.toBuilder().setIdContains("2").setIncludeHealth(true).build();
             await().atMost(LIMIT)
-                    .untilAsserted(() ->
-                            assertThat(stub.listGroups(one).getCounts().getSampled())
+                    .untilAsserted(
+                            () -> assertThat(stub.listGroups(one).getCounts().getSampled())
                                     .isEqualTo(OWN.size()));
 
             assertThat(stub.listGroups(one).getCounts().getUnsampled()).isZero();
@@ -191,9 +191,16 @@ class LimitedCertificateTest {
                                     .build()))
                     .isEqualTo(OWN);
             assertThat(ids(stub, all.toBuilder().setIdPrefix(FOREIGN).build())).isEmpty();
-            assertThat(IntStream.range(0, SHARDS).boxed().flatMap(shard -> ids(
-                            stub, all.toBuilder().setLocal(true).setShard(shard).build())
-                            .stream()))
+            assertThat(IntStream.range(0, SHARDS)
+                            .boxed()
+                            .flatMap(shard ->
+                                    ids(
+                                            stub,
+                                            all.toBuilder()
+                                                    .setLocal(true)
+                                                    .setShard(shard)
+                                                    .build())
+                                            .stream()))
                     .as("a request that looks forwarded")
                     .containsExactlyInAnyOrderElementsOf(OWN);
         }
@@ -206,7 +213,8 @@ class LimitedCertificateTest {
         String group = "limited-app-live";
         String stranger = "limited-appforeign";
         Team app = Team.issue(layout, "--operator", "app", List.of("--group-prefix=limited-app-"));
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", KAFKA.brokers().bootstrap()))) {
+        try (Admin admin =
+                Admin.create(Map.of("bootstrap.servers", KAFKA.brokers().bootstrap()))) {
             admin.createTopics(List.of(new NewTopic(group, 2, (short) 1))).all().get();
         }
         KAFKA.brokers().awaitTopic(group, 2);
@@ -270,19 +278,21 @@ class LimitedCertificateTest {
         Team watcher = Team.issue(layout, "--reader", "watcher", List.of("--group=limited-watched"));
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output);
-        String[] arguments = watcher.arguments(node.adminAddress(), "groups list --watch")
-                .toArray(String[]::new);
+        String[] arguments =
+                watcher.arguments(node.adminAddress(), "groups list --watch").toArray(String[]::new);
         Thread watch = new Thread(
                 () -> new CommandLine(Main.class).setOut(writer).setErr(writer).execute(arguments));
         watch.start();
         try {
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(output.toString()).contains("---"));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(output.toString()).contains("---"));
 
             Team.join("limited-watched", node);
 
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(output.toString())
-                    .contains("limited-watched")
-                    .doesNotContain(FOREIGN, ORDERS));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(output.toString())
+                            .contains("limited-watched")
+                            .doesNotContain(FOREIGN, ORDERS));
         } finally {
             watch.interrupt();
             watch.join(LIMIT.toMillis());
@@ -331,10 +341,14 @@ class LimitedCertificateTest {
     private KafkaConsumer<String, String> consumer(String group, String clientId) {
         KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
                 Map.of(
-                        "bootstrap.servers", muster.bootstrap(),
-                        "group.protocol", "consumer",
-                        "group.id", group,
-                        "client.id", clientId),
+                        "bootstrap.servers",
+                        muster.bootstrap(),
+                        "group.protocol",
+                        "consumer",
+                        "group.id",
+                        group,
+                        "client.id",
+                        clientId),
                 new StringDeserializer(),
                 new StringDeserializer());
         consumer.subscribe(List.of(group));
@@ -403,7 +417,8 @@ class LimitedCertificateTest {
     }
 
     private static Message prototype(MethodDescriptor<?, ?> method) {
-        return (Message) ((MethodDescriptor.PrototypeMarshaller<?>) method.getRequestMarshaller()).getMessagePrototype();
+        return (Message)
+                ((MethodDescriptor.PrototypeMarshaller<?>) method.getRequestMarshaller()).getMessagePrototype();
     }
 
     private static void addFieldsAboutGroups(Descriptor type, String path, List<String> found) {

@@ -36,8 +36,8 @@ class LimitedCertificateUpgradeTest {
                 MusterNode old = muster.others(upgraded).get(0);
                 muster.transferLeadership(old);
                 List.of("orders", "orders-foreign", "billing-1").forEach(group -> Team.join(group, old));
-                Team team = Team.issue(
-                        layout, "--operator", "team", List.of("--group=orders", "--group-prefix=billing-"));
+                Team team =
+                        Team.issue(layout, "--operator", "team", List.of("--group=orders", "--group-prefix=billing-"));
                 String both = old.adminAddress() + "," + upgraded.adminAddress();
 
                 // When and then
@@ -47,10 +47,11 @@ class LimitedCertificateUpgradeTest {
                     assertThat(run.exit()).isOne();
                 }
                 assertThat(team.run(old.raftAddress(), "groups list").exit()).isOne();
-                await().atMost(LIMIT).untilAsserted(() -> assertThat(
-                                team.run(both, "groups list").output())
-                        .contains("orders", "billing-1")
-                        .doesNotContain("foreign"));
+                await().atMost(LIMIT)
+                        .untilAsserted(
+                                () -> assertThat(team.run(both, "groups list").output())
+                                        .contains("orders", "billing-1")
+                                        .doesNotContain("foreign"));
                 assertThat(team.run(both, "groups freeze orders").output()).contains("is frozen");
                 assertThat(team.run(both, "groups freeze orders-foreign").output())
                         .contains("is not allowed for this group");

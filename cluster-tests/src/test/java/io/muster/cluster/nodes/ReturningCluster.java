@@ -144,8 +144,9 @@ abstract class ReturningCluster {
         startEmpty(true);
         librdkafka.await(Kind.LOST, lost, LIMIT);
         librdkafka.await(Kind.ASSIGNED, lost, LIMIT);
-        awaitThat(() -> assertThat(node.run("groups list --state stable -o json").output())
-                .contains(MIXED, STREAMS, FREED_BEFORE, FREED_LATER, RESTARTED));
+        awaitThat(
+                () -> assertThat(node.run("groups list --state stable -o json").output())
+                        .contains(MIXED, STREAMS, FREED_BEFORE, FREED_LATER, RESTARTED));
         awaitShared();
         numbers.write(BATCH);
 

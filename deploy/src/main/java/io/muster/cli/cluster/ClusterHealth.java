@@ -12,13 +12,10 @@ import io.muster.support.Printable;
 import java.util.List;
 import java.util.Map;
 
-
 /** The doctor's verdict, as {@code cluster status} shows it. Scripts wait for exit code 0 between restarts, so a warning does not change it. */
 record ClusterHealth(ClusterStatusResponse status) {
     /** 1 means that the node could not be asked, and 2 is wrong usage. */
     static final int UNHEALTHY_EXIT = 3;
-
-    
 
     /**
      * Adds the diagnosis to the status of a node of 0.4.0 or earlier. Its doctor would wait long for a silent node, and the verdict is
@@ -30,9 +27,7 @@ record ClusterHealth(ClusterStatusResponse status) {
         }
         DiagnoseResponse diagnosis =
                 silentNodes(status).isEmpty() ? DoctorCommand.diagnose(stub) : diagnoseWithoutFacts(status);
-        return status.toBuilder()
-                .setDiagnosis(diagnosis)
-                .build();
+        return status.toBuilder().setDiagnosis(diagnosis).build();
     }
 
     /** Leaves out the notes, which would mostly say that the facts are missing. */
@@ -74,15 +69,13 @@ record ClusterHealth(ClusterStatusResponse status) {
     }
 
     int exitCode() {
-        return problems().isEmpty()  ? 0 : UNHEALTHY_EXIT;
+        return problems().isEmpty() ? 0 : UNHEALTHY_EXIT;
     }
-
-    
 
     /** The findings and the verdict, each after a line break. */
     String text() {
         String findings = findings().isEmpty() ? "" : "%n%n%s%n".formatted(DoctorCommand.table(findings()));
-        
+
         return findings + System.lineSeparator() + Printable.line(verdict());
     }
 

@@ -25,9 +25,10 @@ import picocli.CommandLine.Option;
 /** {@code muster doctor}. */
 @Command(
         name = "doctor",
-        description = "Checks versions, feature levels, quorum, lag, the shards' work, limits, claims, upstream, groups, disks,"
-                + " certificates, clocks, assignors and configuration, and says what to do. Changes nothing. Run it before, during"
-                + " and after an upgrade.",
+        description =
+                "Checks versions, feature levels, quorum, lag, the shards' work, limits, claims, upstream, groups, disks,"
+                        + " certificates, clocks, assignors and configuration, and says what to do. Changes nothing. Run it before, during"
+                        + " and after an upgrade.",
         footer = {
             "%nExamples:",
             "  muster doctor --admin muster1:7070,muster2:7070",

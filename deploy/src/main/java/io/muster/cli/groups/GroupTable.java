@@ -38,7 +38,8 @@ final class GroupTable {
                             : "-",
                     health(group) + pause(health) + migration(group));
         }
-        List<String> sentences = Stream.concat(foreignClaims(groups), groups.stream().flatMap(GroupTable::sentences))
+        List<String> sentences = Stream.concat(
+                        foreignClaims(groups), groups.stream().flatMap(GroupTable::sentences))
                 .toList();
         String shown = sentences.stream()
                 .limit(MAX_SENTENCES)

@@ -3,19 +3,15 @@ package io.muster.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.admin.doctor.ClusterReport;
-import io.muster.admin.doctor.ClusterReport.Sample;
 import io.muster.admin.doctor.Diagnosis;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.session.ConnectedGateways;
-import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ClusterCommandTest {
-    
 
     @Test
     void status_showsTheClaimsThatTheLeaderCounted() {
@@ -142,11 +138,12 @@ class ClusterCommandTest {
         assertThat(shown.text()).contains("take 85%").endsWith("Healthy, but see the 1 warning(s) above");
     }
 
-    
-
     private static AdminWire.ClusterStatusResponse.Builder withShardAt(long percent) {
         var status = healthy();
-        status.getNodesBuilder(0).getShardsBuilder(0).setStateBytes(percent << 20).setStateBudgetBytes(100 << 20);
+        status.getNodesBuilder(0)
+                .getShardsBuilder(0)
+                .setStateBytes(percent << 20)
+                .setStateBudgetBytes(100 << 20);
         return status;
     }
 
@@ -171,7 +168,7 @@ class ClusterCommandTest {
     }
 
     private Output show(AdminWire.ClusterStatusResponse.Builder status) {
-        
+
         return ClusterCommand.show(status.clone()
                 .setDiagnosis(Diagnosis.of(new ClusterReport(status.build(), Map.of())))
                 .build());

@@ -99,8 +99,7 @@ class BulkRemovalTest {
 
         assertThat(all.output().lines().filter(line -> line.startsWith("Ended")))
                 .containsExactly("Ended in group paused-unanswered: KIND_PAUSE by alice.");
-        assertThat(one.output())
-                .contains("\"released\" : \"paused-busy\"", "\"endedPauses\"", "\"setBy\" : \"alice\"");
+        assertThat(one.output()).contains("\"released\" : \"paused-busy\"", "\"endedPauses\"", "\"setBy\" : \"alice\"");
     }
 
     @Test

@@ -41,7 +41,6 @@ public final class Diagnosis {
     public static DiagnoseResponse of(ClusterReport report) {
         return DiagnoseResponse.newBuilder()
                 .setClusterName(report.status().getClusterName())
-                
                 .addAllResults(CHECKS.stream()
                         .flatMap(check -> run(check, report).stream())
                         .toList())

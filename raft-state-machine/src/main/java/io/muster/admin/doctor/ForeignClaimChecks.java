@@ -15,12 +15,14 @@ final class ForeignClaimChecks {
     private ForeignClaimChecks() {}
 
     static void addTo(CheckResults results, ClusterReport report) {
-        List<NodeFactsResponse> nodes =
-                report.facts().values().stream().map(ClusterReport.Sample::facts).toList();
+        List<NodeFactsResponse> nodes = report.facts().values().stream()
+                .map(ClusterReport.Sample::facts)
+                .toList();
         nodes.stream()
                 .flatMap(node -> node.getForeignClaimsList().stream())
                 .collect(Collectors.groupingBy(ForeignClaims::getKind, TreeMap::new, Collectors.toList()))
-                .forEach((kind, parts) -> add(results, kind, parts, report.status().getClusterName()));
+                .forEach((kind, parts) ->
+                        add(results, kind, parts, report.status().getClusterName()));
         if (nodes.stream().anyMatch(NodeFactsResponse::getForeignClaimsIncomplete)) {
             results.note(
                     "the brokers have not described all groups yet, so claims of another cluster may be missing",
@@ -35,8 +37,8 @@ final class ForeignClaimChecks {
                 .sorted()
                 .limit(MAX_NAMED)
                 .collect(Collectors.joining(", ", "", count > MAX_NAMED ? " and others" : ""));
-        String summary =
-                ForeignClaimFindings.holder(kind, clusterName) + " holds " + count + " group(s) at the brokers: " + named;
+        String summary = ForeignClaimFindings.holder(kind, clusterName) + " holds " + count
+                + " group(s) at the brokers: " + named;
         String advice = ForeignClaimFindings.effect(kind) + " " + ForeignClaimFindings.advice(kind, clusterName);
         if (kind == Kind.KIND_LEFT_BEHIND) {
             results.warning(summary, advice);

@@ -45,7 +45,9 @@ final class LimitChecks {
                         .orElse(0)
                 - gateways.size();
         results.okIfEmpty("no gateway reports a refusal in the last ten minutes"
-                + (silent > 0 ? "; " + silent + " gateway(s) run an older release or have just started, and report none" : ""));
+                + (silent > 0
+                        ? "; " + silent + " gateway(s) run an older release or have just started, and report none"
+                        : ""));
     }
 
     /** The worst gateways come first. */

@@ -58,7 +58,8 @@ public final class ForeignClaimFindings {
             case KIND_SUCCESSOR -> "Stop this cluster for good, and send its clients to the restored one.";
             case KIND_BLOCKING, KIND_UNSPECIFIED, UNRECOGNIZED ->
                 "If the other cluster still runs, one of the two needs another cluster.name. If it is gone, set"
-                        + " cluster.takeOverClaims: true on all nodes and restart them. Or free all groups, which also makes this cluster's members rejoin: " + release;
+                        + " cluster.takeOverClaims: true on all nodes and restart them. Or free all groups, which also makes this cluster's members rejoin: "
+                        + release;
         };
     }
 }

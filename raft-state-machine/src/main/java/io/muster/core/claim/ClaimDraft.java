@@ -111,7 +111,9 @@ final class ClaimDraft {
         if (idle) {
             boolean held = draft.group().claim() instanceof Claim.Held;
             draft.arm(
-                    TimerKey.RELEASE, held ? OffsetRetention.holdMillis(draft) : EarlyRelease.checkDelayMillis(draft), 0);
+                    TimerKey.RELEASE,
+                    held ? OffsetRetention.holdMillis(draft) : EarlyRelease.checkDelayMillis(draft),
+                    0);
         } else {
             draft.cancel(TimerKey.RELEASE);
         }

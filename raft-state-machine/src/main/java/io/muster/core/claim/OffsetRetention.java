@@ -51,7 +51,10 @@ final class OffsetRetention {
 
     static void onJoin(GroupDraft draft) {
         RetentionRestart before = ClaimDraft.of(draft).retention();
-        set(draft, new RetentionRestart(before.brief(), before.atMillis(), draft.clock().nowMillis()));
+        set(
+                draft,
+                new RetentionRestart(
+                        before.brief(), before.atMillis(), draft.clock().nowMillis()));
     }
 
     /** A claim that has served members is no brief one. */
@@ -72,7 +75,10 @@ final class OffsetRetention {
     }
 
     private static void set(GroupDraft draft, boolean brief, long atMillis) {
-        set(draft, new RetentionRestart(brief, atMillis, ClaimDraft.of(draft).retention().joinBeganAtMillis()));
+        set(
+                draft,
+                new RetentionRestart(
+                        brief, atMillis, ClaimDraft.of(draft).retention().joinBeganAtMillis()));
     }
 
     private static void set(GroupDraft draft, RetentionRestart next) {

@@ -13,7 +13,8 @@ import io.muster.runtime.mailbox.PendingCommand;
 /** Refuses the joins that would create a group while the node has no room for one. */
 public final class NewGroupGate {
     private static final Response.Refused NO_ROOM = new Response.Refused(
-            GroupError.COORDINATOR_NOT_AVAILABLE, ServiceLimit.FREE_DISK.refusal("The coordinator's disk is nearly full, so it takes no new groups"));
+            GroupError.COORDINATOR_NOT_AVAILABLE,
+            ServiceLimit.FREE_DISK.refusal("The coordinator's disk is nearly full, so it takes no new groups"));
 
     private final AppliedGroups groups;
     private volatile boolean closed;

@@ -82,7 +82,8 @@ public record PendingCommand(
         } else {
             refuse(
                     GroupError.COORDINATOR_NOT_AVAILABLE,
-                    ServiceLimit.OVERLOAD.refusal("The coordinator is overloaded, and did not get to the request in time"));
+                    ServiceLimit.OVERLOAD.refusal(
+                            "The coordinator is overloaded, and did not get to the request in time"));
         }
     }
 

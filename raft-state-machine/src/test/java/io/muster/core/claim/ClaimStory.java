@@ -106,14 +106,7 @@ final class ClaimStory {
     Decision step(Consumer<GroupDraft> decide) {
         nowMillis++;
         DecisionContext context = new DecisionContext(
-                nowMillis,
-                nowMillis,
-                LeaderMemory.NEVER,
-                TopicCatalogue.EMPTY,
-                config,
-                memory,
-                featureLevel,
-                time);
+                nowMillis, nowMillis, LeaderMemory.NEVER, TopicCatalogue.EMPTY, config, memory, featureLevel, time);
         GroupDraft draft = new GroupDraft(group, context, ClaimStory::evolve);
         decide.accept(draft);
         claims.conclude(draft, List.of());

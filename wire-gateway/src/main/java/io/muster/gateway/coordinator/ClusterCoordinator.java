@@ -6,7 +6,6 @@ import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
-import io.muster.core.message.CommitCommand;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberRequest;
@@ -168,7 +167,8 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
                 && refused.error() == GroupError.GROUP_ID_NOT_FOUND) {
             owned.notFound(routing.shardOf(command.groupId()), command.groupId());
         }
-        // Kafka's responses to these have no message, so recordRefusal cannot tell the limit. Commits are left out, because the gateway repeats them.
+        // Kafka's responses to these have no message, so recordRefusal cannot tell the limit. Commits are left out,
+        // because the gateway repeats them.
         if (response instanceof Response.Refused refused && command instanceof ClassicCommand) {
             limits.onError(command.groupId(), refused.error().name(), refused.message());
         }

@@ -62,7 +62,9 @@ public final class LimitReports {
     /** Counts an error about a group, if a limit caused it. */
     void onError(String groupId, String error, String message) {
         ServiceLimit.namedIn(message)
-                .or(() -> isGroupFull(error, message) ? Optional.of(ServiceLimit.GROUP_MAX_SIZE.name()) : Optional.empty())
+                .or(() -> isGroupFull(error, message)
+                        ? Optional.of(ServiceLimit.GROUP_MAX_SIZE.name())
+                        : Optional.empty())
                 .ifPresent(limit -> add(limit, "group " + groupId, message));
     }
 

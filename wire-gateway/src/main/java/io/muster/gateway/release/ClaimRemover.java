@@ -194,8 +194,11 @@ public final class ClaimRemover implements AutoCloseable {
         answers.keySet().removeIf(report.failed()::containsKey);
         find(answers.keySet(), report)
                 .keySet()
-                .forEach(groupId ->
-                        report.failed().put(groupId, "A running cluster of this name has claimed it again. Stop that cluster if you are leaving Muster."));
+                .forEach(
+                        groupId -> report.failed()
+                                .put(
+                                        groupId,
+                                        "A running cluster of this name has claimed it again. Stop that cluster if you are leaving Muster."));
     }
 
     private List<KafkaFuture<Void>> startRemoval(String groupId, ClaimedGroup group) {

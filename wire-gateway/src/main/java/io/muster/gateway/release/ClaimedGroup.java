@@ -56,7 +56,8 @@ public record ClaimedGroup(String cluster, List<String> instanceIds, int otherMe
         List<String> own = List.of(instanceId, instanceId + PLACEHOLDER_SUFFIX);
         return group.protocolData().isEmpty()
                 ? group.members().stream()
-                        .allMatch(member -> own.contains(member.groupInstanceId().orElse("")))
+                        .allMatch(
+                                member -> own.contains(member.groupInstanceId().orElse("")))
                 : group.protocolData().equals(instanceId);
     }
 

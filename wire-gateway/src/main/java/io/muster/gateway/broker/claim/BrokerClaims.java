@@ -157,7 +157,9 @@ final class BrokerClaims {
                                 : fenceClassicGroup(calls(connection, task), fence, group)))
                 .thenCompose(outcome -> outcome instanceof ClaimOutcome.Vacant
                         ? onJoinConnection(
-                                task, calls -> unlessForeignClaim(task, memberId, group -> fenceClassicGroup(calls, fence, group)))
+                                task,
+                                calls -> unlessForeignClaim(
+                                        task, memberId, group -> fenceClassicGroup(calls, fence, group)))
                         : completedFuture(outcome));
     }
 
@@ -165,7 +167,8 @@ final class BrokerClaims {
      * In a group of another type, a join would count the generations from 1 again, and the next fence could take the new member for the old
      * one. So the loss must be in the log first.
      */
-    private static CompletableFuture<ClaimOutcome> fenceClassicGroup(ClaimCalls calls, ClaimOperation.Fence fence, DescribedGroup group) {
+    private static CompletableFuture<ClaimOutcome> fenceClassicGroup(
+            ClaimCalls calls, ClaimOperation.Fence fence, DescribedGroup group) {
         return group.errorCode() == Errors.GROUP_ID_NOT_FOUND.code() && !GroupInspector.isVacant(group)
                 ? completedFuture(new ClaimOutcome.Lost("upstream has a group of another type now", true))
                 : calls.fence(fence, group);
@@ -301,8 +304,8 @@ final class BrokerClaims {
         if (ClaimLineage.supersedes(mark, own.current())) {
             // Its clients must not wait here, or they would take the group when it next stops.
             return new ClaimOutcome.OwnedElsewhere(
- Occupants.CONSUMERS,
- "a cluster that was restored from a backup has replaced this one (mark " + mark
+                    Occupants.CONSUMERS,
+                    "a cluster that was restored from a backup has replaced this one (mark " + mark
                             + "): stop this one for good");
         }
         return new ClaimOutcome.OwnedElsewhere(

@@ -95,8 +95,8 @@ public final class ClassicGroupReader implements BrokerClassicGroups {
     }
 
     private CompletableFuture<DescribedGroup> read(String groupId) {
-        return client.submit(
-                () -> linger().thenCompose(due -> coordinators.find(groupId)).thenCompose(coordinator -> {
+        return client.submit(() -> linger().thenCompose(due -> coordinators.find(groupId))
+                .thenCompose(coordinator -> {
                     coordinators.forget(groupId);
                     return inspectors
                             .computeIfAbsent(coordinator, added -> new GroupInspector(client, added))

@@ -127,7 +127,9 @@ final class ClassicTraffic {
                 .submit(new ClassicCommand.Heartbeat(
                         new ClassicCommand.Sender(asked.groupId(), PROBE_MEMBER_ID, null), -1))
                 .thenCompose(response ->
-                        Answers.isNotFound(response) && !asked.protocols().isEmpty() ? isClaimed.get() : CompletableFuture.completedFuture(!Answers.isNotFound(response)))
+                        Answers.isNotFound(response) && !asked.protocols().isEmpty()
+                                ? isClaimed.get()
+                                : CompletableFuture.completedFuture(!Answers.isNotFound(response)))
                 .thenApply(claimed -> claimed ? answer.setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code()) : answer);
     }
 

@@ -29,7 +29,8 @@ public final class BrokerGroupLookup {
     private static final short DESCRIBE_GROUPS = 6;
 
     private static final Response REJOIN = new Response.Refused(
-            GroupError.UNKNOWN_MEMBER_ID, "The coordinator does not have the member's group. The member must join again.");
+            GroupError.UNKNOWN_MEMBER_ID,
+            "The coordinator does not have the member's group. The member must join again.");
 
     private BrokerGroupLookup() {}
 
@@ -52,7 +53,8 @@ public final class BrokerGroupLookup {
 
     /** A claim that has expired or was removed leaves an empty classic group of consumers behind. */
     private static boolean mayHaveBeenMusters(DescribedGroup group) {
-        return isRetriable(group) || (group.groupState().equals(ClassicView.EMPTY)
+        return isRetriable(group)
+                || (group.groupState().equals(ClassicView.EMPTY)
                         && group.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL))
                 || group.members().stream()
                         .map(DescribedGroupMember::groupInstanceId)
@@ -62,12 +64,14 @@ public final class BrokerGroupLookup {
     /** Whether a member of a cluster with this one's name may have been in the group a moment ago. It may have left since. */
     public static CompletableFuture<Boolean> mayBeClaimed(String groupId, HiddenMembers ours, ClientUpstream upstream) {
         return describe(groupId, upstream)
-                .thenApply(group -> ours.areIn(group, version(upstream)) || group.groupState().equals(ClassicView.EMPTY) || isRetriable(group))
-.exceptionally(unreachable -> true);
+                .thenApply(group -> ours.areIn(group, version(upstream))
+                        || group.groupState().equals(ClassicView.EMPTY)
+                        || isRetriable(group))
+                .exceptionally(unreachable -> true);
     }
 
     private static boolean isRetriable(DescribedGroup group) {
- return Errors.forCode(group.errorCode()).exception() instanceof RetriableException;
+        return Errors.forCode(group.errorCode()).exception() instanceof RetriableException;
     }
 
     /**
