@@ -119,6 +119,10 @@ abstract class ReturningCluster {
                     .contains(command.endsWith(MIXED) ? MIXED : IDLE, "cluster.takeOverClaims: true", release));
         }
         assertThat(node.run("doctor").exit()).isEqualTo(3);
+        AdminRun throughTheNode = node.run("groups release --all");
+        assertThat(throughTheNode.exit()).isEqualTo(3);
+        assertThat(words(throughTheNode))
+                .contains(IDLE + " Another cluster of this name has claimed it", "--bootstrap-server");
         assertThat(node.run("groups explain " + IDLE).exit()).isEqualTo(3);
         assertThat(node.run("groups explain returning-unknown").output()).contains("not found");
         assertThat(node.run("groups list -o json").output()).doesNotContain(IDLE);

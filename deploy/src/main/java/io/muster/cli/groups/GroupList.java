@@ -1,5 +1,6 @@
 package io.muster.cli.groups;
 
+import io.muster.admin.explain.ForeignClaimFindings;
 import io.muster.admin.health.GroupOrder;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
@@ -138,6 +139,25 @@ final class GroupList {
     /** Every group, without a filter. */
     static Listing all(AdminServiceBlockingStub stub) {
         return read(stub, ListGroupsRequest.newBuilder().setPageSize(PAGE_SIZE).build(), Integer.MAX_VALUE);
+    }
+
+    /** Muster's groups, and those that another cluster of its name has claimed. */
+    static Listing claimed(AdminServiceBlockingStub stub) {
+        Listing all = read(
+                stub,
+                ListGroupsRequest.newBuilder()
+                        .setPageSize(PAGE_SIZE)
+                        .setIncludeClassic(true)
+                        .build(),
+                Integer.MAX_VALUE);
+        List<GroupListing> claimed = all.groups().stream()
+                .filter(group -> group.getType() != GroupType.GROUP_TYPE_CLASSIC || hasForeignClaim(group))
+                .toList();
+        return new Listing(claimed, all.missingShards(), all.more(), all.unsampled());
+    }
+
+    static boolean hasForeignClaim(GroupListing group) {
+        return ForeignClaimFindings.is(group.getHealth().getWorst());
     }
 
     /** Several pages are read by id and sorted here, because in another order a group may move between two pages. */

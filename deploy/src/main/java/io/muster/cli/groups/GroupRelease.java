@@ -20,10 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Gives one group back to the brokers through its leader, step by step. */
 final class GroupRelease {
@@ -44,19 +46,29 @@ final class GroupRelease {
 
     /** Releases all groups that the nodes list. */
     static Output all(FailoverClient nodes, boolean awaitsMembers, Consumer<String> progress) {
-        GroupList.Listing listing = nodes.read(GroupList::all);
+        GroupList.Listing listing = nodes.read(GroupList::claimed);
+        Set<String> foreign = listing.groups().stream()
+                .filter(GroupList::hasForeignClaim)
+                .map(AdminWire.GroupListing::getGroupId)
+                .collect(Collectors.toSet());
         Map<String, GroupRelease> releases = new TreeMap<>();
         Output output = new BulkRemoval(
                         new BulkRemoval.Verb("Releasing", "Released"),
-                        id -> releases.computeIfAbsent(id, any -> new GroupRelease(id, awaitsMembers))::step,
+                        id -> foreign.contains(id)
+                                ? GroupRelease::refuseForeignClaim
+                                : releases.computeIfAbsent(id, any -> new GroupRelease(id, awaitsMembers))::step,
                         progress)
                 .run(nodes, listing);
         Output named = withEndedPauses(output, releases.values());
         return new Output(
-                named.text() + NL + "This covers only the groups that the nodes know. To find the claims of a cluster"
+                named.text() + NL + "The nodes release only their own groups. To remove the claims of a cluster"
                         + " that lost its data, use --bootstrap-server and --cluster.",
                 named.value(),
                 named.exitCode());
+    }
+
+    private static Optional<String> refuseForeignClaim(AdminServiceBlockingStub stub) {
+        throw new CommandFailure("Another cluster of this name has claimed it.");
     }
 
     /** Returns once the group is released, and reports what it waits for meanwhile. */
