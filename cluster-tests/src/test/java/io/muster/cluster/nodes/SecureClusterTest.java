@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.cli.Main;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
-import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.server.config.TlsDirectory;
 import java.io.IOException;
@@ -17,9 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
-import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
-import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,18 +61,18 @@ class SecureClusterTest {
     @Test
     void killedAndWipedLeader_isReplaced_andGetsEverythingBack() {
         // Given
-        join("secure-before", muster.follower());
+        Team.join("secure-before", muster.follower());
         MusterNode killed = muster.awaitLeader(muster.nodes());
 
         // When
         killed.kill();
-        muster.others(killed).forEach(node -> join("secure-without-leader-" + node.id(), node));
+        muster.others(killed).forEach(node -> Team.join("secure-without-leader-" + node.id(), node));
         killed.wipe();
         killed.restart();
 
         // Then
         muster.awaitEqualStores();
-        join("secure-after", killed);
+        Team.join("secure-after", killed);
         awaitOutput("reader", killed, "groups list", "secure-before");
     }
 
@@ -91,12 +87,12 @@ class SecureClusterTest {
     @Test
     void callsThatAFollowerForwards_needTheirRole() {
         MusterNode follower = muster.follower();
-        join("secure-roles", follower);
-        String removal = "members remove secure-roles first-member";
+        Team.join("secure-roles", follower);
+        String removal = "members remove secure-roles secure-roles-member";
 
         assertThat(run("reader", follower, removal))
                 .contains("RemoveMember needs the role operate, but the certificate has the role read");
-        awaitOutput("reader", follower, "groups describe secure-roles", "first-member");
+        awaitOutput("reader", follower, "groups describe secure-roles", "secure-roles-member");
 
         Awaitility.await().atMost(LIMIT).untilAsserted(() -> {
             run("operator", follower, removal);
@@ -108,7 +104,7 @@ class SecureClusterTest {
     @Test
     void limitedCertificate_isCheckedByTheFollowerThatForwardsItsCalls() {
         MusterNode follower = muster.follower();
-        List.of("secure-own", "secure-own-not").forEach(group -> join(group, follower));
+        List.of("secure-own", "secure-own-not").forEach(group -> Team.join(group, follower));
         var unused = Team.issue(layout, "--operator", "team", List.of("--group=secure-own"));
 
         awaitOutput("team", follower, "groups freeze secure-own", "is frozen");
@@ -124,7 +120,7 @@ class SecureClusterTest {
     @Test
     void javaExample_waitsForAGroup() throws Exception {
         MusterNode follower = muster.follower();
-        join("secure-java", follower);
+        Team.join("secure-java", follower);
 
         assertThat(examples(follower).java("AwaitGroup.java", "secure-java", "STABLE"))
                 .contains("secure-java is STABLE at epoch");
@@ -133,7 +129,7 @@ class SecureClusterTest {
     @Test
     void pythonExample_listsGroups(@TempDir Path scratch) throws Exception {
         MusterNode follower = muster.follower();
-        join("secure-python", follower);
+        Team.join("secure-python", follower);
 
         assertThat(examples(follower).python("list_groups.py", scratch)).containsPattern("secure-python [A-Z]+ \\d");
     }
@@ -176,26 +172,5 @@ class SecureClusterTest {
         PrintWriter writer = new PrintWriter(output);
         new CommandLine(Main.class).setOut(writer).setErr(writer).execute(arguments.toArray(String[]::new));
         return output.toString();
-    }
-
-    /** The member sends no further heartbeats. Its long session outlasts the start of an example on a busy machine. */
-    private static void join(String group, MusterNode through) {
-        ConsumerGroupHeartbeatRequestData join = new ConsumerGroupHeartbeatRequestData()
-                .setGroupId(group)
-                .setMemberId("first-member")
-                .setRebalanceTimeoutMs(60_000)
-                .setSubscribedTopicNames(List.of("secure-absent"))
-                .setTopicPartitions(List.of());
-        try (RawKafka gateway = RawKafka.reconnecting(through.gatewayPort()).waitAtMost(LIMIT)) {
-            Awaitility.await("a member in " + group)
-                    .atMost(LIMIT)
-                    .until(
-                            () -> gateway.call(
-                                    ApiKeys.CONSUMER_GROUP_HEARTBEAT,
-                                    1,
-                                    join,
-                                    ConsumerGroupHeartbeatResponseData.class),
-                            answer -> answer.errorCode() == 0);
-        }
     }
 }
