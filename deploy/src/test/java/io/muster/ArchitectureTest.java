@@ -40,11 +40,12 @@ final class ArchitectureTest {
             // Values, and tools without a subject.
             "support",
             "core.collection core.limit",
-            "core.value.assignment core.value.claim core.value.member core.value.topic",
+            "core.value.assignment core.value.claim core.value.load core.value.member core.value.topic",
             "core.value.classic core.value.steering core.value.topology",
             "core.value",
             "core.value.history",
             // The core: what is said, what is kept, and the rules.
+            "core.load",
             "core.assignor.partition core.assignor.task core.message",
             "core.state",
             "core.group core.topology",

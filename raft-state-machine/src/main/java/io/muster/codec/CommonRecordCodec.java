@@ -159,6 +159,13 @@ public record CommonRecordCodec(StoreBatch writes) implements RecordWriter, Comm
         return put(Section.SEEK.key(), record().setSeekSet(SeekCodec.encode(set.seek())));
     }
 
+    @Override
+    public StoreBatch on(CommonRecord.LoadPlanSet set) {
+        return set.plan().isEmpty()
+                ? writes.delete(Section.LOAD_PLAN.key())
+                : put(Section.LOAD_PLAN.key(), record().setLoadPlanSet(LoadPlanCodec.encode(set.plan())));
+    }
+
     static CommonRecord decode(Records.FreezeSet message) {
         return new CommonRecord.FreezeSet(new FreezeState.Terms(
                 message.getFrozenAtMillis(), message.getDurationMillis(), message.getKeepsLost(), message.getNote()));

@@ -88,6 +88,7 @@ public final class GroupRecordCodec {
                         Section.textOf(key),
                         ValueCodec.decodeNames(message.getParkedSet().getParked()));
             case SEEK_SET -> new CommonRecord.SeekSet(SeekCodec.decode(message.getSeekSet()));
+            case LOAD_PLAN_SET -> new CommonRecord.LoadPlanSet(LoadPlanCodec.decode(message.getLoadPlanSet()));
             case CONSUMER_GROUP_SET -> ConsumerGroupRecordCodec.decode(message.getConsumerGroupSet());
             case CONSUMER_MIGRATION_SET -> ConsumerGroupRecordCodec.decode(message.getConsumerMigrationSet());
             case CONSUMER_MEMBER_SET ->

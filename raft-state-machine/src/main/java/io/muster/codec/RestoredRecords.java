@@ -140,6 +140,7 @@ public final class RestoredRecords {
                     CONSTRAINT,
                     PARKED,
                     SEEK,
+                    LOAD_PLAN,
                     FREEZE,
                     VACANCY,
                     NEWCOMER -> false;

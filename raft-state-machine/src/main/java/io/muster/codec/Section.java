@@ -37,7 +37,8 @@ enum Section {
     NEWCOMER(20, 42),
     CONSTRAINT(20, 43),
     PARKED(20, 44),
-    SEEK(20, 45);
+    SEEK(20, 45),
+    LOAD_PLAN(20, 46);
 
     private static final byte[] DELETED_WITH_GROUP = {20};
     private static final Section[] ALL = values();

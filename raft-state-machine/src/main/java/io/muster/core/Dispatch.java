@@ -1,5 +1,6 @@
 package io.muster.core;
 
+import io.muster.core.group.LoadPlans;
 import io.muster.core.group.CommitValidation;
 import io.muster.core.group.Disconnects;
 import io.muster.core.group.Freezes;
@@ -249,6 +250,11 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
         public Optional<GroupLogic<?, ?>> on(OperatorCommand.RollBackTopology rollBack) {
             return ifStreams(
                     () -> TopologyRollbacks.rollBack(draft, index, rollBack.version(), StreamsGroupEpoch::raise));
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(OperatorCommand.BalanceLoad balance) {
+            return answer(logic -> reply(LoadPlans.apply(draft, logic.steering().epoch(), balance)));
         }
 
         private Optional<GroupLogic<?, ?>> ifStreams(Runnable step) {

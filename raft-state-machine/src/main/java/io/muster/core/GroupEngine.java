@@ -1,5 +1,6 @@
 package io.muster.core;
 
+import io.muster.core.load.Layout;
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.consumer.ConsumerGroupLogic;
 import io.muster.core.group.GroupLogic;
@@ -107,6 +108,10 @@ public final class GroupEngine {
 
     SortedMap<String, TaskAssignment> targetIf(Group group, DecisionContext context, HypotheticalChange hypothesis) {
         return types.of(group).orElseThrow().targetIf(new GroupDraft(group, context, this::evolve), hypothesis);
+    }
+
+    Layout layout(Group group, DecisionContext context) {
+        return types.of(group).orElseThrow().layout(new GroupDraft(group, context, this::evolve));
     }
 
     List<GroupMember> holders(Group group, BiPredicate<String, Integer> partitions) {

@@ -1,5 +1,6 @@
 package io.muster.core;
 
+import io.muster.core.load.Layout;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.Command;
 import io.muster.core.message.GroupInspection;
@@ -52,6 +53,11 @@ public record GroupSnapshot(GroupEngine engine, Group group, DecisionContext con
     /** The members that have one of these partitions, or a task that reads one, or are giving it up. The group must exist. */
     public List<GroupMember> holders(BiPredicate<String, Integer> partitions) {
         return engine.holders(group, partitions);
+    }
+
+    /** The group as assignment by load sees it. It must exist. Costs O(members + partitions). */
+    public Layout layout() {
+        return engine.layout(group, context);
     }
 
     /** The target assignment that would follow, by member id and in the form of {@code MemberAssignments}. The group must have members. */

@@ -171,6 +171,7 @@ record Rebalances(KnownMembers members, long nowMillis) {
             case UPGRADING -> with("the group left the classic protocol", detail);
             case UPGRADED -> with("the upgrade ended", detail);
             case DOWNGRADING -> with("the group returned to the classic protocol", detail);
+            case LOAD_MOVED -> with("load was moved", detail);
             case DELETED -> with("the group was deleted", detail);
         };
     }

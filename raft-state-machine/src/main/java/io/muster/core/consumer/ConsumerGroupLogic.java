@@ -1,5 +1,7 @@
 package io.muster.core.consumer;
 
+import io.muster.core.value.load.LoadPlan;
+import io.muster.core.load.Layout;
 import io.muster.core.group.MemberGroupLogic;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.ClassicCommand;
@@ -149,6 +151,11 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
     @Override
     public SortedMap<String, TaskAssignment> targetIf(GroupDraft draft, HypotheticalChange hypothesis) {
         return ConsumerTargetAssignments.targetIf(draft, hypothesis);
+    }
+
+    @Override
+    public Layout layout(GroupDraft draft) {
+        return new ConsumerTargetComputation(draft.group(), ConsumerTargetAssignments.assignorOf(draft), LoadPlan.NONE).layout();
     }
 
     @Override

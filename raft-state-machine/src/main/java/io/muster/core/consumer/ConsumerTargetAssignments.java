@@ -1,5 +1,7 @@
 package io.muster.core.consumer;
 
+import io.muster.core.group.LoadPlans;
+import io.muster.core.value.load.LoadPlan;
 import io.muster.core.assignor.partition.PartitionAssignor;
 import io.muster.core.assignor.partition.PartitionAssignors;
 import io.muster.core.collection.PersistentMap;
@@ -44,7 +46,7 @@ final class ConsumerTargetAssignments {
                 && !NewcomerDelay.isRunning(draft)
                 && intervalIsOver(draft, group)) {
             PartitionAssignor assignor = assignorOf(draft);
-            ConsumerTargetComputation computation = new ConsumerTargetComputation(draft.group(), assignor);
+            ConsumerTargetComputation computation = new ConsumerTargetComputation(draft.group(), assignor, LoadPlans.inForce(draft.group(), draft.context(), assignor));
             if (!LargeTargets.offloadIfNeeded(draft, assignor, computation.shares(), () -> computation)) {
                 adopt(draft, computation.compute());
             }
@@ -85,7 +87,8 @@ final class ConsumerTargetAssignments {
         SortedMap<String, TaskAssignment> target = new TreeMap<>();
         PartitionAssignor assignor =
                 PartitionAssignors.of(draft.context().config()).chosen(hypothesis.assignor());
-        new ConsumerTargetComputation(draft.group(), assignor)
+        LoadPlan plan = hypothesis.plan().orElseGet(() -> LoadPlans.inForce(draft.group(), draft.context(), assignor));
+        new ConsumerTargetComputation(draft.group(), assignor, plan)
                 .byAssignor()
                 .byMember()
                 .forEach((id, partitions) -> target.put(

@@ -1,5 +1,7 @@
 package io.muster.core.consumer;
 
+import io.muster.core.load.Layout;
+import io.muster.core.value.load.LoadPlan;
 import io.muster.core.assignor.partition.PartitionAssignor;
 import io.muster.core.collection.Partitions;
 import io.muster.core.group.FrozenTarget;
@@ -16,8 +18,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Computes the target of a consumer group. */
-record ConsumerTargetComputation(Group group, PartitionAssignor assignor) implements TargetComputation {
+/**
+ * Computes the target of a consumer group.
+ *
+ * @param plan empty unless it is assigned by load
+ */
+record ConsumerTargetComputation(Group group, PartitionAssignor assignor, LoadPlan plan) implements TargetComputation {
     /** What a member subscribes to. Comparable, so that a hash map stays fast when a client chooses names that collide. */
     private record Request(List<String> names, String pattern) implements Comparable<Request> {
         @Override
@@ -61,22 +67,38 @@ record ConsumerTargetComputation(Group group, PartitionAssignor assignor) implem
     /** The assignor's target, whether or not the group is frozen. */
     TargetAssignment<Partitions<UUID>> byAssignor() {
         ConsumerGroup consumers = ConsumerGroup.of(group);
-        TreeMap<UUID, PartitionAssignor.Topic> topics = new TreeMap<>();
-        group.topicBasis()
-                .values()
-                .forEach(topic ->
-                        topics.put(topic.id(), new PartitionAssignor.Topic(topic.partitions(), topic.racks())));
-        SortedMap<String, PartitionAssignor.Member> members = assignable(group, consumers);
-        group.constraints().quarantined().forEach(members::remove);
-        SortedMap<String, PartitionAssignor.Member> eligible =
-                DrainingSubscriptions.apply(members, group.constraints().draining());
-        TreeMap<String, Partitions<UUID>> target =
-                eligible.isEmpty() ? new TreeMap<>() : new TreeMap<>(assignor.assign(eligible, topics));
+        SortedMap<String, PartitionAssignor.Member> eligible = eligible();
+        TreeMap<String, Partitions<UUID>> target = eligible.isEmpty() ? new TreeMap<>() : new TreeMap<>(assign(eligible));
         if (target.size() < consumers.members().size()) {
             consumers.members().all().forEach(member -> target.putIfAbsent(member.id(), Partitions.none()));
         }
         return new TargetAssignment<>(
                 group.typed(), target, FrozenTarget.Filled.all(group.freeze()), ConsumerParking::new);
+    }
+
+    private SortedMap<String, Partitions<UUID>> assign(SortedMap<String, PartitionAssignor.Member> eligible) {
+        if (!plan.isEmpty()) {
+            ConsumerLayout byLoad = new ConsumerLayout(group, assignor, eligible);
+            if (byLoad.canPlace()) {
+                return byLoad.place(plan);
+            }
+        }
+        TreeMap<UUID, PartitionAssignor.Topic> topics = new TreeMap<>();
+        group.topicBasis()
+                .values()
+                .forEach(topic ->
+                        topics.put(topic.id(), new PartitionAssignor.Topic(topic.partitions(), topic.racks())));
+        return assignor.assign(eligible, topics);
+    }
+
+    Layout layout() {
+        return new ConsumerLayout(group, assignor, eligible()).layout();
+    }
+
+    private SortedMap<String, PartitionAssignor.Member> eligible() {
+        SortedMap<String, PartitionAssignor.Member> members = assignable(group, ConsumerGroup.of(group));
+        group.constraints().quarantined().forEach(members::remove);
+        return DrainingSubscriptions.apply(members, group.constraints().draining());
     }
 
     private static SortedMap<String, PartitionAssignor.Member> assignable(Group group, ConsumerGroup consumers) {

@@ -1,5 +1,6 @@
 package io.muster.core.group;
 
+import io.muster.core.load.Layout;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.Command;
 import io.muster.core.message.GroupCommand;
@@ -50,6 +51,9 @@ public interface GroupLogic<C extends Command, R extends GroupRecord> {
 
     /** See {@code GroupSnapshot.targetIf}. It ignores a freeze, and the draft is thrown away afterwards. */
     SortedMap<String, TaskAssignment> targetIf(GroupDraft draft, HypotheticalChange hypothesis);
+
+    /** See {@code GroupSnapshot.layout}. The draft is thrown away afterwards. */
+    Layout layout(GroupDraft draft);
 
     /** The group's configs changed. */
     default void onConfigsChanged(GroupDraft draft) {}

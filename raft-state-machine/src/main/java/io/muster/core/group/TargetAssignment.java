@@ -1,5 +1,7 @@
 package io.muster.core.group;
 
+import io.muster.core.value.load.LoadMove;
+import java.util.List;
 import io.muster.core.message.TargetComputation.ComputedTarget;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
@@ -15,13 +17,23 @@ import java.util.function.Function;
  *
  * @param computedFor the group as it was when the computation began
  * @param byMember with the paused partitions or tasks: the pauses apply as they are when the target is adopted
+ * @param movesLeft the moves by load that later targets must make
  */
 public record TargetAssignment<T>(
         TypedGroup computedFor,
         SortedMap<String, T> byMember,
         FrozenTarget.Filled filled,
-        Function<Group, TargetParking<T>> parking)
+        Function<Group, TargetParking<T>> parking, List<LoadMove> movesLeft)
         implements ComputedTarget {
+    /** A target that leaves no move by load for later. */
+    public TargetAssignment(
+            TypedGroup computedFor,
+            SortedMap<String, T> byMember,
+            FrozenTarget.Filled filled,
+            Function<Group, TargetParking<T>> parking) {
+        this(computedFor, byMember, filled, parking, List.of());
+    }
+
     @Override
     public int groupEpoch() {
         return computedFor.groupEpoch();
@@ -48,6 +60,7 @@ public record TargetAssignment<T>(
             }
         }
         Freezes.onTargetAdopted(draft, filled);
+ LoadPlans.onTargetAdopted(draft, movesLeft);
         return true;
     }
 

@@ -1,5 +1,6 @@
 package io.muster.core.message;
 
+import io.muster.core.value.load.LoadPlan;
 import io.muster.core.collection.Partitions;
 import io.muster.core.value.claim.Claim;
 import io.muster.core.value.history.HistoryEntry;
@@ -51,6 +52,8 @@ public sealed interface CommonRecord extends GroupRecord {
         T on(ParkedSet record);
 
         T on(SeekSet record);
+
+ T on(LoadPlanSet record);
     }
 
     /** Marks the records that need {@link FeatureLevel#FREEZES}. */
@@ -178,6 +181,14 @@ public sealed interface CommonRecord extends GroupRecord {
 
     /** Replaces the group's latest seek. */
     record SeekSet(Seek seek) implements CommonRecord {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Replaces what the target of a group that is assigned by load is computed from. */
+    record LoadPlanSet(LoadPlan plan) implements CommonRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

@@ -114,6 +114,9 @@ public final class FeatureLevel {
     /** The level from which the claim leaves a stopped group early. An older leader would let its offsets expire that much sooner. */
     public static final int EARLY_RELEASES = 10;
 
+    /** The level from which a group can be assigned by load. */
+    public static final int LOAD_PLANS = 10;
+
     /** The highest level that this version reads. */
     public static final int SUPPORTED = 10;
 
@@ -144,6 +147,10 @@ public final class FeatureLevel {
                 && set.claim() instanceof Claim.None none
                 && none.awaitsRestart()) {
             return EARLY_RELEASES;
+        }
+        if (record instanceof CommonRecord.LoadPlanSet
+                || (record instanceof CommonRecord.HistoryAppended moved && moved.entry().reason() == Reason.LOAD_MOVED)) {
+            return LOAD_PLANS;
         }
         if (record instanceof CommonRecord.OfFreeze) {
             return FREEZES;

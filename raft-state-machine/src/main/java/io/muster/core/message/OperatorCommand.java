@@ -1,5 +1,6 @@
 package io.muster.core.message;
 
+import io.muster.core.value.load.LoadPlan;
 import io.muster.core.value.member.MemberSelector;
 import io.muster.core.value.steering.ConstraintRequest;
 import io.muster.core.value.steering.PartitionScope;
@@ -41,6 +42,8 @@ public sealed interface OperatorCommand extends Command {
         T on(ApproveDescribedTopology command);
 
         T on(RollBackTopology command);
+
+ T on(BalanceLoad command);
     }
 
     /** Calls the handler's method for this command. */
@@ -115,6 +118,18 @@ public sealed interface OperatorCommand extends Command {
 
     /** Lets drained members have work again; all of them if the selector is empty. */
     record Undrain(String groupId, MemberSelector members, String setBy) implements OperatorCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * Gives a group that is assigned by load its plan. The sampler sends it, and it is refused if the group has changed since the sample.
+     *
+     * @param reason for the history, if the plan has moves
+     */
+    record BalanceLoad(String groupId, int groupEpoch, LoadPlan plan, String reason) implements OperatorCommand {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

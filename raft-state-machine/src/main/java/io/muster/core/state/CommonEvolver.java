@@ -75,6 +75,11 @@ public record CommonEvolver(Group group) implements CommonRecord.Handler<Group> 
     }
 
     @Override
+    public Group on(CommonRecord.LoadPlanSet set) {
+        return group.withLoadPlan(set.plan());
+    }
+
+    @Override
     public Group on(CommonRecord.FreezeSet set) {
         return group.withFreeze(group.freeze().withTerms(set.terms()));
     }

@@ -1,5 +1,6 @@
 package io.muster.core.state;
 
+import io.muster.core.value.load.LoadPlan;
 import io.muster.core.collection.PersistentMap;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberProfile;
@@ -37,9 +38,9 @@ public record Group(
         PersistentMap<String, Integer> sessionRemainders,
         Controls controls,
         String storedTenant) {
-    /** What operators have told the group to do. */
-    public record Controls(FreezeState freeze, Constraints constraints, Optional<Seek> seek) {
-        private static final Controls NONE = new Controls(FreezeState.THAWED, Constraints.NONE, Optional.empty());
+    /** What operators and the planner of load have told the group to do. */
+    public record Controls(FreezeState freeze, Constraints constraints, Optional<Seek> seek, LoadPlan loadPlan) {
+        private static final Controls NONE = new Controls(FreezeState.THAWED, Constraints.NONE, Optional.empty(), LoadPlan.NONE);
     }
 
     /** A group of which nothing is known. */
@@ -68,6 +69,10 @@ public record Group(
     /** The latest seek, under way or over. */
     public Optional<Seek> seek() {
         return controls.seek();
+    }
+
+    public LoadPlan loadPlan() {
+        return controls.loadPlan();
     }
 
     public boolean isSeeking() {
@@ -204,15 +209,19 @@ public record Group(
     }
 
     Group withFreeze(FreezeState next) {
-        return withControls(new Controls(next, constraints(), seek()));
+        return withControls(new Controls(next, constraints(), seek(), loadPlan()));
     }
 
     Group withConstraints(Constraints next) {
-        return withControls(new Controls(freeze(), next, seek()));
+        return withControls(new Controls(freeze(), next, seek(), loadPlan()));
     }
 
     Group withSeek(Seek next) {
-        return withControls(new Controls(freeze(), constraints(), Optional.of(next)));
+        return withControls(new Controls(freeze(), constraints(), Optional.of(next), loadPlan()));
+    }
+
+    Group withLoadPlan(LoadPlan next) {
+        return withControls(new Controls(freeze(), constraints(), seek(), next));
     }
 
     private Group withControls(Controls next) {

@@ -40,6 +40,9 @@ public final class GroupConfigs {
     /** Muster's own: whether members may be told a shorter heartbeat interval than the configured one (ADR 28). */
     public static final String CONSUMER_SHORT_HEARTBEATS = "consumer.short.heartbeats.enable";
 
+    /** Muster's own: whether partitions are assigned by their load (ADR 31). */
+    public static final String CONSUMER_LOAD_BALANCING = "consumer.load.balancing.enable";
+
     public static final String STREAMS_SESSION_TIMEOUT = "streams.session.timeout.ms";
     public static final String STREAMS_HEARTBEAT_INTERVAL = "streams.heartbeat.interval.ms";
     public static final String STREAMS_ASSIGNMENT_INTERVAL = "streams.assignment.interval.ms";
@@ -64,9 +67,12 @@ public final class GroupConfigs {
     /** As {@link #CONSUMER_SHORT_HEARTBEATS}. */
     public static final String STREAMS_SHORT_HEARTBEATS = "streams.short.heartbeats.enable";
 
+    /** As {@link #CONSUMER_LOAD_BALANCING}. */
+    public static final String STREAMS_LOAD_BALANCING = "streams.load.balancing.enable";
+
     /** The configs that each release since 0.3 has added, the latest first. */
     public static final List<List<String>> ADDED_BY_RELEASE = List.of(
-            List.of(CONSUMER_SHORT_HEARTBEATS, STREAMS_SHORT_HEARTBEATS),
+            List.of(CONSUMER_SHORT_HEARTBEATS, STREAMS_SHORT_HEARTBEATS, CONSUMER_LOAD_BALANCING, STREAMS_LOAD_BALANCING),
             List.of(CONSUMER_STUCK_AFTER, STREAMS_STUCK_AFTER, CONSUMER_FENCE_PRODUCERS, STREAMS_FENCE_PRODUCERS));
 
     /** The types of values, as Kafka names them. */
@@ -124,27 +130,19 @@ public final class GroupConfigs {
                     config -> config.onlyStreams().acceptableRecoveryLag()));
 
     /** All other configs, and their defaults. */
-    private static final Map<String, String> TEXT_DEFAULTS = Map.of(
-            STREAMS_ASSIGNOR_NAME,
-            TaskAssignors.BUILT_IN.standard().name(),
-            CONSUMER_ASSIGNOR_OFFLOAD,
-            "true",
-            STREAMS_ASSIGNOR_OFFLOAD,
-            "true",
-            CONSUMER_FENCE_PRODUCERS,
-            "false",
-            STREAMS_FENCE_PRODUCERS,
-            "false",
-            CONSUMER_SHORT_HEARTBEATS,
-            "true",
-            STREAMS_SHORT_HEARTBEATS,
-            "true",
-            CONSUMER_MIGRATION_POLICY,
-            MigrationPolicy.BIDIRECTIONAL.configValue(),
-            STREAMS_TOPOLOGY_UPDATE_POLICY,
-            TopologyPolicy.COMPATIBLE.configValue(),
-            STREAMS_RACK_AWARE_TAGS,
-            "");
+    private static final Map<String, String> TEXT_DEFAULTS = Map.ofEntries(
+            Map.entry(STREAMS_ASSIGNOR_NAME, TaskAssignors.BUILT_IN.standard().name()),
+            Map.entry(CONSUMER_ASSIGNOR_OFFLOAD, "true"),
+            Map.entry(STREAMS_ASSIGNOR_OFFLOAD, "true"),
+            Map.entry(CONSUMER_FENCE_PRODUCERS, "false"),
+            Map.entry(STREAMS_FENCE_PRODUCERS, "false"),
+            Map.entry(CONSUMER_SHORT_HEARTBEATS, "true"),
+            Map.entry(STREAMS_SHORT_HEARTBEATS, "true"),
+            Map.entry(CONSUMER_LOAD_BALANCING, "false"),
+            Map.entry(STREAMS_LOAD_BALANCING, "false"),
+            Map.entry(CONSUMER_MIGRATION_POLICY, MigrationPolicy.BIDIRECTIONAL.configValue()),
+            Map.entry(STREAMS_TOPOLOGY_UPDATE_POLICY, TopologyPolicy.COMPATIBLE.configValue()),
+            Map.entry(STREAMS_RACK_AWARE_TAGS, ""));
 
     /** Configs that Kafka describes only when they are set. */
     private static final Set<String> INTERNAL = Set.of(
@@ -161,7 +159,9 @@ public final class GroupConfigs {
             STREAMS_FENCE_PRODUCERS,
             CONSUMER_SHORT_HEARTBEATS,
             STREAMS_SHORT_HEARTBEATS,
-            CONSUMER_MIGRATION_POLICY,
+ CONSUMER_LOAD_BALANCING,
+ STREAMS_LOAD_BALANCING,
+ CONSUMER_MIGRATION_POLICY,
             STREAMS_TOPOLOGY_UPDATE_POLICY);
 
     /** The configs that can be set only from a feature level on. */
@@ -171,7 +171,9 @@ public final class GroupConfigs {
             CONSUMER_FENCE_PRODUCERS, FeatureLevel.PRODUCER_FENCES,
             STREAMS_FENCE_PRODUCERS, FeatureLevel.PRODUCER_FENCES,
             CONSUMER_SHORT_HEARTBEATS, FeatureLevel.SHORT_HEARTBEAT_CONFIGS,
-            STREAMS_SHORT_HEARTBEATS, FeatureLevel.SHORT_HEARTBEAT_CONFIGS);
+            STREAMS_SHORT_HEARTBEATS, FeatureLevel.SHORT_HEARTBEAT_CONFIGS,
+ CONSUMER_LOAD_BALANCING, FeatureLevel.LOAD_PLANS,
+ STREAMS_LOAD_BALANCING, FeatureLevel.LOAD_PLANS);
 
     /** Kafka's upper bound of the assignment interval, in milliseconds. */
     private static final int MAX_ASSIGNMENT_INTERVAL_MILLIS = 15_000;
@@ -241,6 +243,16 @@ public final class GroupConfigs {
         return Boolean.parseBoolean(text(group, name));
     }
 
+    /** The name of the config that turns assignment by load on for this group. */
+    public static String loadBalancing(Group group) {
+        return group.is(GroupType.STREAMS) ? STREAMS_LOAD_BALANCING : CONSUMER_LOAD_BALANCING;
+    }
+
+    public static boolean balancesLoad(Group group, DecisionContext context) {
+        return context.featureLevel() >= FeatureLevel.LOAD_PLANS
+                && Boolean.parseBoolean(text(group, loadBalancing(group)));
+    }
+
     public static boolean fencesProducers(Group group) {
         return Boolean.parseBoolean(
                 text(group, group.is(GroupType.STREAMS) ? STREAMS_FENCE_PRODUCERS : CONSUMER_FENCE_PRODUCERS));
@@ -274,7 +286,9 @@ public final class GroupConfigs {
                     STREAMS_FENCE_PRODUCERS,
                     CONSUMER_FENCE_PRODUCERS,
                     CONSUMER_SHORT_HEARTBEATS,
-                    STREAMS_SHORT_HEARTBEATS -> ValueType.BOOLEAN;
+                    STREAMS_SHORT_HEARTBEATS,
+ CONSUMER_LOAD_BALANCING,
+ STREAMS_LOAD_BALANCING -> ValueType.BOOLEAN;
             case STREAMS_ACCEPTABLE_RECOVERY_LAG -> ValueType.LONG;
             default -> ValueType.INT;
         };

@@ -1,5 +1,6 @@
 package io.muster.core.streams;
 
+import io.muster.core.load.Layout;
 import io.muster.core.group.MemberGroupLogic;
 import io.muster.core.group.NewcomerDelay;
 import io.muster.core.message.Arrival;
@@ -173,6 +174,11 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
     @Override
     public SortedMap<String, TaskAssignment> targetIf(GroupDraft draft, HypotheticalChange hypothesis) {
         return StreamsTargetAssignments.targetIf(draft, hypothesis);
+    }
+
+    @Override
+    public Layout layout(GroupDraft draft) {
+        return StreamsLayout.of(draft);
     }
 
     @Override

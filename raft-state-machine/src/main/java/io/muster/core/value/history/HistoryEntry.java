@@ -140,7 +140,9 @@ public record HistoryEntry(
         UPGRADING,
         UPGRADED,
         /** The classic members go back to the brokers; the group is deleted once they have. */
-        DOWNGRADING;
+        DOWNGRADING,
+        /** Assignment by load moves partitions or tasks. */
+        LOAD_MOVED;
 
         public boolean isJoinOrRemoval() {
             return switch (this) {

@@ -1,0 +1,56 @@
+package io.muster.core.load;
+
+import io.muster.core.value.load.UnitId;
+import java.util.List;
+
+/**
+ * A group of any type as assignment by load sees it. Members and units are referred to by their index.
+ *
+ * @param obstacle why nothing may be moved now, as in {@code the group is frozen}; empty if something may
+ */
+public record Layout(List<Member> members, List<Unit> units, Fit fit, String obstacle) {
+    public static final int NOBODY = -1;
+
+    public Layout {
+        members = List.copyOf(members);
+        units = List.copyOf(units);
+    }
+
+    /**
+     * @param stableId what names it across a restart, as far as anything does
+     * @param takesNew false if it is drained or away
+     */
+    public record Member(String id, String stableId, boolean takesNew) {}
+
+    /**
+     * @param partitions those that it reads
+     * @param owner the member that has it in its target, or {@link #NOBODY}
+     * @param isRead false while it is paused, on its way to the owner, or restoring
+     */
+    public record Unit(UnitId id, List<UnitId> partitions, int owner, boolean isRead) {
+        public Unit {
+            partitions = List.copyOf(partitions);
+        }
+    }
+
+    /** Which unit may go where. Each answer must be cheap. */
+    public interface Fit {
+        Fit ANY = (unit, member) -> true;
+
+        boolean allows(int unit, int member);
+
+        /** Whether the unit is better off with some members than with others, as in the zone of a replica. */
+        default boolean hasPreference(int unit) {
+            return false;
+        }
+
+        /** A planned move never takes a unit from a member that it prefers to one that it does not. */
+        default boolean prefers(int unit, int member) {
+            return false;
+        }
+    }
+
+    boolean keepsPreference(int unit, int from, int to) {
+        return !fit.prefers(unit, from) || fit.prefers(unit, to);
+    }
+}

@@ -1,0 +1,74 @@
+package io.muster.core.load;
+
+import io.muster.core.value.load.LoadPlan;
+import io.muster.core.value.load.UnitId;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+
+/**
+ * What a group's load calls for. Rates are offsets per second.
+ *
+ * @param members in the layout's order
+ * @param plan the measured weights, which are empty while the group is being measured, and the moves of {@link Verdict#MOVE} or
+ *     {@link Verdict#UNDO}
+ * @param culprit the unit of {@link Verdict#STUCK} or {@link Verdict#TOO_HOT}
+ * @param membersNeeded how many typical members would be at most 80% busy if assigned by load; empty until a capacity has been measured
+ */
+public record LoadAdvice(
+        Verdict verdict, List<MemberLoad> members, LoadPlan plan, Optional<UnitId> culprit, OptionalInt membersNeeded) {
+    public LoadAdvice {
+        members = List.copyOf(members);
+    }
+
+    /** What the planner concludes. */
+    public enum Verdict {
+        /** There are too few samples or commits, as after a change of leader or a move. */
+        MEASURING,
+        KEEPS_UP,
+        /** A member has a backlog, but has not stayed behind or is working it off. */
+        CATCHES_UP,
+        /** Moves would help. They must wait while the layout has an obstacle. */
+        MOVE,
+        /** Earlier moves made it worse, and should be taken back. */
+        UNDO,
+        /** A partition makes no progress, and would make none elsewhere. */
+        STUCK,
+        /** One unit alone is more than any member can handle. */
+        TOO_HOT,
+        /** No member has room, or all are equally slow. */
+        BUSY,
+        /** No move that is allowed gains 10%: zones or subscriptions forbid it, or the units rest, are too large or have no committed offset. */
+        NO_GAIN,
+        /** Earlier moves did not help, so the planner holds still for a while. */
+        DID_NOT_HELP
+    }
+
+    /** How a member keeps up. */
+    public enum State {
+        /** It has not committed recently, or not often enough since its assignment changed. */
+        UNKNOWN,
+        KEEPS_UP,
+        /** It had a backlog at its last commit. */
+        BEHIND,
+        /** It has stayed behind, and gets at least 90% of what it can handle. */
+        OVERLOADED
+    }
+
+    /**
+     * @param rate what arrives in its partitions
+     * @param rateAfter what would after the plan's moves
+     * @param capacity what it handled while it had a backlog; empty if it has had none
+     * @param handled what it has handled lately, which its capacity is at least
+     * @param backlog the offsets that waited at its last commit, for certain
+     */
+    public record MemberLoad(
+            String memberId,
+            State state,
+            double rate,
+            double rateAfter,
+            OptionalDouble capacity,
+            double handled,
+            long backlog) {}
+}

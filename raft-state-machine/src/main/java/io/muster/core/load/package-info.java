@@ -1,0 +1,5 @@
+/** Assignment by load: measures a group from samples of its offsets, plans moves, and places by weight. It knows no group type (ADR 31). */
+@NullMarked
+package io.muster.core.load;
+
+import org.jspecify.annotations.NullMarked;
