@@ -50,6 +50,13 @@ public record Layout(List<Member> members, List<Unit> units, Fit fit, String obs
         }
     }
 
+    /** Whether a planned move may take the unit from its owner to this member. */
+    boolean mayMove(int unit, int member) {
+        return members.get(member).takesNew()
+                && fit.allows(unit, member)
+                && keepsPreference(unit, units.get(unit).owner(), member);
+    }
+
     boolean keepsPreference(int unit, int from, int to) {
         return !fit.prefers(unit, from) || fit.prefers(unit, to);
     }

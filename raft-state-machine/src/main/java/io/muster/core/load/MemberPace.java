@@ -1,0 +1,176 @@
+package io.muster.core.load;
+
+import io.muster.core.load.LoadAdvice.State;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What the samples show of one member since its assignment last changed, and of its capacity since it joined. Times are in sample
+ * intervals, and rates in offsets per interval. Not thread-safe.
+ */
+final class MemberPace {
+    /** How long a measured capacity is trusted. */
+    static final double CAPACITY_LIFE = 360;
+
+    /** Samples are not exactly one interval apart. */
+    private static final double SLACK = 0.25;
+
+    private static final int MIN_COMMITS = 3;
+    private static final double MIN_WINDOW = 3;
+    private static final double WINDOW = 12;
+    private static final int KEPT_AT_REST = 7;
+    private static final int KEPT_BEHIND = 34;
+
+    /** The sums at each sample that showed a commit, oldest first. */
+    private final List<Commit> commits = new ArrayList<>(0);
+
+    /** How many of the last commits left a backlog. */
+    private int behind;
+
+    private long processed;
+    private long arrived;
+    private long backlog;
+    private double handled;
+    private double peak;
+    private double capacity;
+    private double measuredAt = Double.NEGATIVE_INFINITY;
+    private boolean isMeasuredNow;
+
+    private record Commit(double at, long processed, long arrived) {}
+
+    /** Signs of overload. Each must hold in two spans in a row, so that one burst is none. */
+    enum Overload {
+        /** The backlog grows quickly. */
+        SHARP(2, 1.1),
+        /** The backlog grows, or shrinks too slowly. */
+        LASTING(4, 0.9),
+        /** The same with producers that write in batches, which leave short spans empty. */
+        ON_AVERAGE(15, 0.9);
+
+        private final double span;
+        private final double minBusy;
+
+        Overload(double span, double minBusy) {
+            this.span = span;
+            this.minBusy = minBusy;
+        }
+    }
+
+    /** Forgets the commits, because they were for other partitions or cannot be compared with the next. */
+    void restart() {
+        commits.clear();
+        behind = 0;
+        backlog = 0;
+        isMeasuredNow = false;
+    }
+
+    void add(UnitRate.Step step) {
+        processed += step.processed();
+        arrived += step.arrived();
+    }
+
+    /**
+     * The member has committed since the last sample, or has nothing to commit.
+     *
+     * @param waiting its backlog; 0 if it keeps up
+     */
+    void onCommit(double now, long waiting) {
+        commits.add(new Commit(now, processed, arrived));
+        backlog = waiting;
+        behind = waiting > 0 ? behind + 1 : 0;
+        commits.subList(0, Math.max(0, commits.size() - (behind > 0 ? KEPT_BEHIND : KEPT_AT_REST)))
+                .clear();
+        behind = Math.min(behind, commits.size());
+        Commit first = startOfWindow(behind);
+        isMeasuredNow = behind >= MIN_COMMITS && now - first.at() >= MIN_WINDOW - SLACK;
+        if (isMeasuredNow) {
+            handled = (double) (processed - first.processed()) / (now - first.at());
+            capacity = handled;
+            measuredAt = now;
+            peak = Math.max(peak, handled);
+            return;
+        }
+        first = startOfWindow(commits.size());
+        if (now - first.at() >= MIN_WINDOW - SLACK) {
+            // A consumer that skips ahead has handled no more than has arrived.
+            handled = (double) Math.min(processed - first.processed(), arrived - first.arrived()) / (now - first.at());
+            capacity = Math.max(capacity, handled);
+            peak = Math.max(peak, handled);
+        }
+    }
+
+    /** The oldest of the last commits that is within the window, or that is needed to have enough. */
+    private Commit startOfWindow(int last) {
+        int first = commits.size() - Math.max(1, last);
+        while (commits.size() - first > MIN_COMMITS
+                && latest().at() - commits.get(first + 1).at() >= WINDOW) {
+            first++;
+        }
+        return commits.get(first);
+    }
+
+    private Commit latest() {
+        return commits.get(commits.size() - 1);
+    }
+
+    State state(double now) {
+        if (commits.size() < 2
+                || now - latest().at()
+                        > 2 * (latest().at() - commits.get(commits.size() - 2).at()) + 1 + SLACK) {
+            return State.UNKNOWN;
+        }
+        if (behind == 0) {
+            return State.KEEPS_UP;
+        }
+        return shows(Overload.SHARP) || shows(Overload.LASTING) || shows(Overload.ON_AVERAGE)
+                ? State.OVERLOADED
+                : State.BEHIND;
+    }
+
+    boolean shows(Overload sign) {
+        if (!isMeasuredNow) {
+            return false;
+        }
+        // A sharp overload shows before the backlog is certain.
+        int oldest = sign == Overload.SHARP ? 0 : commits.size() - behind;
+        int spans = 0;
+        Commit to = latest();
+        for (int index = commits.size() - 2; index >= oldest && spans < 2; index--) {
+            Commit from = commits.get(index);
+            double elapsed = to.at() - from.at();
+            if (elapsed >= sign.span - SLACK) {
+                // A member that has just become faster is judged by its new pace.
+                double couldHandle = Math.max(capacity * elapsed, (double) (to.processed() - from.processed()));
+                if ((double) (to.arrived() - from.arrived()) < sign.minBusy * couldHandle) {
+                    return false;
+                }
+                spans++;
+                to = from;
+            }
+        }
+        return spans == 2;
+    }
+
+    /** Whether its capacity is being measured by the backlog that it has now. */
+    boolean isMeasuredNow() {
+        return isMeasuredNow;
+    }
+
+    /** 0 unless it was measured recently. */
+    double capacity(double now) {
+        return now - measuredAt <= CAPACITY_LIFE ? capacity : 0;
+    }
+
+    double handled() {
+        return handled;
+    }
+
+    /** The most that it has ever handled. */
+    double peak() {
+        return peak;
+    }
+
+    long backlog() {
+        return backlog;
+    }
+}
