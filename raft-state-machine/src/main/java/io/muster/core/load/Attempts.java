@@ -1,5 +1,6 @@
 package io.muster.core.load;
 
+import java.util.HashSet;
 import io.muster.core.load.LoadAdvice.MemberLoad;
 import io.muster.core.load.LoadAdvice.State;
 import io.muster.core.load.LoadAdvice.Verdict;
@@ -16,14 +17,17 @@ import java.util.stream.IntStream;
 
 /**
  * The rounds of moves against one overload, and whether they helped. Offsets are not work, and a capacity may be a guess, so each round
- * is checked. Times are in sample intervals. Not thread-safe.
+ * is checked. A unit moves once and perhaps back, so the moves end. Times are in sample intervals. Not thread-safe.
  */
 final class Attempts {
     /** For the members of a round to show their new pace. */
     private static final double SETTLING = 6;
 
-    /** After the second round that did not help. It doubles with each further one. */
-    private static final double FIRST_HOLD = 90;
+    /** For those that commit rarely. */
+    private static final double MAX_SETTLING = 60;
+
+    /** One failure may have taught a capacity, so it gets a second try. */
+    private static final int MAX_FAILURES = 2;
 
     /** The overload is over once no member has shown it for this long. */
     private static final double QUIET = 30;
@@ -31,10 +35,16 @@ final class Attempts {
     /** A round has helped if it leaves the busiest member this far below its busiest donor. */
     private static final double HELPED = 0.95;
 
+    /** How much more slowly the backlog must have grown before the moves, if the busiest member was no better off then. */
+    private static final double MIN_EXCESS_GAIN = 0.2;
+
     private final LoadWeights weights;
+    private final List<String> memberIds;
 
     /** The member that each moved unit was first taken from. */
     private final Map<UnitId, String> origins = new HashMap<>();
+
+    private final Set<String> receivers = new HashSet<>();
 
     /** Overloaded members that the last round could not relieve. */
     private Set<String> passedOver = Set.of();
@@ -42,11 +52,15 @@ final class Attempts {
     private double busiestDonor = Double.POSITIVE_INFINITY;
     private double lastRoundAt;
     private double overloadedAt;
+    private boolean awaitsReceiver;
     private int failures;
 
+    private boolean isUndone;
+
     /** @param weights the group's steady weights now */
-    Attempts(LoadWeights weights) {
+    Attempts(LoadWeights weights, List<MemberLoad> members) {
         this.weights = weights;
+        memberIds = members.stream().map(MemberLoad::memberId).toList();
     }
 
     void onRound(double now, LoadAdvice advice) {
@@ -54,13 +68,9 @@ final class Attempts {
         lastRoundAt = now;
         overloadedAt = now;
         List<LoadMove> moves = advice.plan().moves();
-        if (advice.verdict() == Verdict.UNDO) {
-            origins.clear();
-            // The overload that returns counts as one more failure.
-            busiestDonor = 0;
-            return;
-        }
+        isUndone = advice.verdict() == Verdict.UNDO;
         moves.forEach(move -> origins.putIfAbsent(move.unit(), move.from()));
+        moves.forEach(move -> receivers.add(move.to()));
         Set<String> donors = moves.stream().map(LoadMove::from).collect(Collectors.toSet());
         passedOver = advice.members().stream()
                 .filter(member -> member.state() == State.OVERLOADED && !donors.contains(member.memberId()))
@@ -69,31 +79,41 @@ final class Attempts {
         busiestDonor = busiestOverloaded(advice.members());
     }
 
-    void onOverloaded(double now) {
-        overloadedAt = now;
+    void onSample(double now, Measures measures) {
+        awaitsReceiver = false;
+        for (int index = 0; index < measures.members().size(); index++) {
+            Measures.OfMember member = measures.members().get(index);
+            boolean hasReceived = receivers.contains(measures.layout().members().get(index).id());
+            awaitsReceiver |= hasReceived && !member.isKnown();
+            if (member.isOverloaded() || (hasReceived && member.state() != State.KEEPS_UP)) {
+                overloadedAt = now;
+            }
+        }
     }
 
-    /** Whether what these rounds have shown no longer counts, because the overload is over or the load has shifted. */
-    boolean isOver(double now, LoadWeights steady) {
-        return now - overloadedAt > QUIET || steady.differsFrom(weights);
+    /** Whether what these rounds have shown no longer counts, because the overload is over, or the load or the members have changed. */
+    boolean isOver(double now, LoadWeights steady, Layout layout) {
+        return now - overloadedAt > QUIET
+                || steady.differsFrom(weights)
+                || !layout.members().stream().map(Layout.Member::id).toList().equals(memberIds);
+    }
+
+    Set<UnitId> moved() {
+        return origins.keySet();
     }
 
     boolean isSettling(double now) {
-        return now - lastRoundAt < SETTLING;
+        return now - lastRoundAt < (awaitsReceiver ? MAX_SETTLING : SETTLING);
     }
 
-    boolean hasFailed(List<MemberLoad> members) {
-        return busiestOverloaded(members) > HELPED * busiestDonor;
-    }
+    
 
-    /** One failure may have taught a capacity, so it gets a second try. */
-    boolean holds(double now, List<MemberLoad> members) {
-        int failed = failuresWith(members);
-        return failed >= 2 && now - lastRoundAt < FIRST_HOLD * Math.pow(2, failed - 2);
+    boolean hasGivenUp(List<MemberLoad> members) {
+        return isUndone || failuresWith(members) >= MAX_FAILURES;
     }
 
     private int failuresWith(List<MemberLoad> members) {
-        return failures + (hasFailed(members) ? 1 : 0);
+        return failures + (busiestOverloaded(members) > HELPED * busiestDonor ? 1 : 0);
     }
 
     private double busiestOverloaded(List<MemberLoad> members) {
@@ -121,12 +141,17 @@ final class Attempts {
         double[] undone = measures.rates(owners);
         double busiestNow = 0;
         double busiestUndone = 0;
+        double excessNow = 0;
+        double excessUndone = 0;
         for (int member = 0; member < capacities.length; member++) {
             if (now[member] != undone[member]) {
                 busiestNow = Math.max(busiestNow, now[member] / capacities[member]);
                 busiestUndone = Math.max(busiestUndone, undone[member] / capacities[member]);
+ excessNow += Math.max(0, now[member] - capacities[member]);
+ excessUndone += Math.max(0, undone[member] - capacities[member]);
             }
         }
-        return busiestUndone < HELPED * busiestNow ? Optional.of(owners) : Optional.empty();
+        boolean wasBetter = busiestUndone < HELPED * busiestNow || excessUndone < (1 - MIN_EXCESS_GAIN) * excessNow;
+        return wasBetter && !isUndone ? Optional.of(owners) : Optional.empty();
     }
 }

@@ -1,5 +1,6 @@
 package io.muster.core.load;
 
+import java.util.stream.IntStream;
 import io.muster.core.load.LoadAdvice.State;
 import io.muster.core.load.Measures.OfMember;
 import java.util.Arrays;
@@ -8,16 +9,40 @@ import java.util.TreeMap;
 
 /** Concludes what members can handle. Only one with a backlog shows its capacity; of the others, a lower bound is known. */
 final class Capacities {
-    /** How much more a member must handle than those with a backlog, to prove that they do not all wait for the same thing. */
-    private static final double FASTER = 1.15;
+    /** How far above the mean a member's rate must be, lately and over minutes, to explain that it is overloaded. */
+    private static final double UNEVEN = 1.2;
 
-    /** Members that keep up where slower ones do not are taken to be 70% busy, until a move shows otherwise. */
-    private static final double HEADROOM = 1.4;
+    private static final double STEADILY_UNEVEN = 1.15;
+
+    /** Members that keep up where slower ones do not are taken to be 75% busy, until a move shows otherwise. */
+    private static final double HEADROOM = 4.0 / 3;
 
     /** How busy the members that a group needs may be. */
     private static final double TARGET_BUSY = 0.8;
 
     private Capacities() {}
+
+    /**
+     * Whether an overloaded member gets more than the others, or is slower than one of them. Otherwise all may be waiting for the same
+     * thing, such as a database, and those that keep up have no room either.
+     */
+    static boolean differ(Measures measures) {
+        double proven = measures.members().stream().mapToDouble(OfMember::proven).max().orElse(0);
+        double[] rates = measures.rates(measures.owners());
+        double[] steady = measures.sums(measures.owners(), Measures.OfUnit::steadyRate);
+        double mean = Arrays.stream(rates).average().orElse(0);
+        double steadyMean = Arrays.stream(steady).average().orElse(0);
+        return fewFallBehind(measures.members()) || IntStream.range(0, rates.length)
+                .filter(member -> measures.members().get(member).isOverloaded())
+                .anyMatch(member -> measures.members().get(member).isSlowerThan(proven)
+                        || (rates[member] >= UNEVEN * mean && steady[member] >= STEADILY_UNEVEN * steadyMean));
+    }
+
+    /** A slowdown of all members that only a few of them feel is unlikely, so this is worth a try. */
+    private static boolean fewFallBehind(List<OfMember> members) {
+        long others = members.stream().filter(member -> member.state() != State.KEEPS_UP).count();
+        return others <= Math.max(1, members.size() / 4) && members.stream().anyMatch(OfMember::isGrowing);
+    }
 
     /** The capacities to plan with, each above 0. Some member must be overloaded. */
     static double[] assumed(List<OfMember> members) {
@@ -26,17 +51,18 @@ final class Capacities {
                 .mapToDouble(OfMember::capacity)
                 .max()
                 .orElseThrow();
-        double proven = members.stream()
+        List<OfMember> keepingUp = members.stream()
                 .filter(member -> member.state() == State.KEEPS_UP)
-                .mapToDouble(OfMember::handled)
-                .max()
-                .orElse(0);
-        boolean mayBeShared = proven < FASTER * ofBehind;
+                .toList();
+        double proven = keepingUp.stream().mapToDouble(OfMember::proven).max().orElse(0);
+        // What has slowed those with a backlog may have slowed the others too, whatever was measured earlier.
+        boolean mayBeShared = !fewFallBehind(members) && !members.stream().filter(OfMember::isMeasuredNow).allMatch(member -> member.isSlowerThan(proven));
+        double handled = median(keepingUp.stream().mapToDouble(OfMember::handled).toArray());
         double[] measured = members.stream()
                 .mapToDouble(OfMember::capacity)
                 .filter(capacity -> capacity > 0)
                 .toArray();
-        double unmeasured = mayBeShared ? ofBehind : Math.max(median(measured), HEADROOM * proven);
+        double unmeasured = mayBeShared ? ofBehind : Math.max(median(measured), HEADROOM * handled);
         return members.stream()
                 .mapToDouble(member -> {
                     double capacity = member.capacity() > 0

@@ -1,5 +1,6 @@
 package io.muster.core.load;
 
+import java.util.LinkedHashMap;
 import static io.muster.core.load.Layout.NOBODY;
 
 import io.muster.core.load.LoadAdvice.State;
@@ -18,8 +19,8 @@ import java.util.stream.IntStream;
 
 /** Turns samples of a group's offsets into {@link Measures}. Times are in sample intervals since the first. Not thread-safe. */
 final class GroupMeter {
-    /** How long a unit stays where it was moved. */
-    private static final double REST = 30;
+    /** Recent rates that add up to this much more or less than the steady ones are a producer's batch, or the gap after it. */
+    private static final double MAX_SWING = 0.2;
 
     /** A backlog counts if it has this many offsets, and is this many intervals' worth of the member's rate. */
     private static final int MIN_BACKLOG = 5;
@@ -31,6 +32,8 @@ final class GroupMeter {
 
     /** What a typical member was last found to handle; 0 until one has had a backlog. */
     private double typicalCapacity;
+
+    private boolean trustsStored = true;
 
     /** One member's units in one sample. */
     private static final class Share {
@@ -45,7 +48,7 @@ final class GroupMeter {
             double now, Layout layout, Function<UnitId, Optional<OffsetSample>> offsets, LoadWeights stored) {
         Map<UnitId, UnitRate> knownRates = rates;
         Map<String, MemberPace> knownPaces = paces;
-        rates = new HashMap<>();
+        rates = new LinkedHashMap<>();
         paces = new HashMap<>();
         List<Share> shares = new ArrayList<>();
         for (Layout.Member member : layout.members()) {
@@ -61,12 +64,19 @@ final class GroupMeter {
         for (int member = 0; member < shares.size(); member++) {
             conclude(now, paceOf(layout, member), shares.get(member));
         }
-        updateTypicalCapacity(now);
+        if (paces.values().stream().noneMatch(MemberPace::isMeasuredNow)) {
+            // Not during an overload, which would then be probed again every hour.
+            paces.values().forEach(pace -> pace.forgetOldCapacity(now));
+            trustsStored &= now < MemberPace.CAPACITY_LIFE;
+        }
+        updateTypicalCapacity();
         List<Measures.OfMember> members = IntStream.range(0, shares.size())
                 .mapToObj(member -> measure(now, layout, member, stored))
                 .toList();
-        boolean isRecent = paces.values().stream().noneMatch(pace -> pace.shows(Overload.ON_AVERAGE))
-                || paces.values().stream().anyMatch(pace -> pace.shows(Overload.SHARP) || pace.shows(Overload.LASTING));
+        double recent = rates.values().stream().mapToDouble(rate -> rate.rate(true)).sum();
+        double steady = rates.values().stream().mapToDouble(rate -> rate.rate(false)).sum();
+        boolean isRecent = Math.abs(recent - steady) <= MAX_SWING * steady
+                || paces.values().stream().anyMatch(pace -> pace.shows(Overload.SHARP));
         List<Measures.OfUnit> units = new ArrayList<>();
         for (int index = 0; index < waiting.length; index++) {
             Layout.Unit unit = layout.units().get(index);
@@ -78,9 +88,9 @@ final class GroupMeter {
             boolean isWorked = !rate.reader.isEmpty() && !rate.isStuck;
             units.add(new Measures.OfUnit(
                     isWorked ? rate.rate(isRecent) : 0,
+ isWorked ? rate.rate(false) : 0,
                     isWorked && (state == State.BEHIND || state == State.OVERLOADED) ? waiting[index] : 0,
-                    isWorked && rate.isCommitted(),
-                    now - rate.movedAt < REST));
+                    isWorked && rate.isCommitted()));
         }
         return new Measures(layout, units, members);
     }
@@ -127,14 +137,14 @@ final class GroupMeter {
     }
 
     /** Members that have never had a backlog may be much faster than those that have. */
-    private void updateTypicalCapacity(double now) {
+    private void updateTypicalCapacity() {
         double measured = Capacities.median(paces.values().stream()
-                .mapToDouble(pace -> pace.capacity(now))
+                .mapToDouble(pace -> pace.capacity())
                 .filter(capacity -> capacity > 0)
                 .toArray());
         if (measured > 0 || typicalCapacity > 0) {
             typicalCapacity = paces.values().stream()
-                    .filter(pace -> pace.capacity(now) == 0)
+                    .filter(pace -> pace.capacity() == 0)
                     .mapToDouble(MemberPace::peak)
                     .reduce(measured > 0 ? measured : typicalCapacity, Math::max);
         }
@@ -144,11 +154,12 @@ final class GroupMeter {
         MemberPace pace = paceOf(layout, member);
         return new Measures.OfMember(
                 pace.state(now),
-                pace.capacity(now),
+                pace.capacity(),
                 pace.isMeasuredNow(),
+ pace.shows(Overload.GROWING),
                 pace.handled(),
-                now < MemberPace.CAPACITY_LIFE
-                        ? stored.capacityOf(layout.members().get(member).stableId())
+ pace.timingError(),
+                trustsStored ? stored.capacityOf(layout.members().get(member).stableId())
                         : 1);
     }
 
@@ -164,10 +175,6 @@ final class GroupMeter {
 
     MemberPace paceOf(Layout layout, int member) {
         return Objects.requireNonNull(paces.get(layout.members().get(member).id()));
-    }
-
-    void onMoved(UnitId unit, double now) {
-        Optional.ofNullable(rates.get(unit)).ifPresent(rate -> rate.movedAt = now);
     }
 
     double typicalCapacity() {

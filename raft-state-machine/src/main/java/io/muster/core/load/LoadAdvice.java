@@ -41,7 +41,7 @@ public record LoadAdvice(
         BUSY,
         /** No move that is allowed gains 10%: zones or subscriptions forbid it, or the units rest, are too large or have no committed offset. */
         NO_GAIN,
-        /** Earlier moves did not help, so the planner holds still for a while. */
+        /** Earlier moves did not help, so the planner holds still until the load or the members change. */
         DID_NOT_HELP
     }
 

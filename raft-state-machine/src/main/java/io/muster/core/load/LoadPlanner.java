@@ -1,5 +1,7 @@
 package io.muster.core.load;
 
+import io.muster.core.value.load.UnitId;
+import java.util.Set;
 import static io.muster.core.load.Layout.NOBODY;
 
 import io.muster.core.load.LoadAdvice.Verdict;
@@ -14,13 +16,16 @@ import java.util.stream.IntStream;
 /** Finds the few moves that relieve a group's overloaded members most. A pure function of the measures. */
 final class LoadPlanner {
     /** What a plan must take off an overloaded member, without making another as busy. */
-    static final double MIN_GAIN = 0.1;
+    private static final double MIN_GAIN = 0.1;
 
     /** A move leaves no member busier than this. */
     private static final double MAX_BUSY = 0.95;
 
     /** A member that is this close to the average gives up nothing more. */
     private static final double BAND = 1.1;
+
+    /** A member beyond this may be the next to fall behind, so it is relieved in the same round. */
+    private static final double WIDE_BAND = 1.15;
 
     /** Backlogs weigh at most this share of the group's spare capacity, so that a large one takes longer and does not decide alone. */
     private static final double MAX_BACKLOG_SHARE = 0.25;
@@ -38,6 +43,7 @@ final class LoadPlanner {
 
     private final Measures measures;
     private final Layout layout;
+    private final Set<UnitId> resting;
     private final Bins bins;
     private final int[] before;
     private final double level;
@@ -52,7 +58,8 @@ final class LoadPlanner {
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Outcome(Verdict verdict, int[] owners, int culprit) {}
 
-    private LoadPlanner(Measures measures, double[] capacities) {
+    private LoadPlanner(Measures measures, double[] capacities, Set<UnitId> resting) {
+ this.resting = resting;
         this.measures = measures;
         layout = measures.layout();
         before = measures.owners();
@@ -72,17 +79,21 @@ final class LoadPlanner {
         level = (rate + backlogRate) / capacity;
     }
 
-    /** Some member must be overloaded. */
-    static Outcome plan(Measures measures, double[] capacities) {
-        return new LoadPlanner(measures, capacities).plan();
+    /**
+     * Some member must be overloaded.
+     *
+     * @param resting the units that must stay where they are
+     */
+    static Outcome plan(Measures measures, double[] capacities, Set<UnitId> resting) {
+        return Capacities.differ(measures)
+                ? new LoadPlanner(measures, capacities, resting).plan()
+                : new Outcome(Verdict.BUSY, measures.owners(), NOBODY);
     }
 
     private Outcome plan() {
         double[] busyBefore =
                 IntStream.range(0, bins.capacities.length).mapToDouble(bins::busy).toArray();
-        if (level < MAX_BUSY) {
-            relieve();
-        }
+        relieve();
         double busiestReceiver = moved.stream()
                 .mapToDouble(unit -> bins.busy(bins.owners[unit]))
                 .max()
@@ -111,17 +122,20 @@ final class LoadPlanner {
                 .filter(member -> measures.members().get(member).isOverloaded());
     }
 
-    /** Only overloaded members give up units, and those that have received some in this round. */
+    /** Overloaded members give up units, and so do those that are far above the average or have received some in this round. */
     private void relieve() {
         BitSet donors = new BitSet();
         overloaded().forEach(donors::set);
+        IntStream.range(0, bins.capacities.length)
+                .filter(member -> measures.members().get(member).isKnown() && bins.busy(member) > WIDE_BAND * level)
+                .forEach(donors::set);
         while (!donors.isEmpty() && moved.size() < maxMoves && comparisons < MAX_COMPARISONS) {
             int donor = donors.stream()
                     .reduce((one, other) -> bins.busy(other) > bins.busy(one) ? other : one)
                     .orElseThrow();
             int done = moved.size();
             double limit = Math.min(MAX_BUSY, bins.busy(donor) - EPSILON);
-            if (bins.busy(donor) <= BAND * level || !(moveOne(donor, limit) || makeRoom(donor, limit))) {
+            if (bins.busy(donor) <= Math.min(BAND * level, MAX_BUSY) || !(moveOne(donor, limit) || makeRoom(donor, limit))) {
                 donors.clear(donor);
             }
             moved.subList(done, moved.size()).forEach(unit -> donors.set(bins.owners[unit]));
@@ -198,8 +212,7 @@ final class LoadPlanner {
     }
 
     private boolean isMovable(int unit) {
-        OfUnit measured = measures.units().get(unit);
-        return measured.isMovable() && !measured.isResting() && bins.owners[unit] == before[unit];
+        return measures.units().get(unit).isMovable() && !resting.contains(layout.units().get(unit).id()) && bins.owners[unit] == before[unit];
     }
 
     private void move(int unit, int member) {

@@ -1,5 +1,6 @@
 package io.muster.core.load;
 
+import java.util.Set;
 import static io.muster.core.load.Layout.NOBODY;
 
 import io.muster.core.load.LoadAdvice.MemberLoad;
@@ -73,8 +74,9 @@ public final class LoadTracker {
         double[] steady = rates(layout, false);
         hasTraffic = Arrays.stream(steady).average().orElse(0) * UnitRate.STEADY >= MIN_OFFSETS_TO_WEIGH;
         steadyWeights = weights(layout, steady, capacities(measures, Optional.empty()));
-        if (attempts != null && attempts.isOver(now, steadyWeights)) {
-            attempts = null;
+        if (attempts != null) {
+            attempts.onSample(now, measures);
+            attempts = attempts.isOver(now, steadyWeights, layout) ? null : attempts;
         }
         if (measures.members().stream().noneMatch(OfMember::isOverloaded)) {
             return advice(measures, withoutOverload(measures, offsets), steadyWeights);
@@ -104,8 +106,7 @@ public final class LoadTracker {
     public void onApplied(LoadAdvice advice) {
         nextStoreAt = now + STORE_PERIOD;
         if (!advice.plan().moves().isEmpty()) {
-            advice.plan().moves().forEach(move -> meter.onMoved(move.unit(), now));
-            attempts = attempts == null ? new Attempts(steadyWeights) : attempts;
+            attempts = attempts == null ? new Attempts(steadyWeights, advice.members()) : attempts;
             attempts.onRound(now, advice);
         }
     }
@@ -130,18 +131,17 @@ public final class LoadTracker {
     private Outcome decide(Measures measures, double[] capacities) {
         Attempts earlier = attempts;
         if (earlier == null) {
-            return LoadPlanner.plan(measures, capacities);
+            return LoadPlanner.plan(measures, capacities, Set.of());
         }
-        earlier.onOverloaded(now);
         int[] owners = measures.owners();
         if (earlier.isSettling(now)) {
             return new Outcome(Verdict.MEASURING, owners, NOBODY);
         }
         List<MemberLoad> members = members(measures, owners);
-        Outcome next = earlier.holds(now, members)
+        Outcome next = earlier.hasGivenUp(members)
                 ? new Outcome(Verdict.DID_NOT_HELP, owners, NOBODY)
-                : LoadPlanner.plan(measures, capacities);
-        return next.verdict() == Verdict.MOVE || !earlier.hasFailed(members)
+                : LoadPlanner.plan(measures, capacities, earlier.moved());
+        return next.verdict() == Verdict.MOVE 
                 ? next
                 : earlier.undo(measures, capacities)
                         .map(undone -> new Outcome(Verdict.UNDO, undone, NOBODY))

@@ -1,5 +1,6 @@
 package io.muster.core.load;
 
+import java.util.function.ToDoubleFunction;
 import io.muster.core.load.LoadAdvice.State;
 import java.util.List;
 
@@ -10,19 +11,32 @@ record Measures(Layout layout, List<OfUnit> units, List<OfMember> members) {
 
     /**
      * @param rate 0 while nobody works on it
-     * @param isResting whether it has moved lately
+     
+     * @param steadyRate smoothed over minutes
      */
-    record OfUnit(double rate, long backlog, boolean isMovable, boolean isResting) {}
+    record OfUnit(double rate, double steadyRate, long backlog, boolean isMovable) {}
 
     /**
-     * @param capacity 0 unless it was measured recently
+     * @param capacity 0 unless it was measured
      * @param isMeasuredNow whether that was with the backlog that it has now
+     * @param isGrowing whether that backlog has grown for minutes
      * @param handled what it has handled lately
+     * @param timingError by what share that may be off
      * @param storedCapacity against a typical member, as an earlier leader has found it; 1 if none has
      */
-    record OfMember(State state, double capacity, boolean isMeasuredNow, double handled, double storedCapacity) {
+    record OfMember(State state, double capacity, boolean isMeasuredNow, boolean isGrowing, double handled, double timingError, double storedCapacity) {
         boolean isOverloaded() {
             return state == State.OVERLOADED;
+        }
+
+        /** The least that it can handle while it keeps up. */
+        double proven() {
+            return state == State.KEEPS_UP ? handled / (1 + timingError) : 0;
+        }
+
+        /** Whether a member that has proven this much is faster for certain. This one must be measured now. */
+        boolean isSlowerThan(double proven) {
+            return capacity / (1 - timingError) < proven;
         }
 
         /** Whether enough is known of it to give it more. */
@@ -37,10 +51,14 @@ record Measures(Layout layout, List<OfUnit> units, List<OfMember> members) {
 
     /** Each member's rate with these owners. */
     double[] rates(int[] owners) {
+        return sums(owners, OfUnit::rate);
+    }
+
+    double[] sums(int[] owners, ToDoubleFunction<OfUnit> rate) {
         double[] rates = new double[members.size()];
         for (int unit = 0; unit < owners.length; unit++) {
             if (owners[unit] != Layout.NOBODY) {
-                rates[owners[unit]] += units.get(unit).rate();
+                rates[owners[unit]] += rate.applyAsDouble(units.get(unit));
             }
         }
         return rates;

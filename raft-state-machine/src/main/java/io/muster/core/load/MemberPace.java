@@ -1,5 +1,6 @@
 package io.muster.core.load;
 
+import java.util.Arrays;
 import io.muster.core.load.LoadAdvice.State;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,10 @@ final class MemberPace {
     private static final int MIN_COMMITS = 3;
     private static final double MIN_WINDOW = 3;
     private static final double WINDOW = 12;
+    
+    /** A member that has become this much faster is measured by its last commits alone. */
+    private static final double SPEED_UP = 1.25;
+
     private static final int KEPT_AT_REST = 7;
     private static final int KEPT_BEHIND = 34;
 
@@ -31,9 +36,10 @@ final class MemberPace {
     private long arrived;
     private long backlog;
     private double handled;
+    private double timingError;
     private double peak;
     private double capacity;
-    private double measuredAt = Double.NEGATIVE_INFINITY;
+    private double measuredAt;
     private boolean isMeasuredNow;
 
     private record Commit(double at, long processed, long arrived) {}
@@ -44,7 +50,9 @@ final class MemberPace {
         SHARP(2, 1.1),
         /** The backlog grows, or shrinks too slowly. */
         LASTING(4, 0.9),
-        /** The same with producers that write in batches, which leave short spans empty. */
+        /** The backlog has grown for minutes, however slowly. */
+        GROWING(9, 1),
+        /** As {@link #LASTING}, with producers that write in batches, which leave short spans empty. */
         ON_AVERAGE(15, 0.9);
 
         private final double span;
@@ -81,29 +89,39 @@ final class MemberPace {
         commits.subList(0, Math.max(0, commits.size() - (behind > 0 ? KEPT_BEHIND : KEPT_AT_REST)))
                 .clear();
         behind = Math.min(behind, commits.size());
-        Commit first = startOfWindow(behind);
+        Commit first = startOfWindow(behind, WINDOW);
         isMeasuredNow = behind >= MIN_COMMITS && now - first.at() >= MIN_WINDOW - SLACK;
         if (isMeasuredNow) {
-            handled = (double) (processed - first.processed()) / (now - first.at());
+            Commit recent = startOfWindow(behind, MIN_WINDOW);
+            measureSince(paceSince(recent) > SPEED_UP * paceSince(first) ? recent : first, Long.MAX_VALUE);
             capacity = handled;
             measuredAt = now;
-            peak = Math.max(peak, handled);
             return;
         }
-        first = startOfWindow(commits.size());
+        first = startOfWindow(commits.size(), WINDOW);
         if (now - first.at() >= MIN_WINDOW - SLACK) {
             // A consumer that skips ahead has handled no more than has arrived.
-            handled = (double) Math.min(processed - first.processed(), arrived - first.arrived()) / (now - first.at());
-            capacity = Math.max(capacity, handled);
-            peak = Math.max(peak, handled);
+            measureSince(first, arrived - first.arrived());
+            capacity = capacity == 0 ? 0 : Math.max(capacity, handled);
         }
     }
 
+    private double paceSince(Commit first) {
+        return (double) (processed - first.processed()) / (latest().at() - first.at());
+    }
+
+    private void measureSince(Commit first, long maxProcessed) {
+        double elapsed = latest().at() - first.at();
+        handled = (double) Math.min(processed - first.processed(), maxProcessed) / elapsed;
+        timingError = 1 / elapsed;
+        peak = Math.max(peak, handled);
+    }
+
     /** The oldest of the last commits that is within the window, or that is needed to have enough. */
-    private Commit startOfWindow(int last) {
+    private Commit startOfWindow(int last, double window) {
         int first = commits.size() - Math.max(1, last);
         while (commits.size() - first > MIN_COMMITS
-                && latest().at() - commits.get(first + 1).at() >= WINDOW) {
+                && latest().at() - commits.get(first + 1).at() >= window) {
             first++;
         }
         return commits.get(first);
@@ -122,7 +140,7 @@ final class MemberPace {
         if (behind == 0) {
             return State.KEEPS_UP;
         }
-        return shows(Overload.SHARP) || shows(Overload.LASTING) || shows(Overload.ON_AVERAGE)
+        return isMeasuredNow && Arrays.stream(Overload.values()).anyMatch(this::shows)
                 ? State.OVERLOADED
                 : State.BEHIND;
     }
@@ -156,13 +174,23 @@ final class MemberPace {
         return isMeasuredNow;
     }
 
-    /** 0 unless it was measured recently. */
-    double capacity(double now) {
-        return now - measuredAt <= CAPACITY_LIFE ? capacity : 0;
+    /** A slow machine may have recovered, and would never show it. */
+    void forgetOldCapacity(double now) {
+        capacity = now - measuredAt > CAPACITY_LIFE ? 0 : capacity;
+    }
+
+    /** 0 unless it was measured. */
+    double capacity() {
+        return capacity;
     }
 
     double handled() {
         return handled;
+    }
+
+    /** By what share {@link #handled} may be off, because a commit is seen up to one interval late. */
+    double timingError() {
+        return timingError;
     }
 
     /** The most that it has ever handled. */

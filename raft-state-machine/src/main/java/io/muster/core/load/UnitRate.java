@@ -16,8 +16,6 @@ final class UnitRate {
     /** Whether it stood still while its owner kept up with the rest. A member that is behind may just not have come to it. */
     boolean isStuck;
 
-    double movedAt = Double.NEGATIVE_INFINITY;
-
     private double firstAt = Double.NaN;
     private double lastAt;
     private double recent;
