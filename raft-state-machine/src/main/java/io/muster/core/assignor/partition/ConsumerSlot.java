@@ -16,6 +16,12 @@ final class ConsumerSlot {
     final String memberId;
     final PartitionAssignor.Member member;
 
+    /** The number of its subscription in the table. */
+    final int subscription;
+
+    /** The number of its rack in the table, or {@link PartitionTable#NO_RACK}. */
+    final int rack;
+
     /** How many partitions it has so far. */
     int load;
 
@@ -25,9 +31,11 @@ final class ConsumerSlot {
     /** Its new target, if that has changed. */
     final PartitionsBuilder<UUID> target = new PartitionsBuilder<>();
 
-    ConsumerSlot(int index, String memberId, PartitionAssignor.Member member) {
+    ConsumerSlot(int index, String memberId, PartitionAssignor.Member member, int subscription, int rack) {
         this.index = index;
         this.memberId = memberId;
         this.member = member;
+        this.subscription = subscription;
+        this.rack = rack;
     }
 }

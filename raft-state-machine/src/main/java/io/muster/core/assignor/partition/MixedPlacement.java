@@ -1,21 +1,16 @@
 package io.muster.core.assignor.partition;
 
-import io.muster.core.assignor.partition.PartitionAssignor.Subscription;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Places partitions among members with different subscriptions. Members first keep their partitions. Unassigned ones go to the least
- * loaded member, starting with topics that have few subscribers; racks break ties. Partitions then move while that improves the
- * balance.
+ * Finds level loads for members with different subscriptions, by placing the partitions without regard to racks or to the spread of
+ * topics. Open partitions go to the least loaded subscriber, starting with topics that have few subscribers. Partitions then move while
+ * that improves the balance.
  */
 final class MixedPlacement {
     /** Subscriptions can be chosen so that each round moves very little. Past this many rounds, balancing ends when its steps are used up. */
@@ -25,18 +20,26 @@ final class MixedPlacement {
 
     private final PartitionTable table;
     private final List<List<SubscriberClass>> subscribersByTopic = new ArrayList<>();
-    private final List<SubscriberClass> peersOf = new ArrayList<>();
+    private final List<SubscriberClass> bySubscription = new ArrayList<>();
     private long steps;
 
-    /** @param rackId null if they did not say, or if nothing is known of the partitions' racks */
-    private record Kind(Subscription subscription, @Nullable String rackId) implements Comparable<Kind> {
-        private static final Comparator<Kind> ORDER = Comparator.comparing(
-                        (Kind kind) -> Objects.toString(kind.rackId, ""))
-                .thenComparing(Kind::subscription);
+    /** A member that may have partitions to give. Its load is as of its last turn, so that the order of a queue holds. */
+    private static final class Donor {
+        static final Comparator<Donor> MOST_LOADED =
+                Comparator.<Donor>comparingInt(donor -> -donor.load).thenComparingInt(donor -> -donor.consumer.index);
 
-        @Override
-        public int compareTo(Kind other) {
-            return ORDER.compare(this, other);
+        final ConsumerSlot consumer;
+
+        /** What it had when the round began and has not offered yet, ascending. */
+        final int[] held;
+
+        int left;
+        int load;
+
+        Donor(ConsumerSlot consumer) {
+            this.consumer = consumer;
+            load = consumer.load;
+            held = new int[load];
         }
     }
 
@@ -45,8 +48,7 @@ final class MixedPlacement {
     }
 
     void place() {
-        table.keep((consumer, partition) -> true);
-        sortByKind();
+        sortBySubscription();
         giveOpen();
         boolean moved = true;
         for (int round = 0; moved && (round < FREE_ROUNDS || steps < MAX_STEPS); round++) {
@@ -55,29 +57,21 @@ final class MixedPlacement {
         }
     }
 
-    private void sortByKind() {
+    private void sortBySubscription() {
         for (int topic = 0; topic < table.topicCount(); topic++) {
             subscribersByTopic.add(new ArrayList<>());
         }
-        Map<Kind, SubscriberClass> kinds = new HashMap<>();
         for (ConsumerSlot consumer : table.consumers) {
-            Kind kind = new Kind(consumer.member.subscription(), table.knowsRacks() ? consumer.member.rackId() : null);
-            SubscriberClass peers = kinds.get(kind);
-            if (peers == null) {
-                peers = newPeers(kind, consumer);
-                kinds.put(kind, peers);
-            } else {
-                peers.add(consumer);
+            if (consumer.subscription < bySubscription.size()) {
+                bySubscription.get(consumer.subscription).add(consumer);
+                continue;
             }
-            peersOf.add(peers);
+            SubscriberClass peers = new SubscriberClass(consumer);
+            bySubscription.add(peers);
+            for (int topic : table.topicsOf(consumer.subscription)) {
+                subscribersByTopic.get(topic).add(peers);
+            }
         }
-    }
-
-    private SubscriberClass newPeers(Kind kind, ConsumerSlot first) {
-        SubscriberClass peers = new SubscriberClass(first);
-        table.topicsOf(kind.subscription())
-                .forEach(topic -> subscribersByTopic.get(topic).add(peers));
-        return peers;
     }
 
     private void giveOpen() {
@@ -90,15 +84,9 @@ final class MixedPlacement {
     }
 
     private void giveOpen(int topic) {
-        int end = topic + 1 == table.topicCount() ? table.size() : table.firstOf(topic + 1);
         PriorityQueue<SubscriberClass> subscribers = new PriorityQueue<>(subscribersByTopic.get(topic));
-        for (int partition = table.firstOf(topic); partition < end; partition++) {
-            if (!table.isOpen(partition)) {
-                continue;
-            }
-            if (table.knowsRacks()) {
-                give(nearest(topic, partition), partition);
-            } else {
+        for (int partition = table.firstOf(topic); partition < table.firstOf(topic + 1); partition++) {
+            if (table.isOpen(partition)) {
                 SubscriberClass peers = subscribers.remove();
                 give(peers.least(), partition);
                 subscribers.add(peers);
@@ -111,27 +99,8 @@ final class MixedPlacement {
         return Collections.min(subscribersByTopic.get(topic)).least();
     }
 
-    /** One of the least loaded members, preferably in one of the partition's racks. */
-    private ConsumerSlot nearest(int topic, int partition) {
-        ConsumerSlot least = leastLoaded(topic);
-        if (table.isNear(least, partition)) {
-            return least;
-        }
-        return subscribersByTopic.get(topic).stream()
-                .map(SubscriberClass::least)
-                .filter(consumer -> consumer.load == least.load && table.isNear(consumer, partition))
-                .findFirst()
-                .orElse(least);
-    }
-
     private void give(ConsumerSlot consumer, int partition) {
-        ConsumerSlot loser = table.ownerOf(partition);
-        Runnable change = () -> peersOf.get(consumer.index).change(consumer, () -> table.give(consumer, partition));
-        if (loser == null) {
-            change.run();
-        } else {
-            peersOf.get(loser.index).change(loser, change);
-        }
+        bySubscription.get(consumer.subscription).change(consumer, () -> table.give(consumer, partition));
     }
 
     /** Whether any member has two more than another: only then there may be something to move. */
@@ -143,40 +112,44 @@ final class MixedPlacement {
         return table.consumers.stream().anyMatch(consumer -> consumer.load >= least + 2);
     }
 
-    /** Moves partitions from the most loaded members to those with at least two fewer; returns whether any moved. */
+    /**
+     * Moves partitions to members with at least two fewer; returns whether any moved. The most loaded member gives one at a time, so that
+     * none gives more than it must and is refilled.
+     */
     private boolean level() {
-        Map<ConsumerSlot, List<Integer>> held = new HashMap<>();
-        for (int partition = table.size() - 1; partition >= 0; partition--) {
-            ConsumerSlot owner = table.ownerOf(partition);
-            if (owner != null) {
-                held.computeIfAbsent(owner, key -> new ArrayList<>()).add(partition);
-            }
+        List<Donor> byIndex = table.consumers.stream().map(Donor::new).toList();
+        for (int partition = 0; partition < table.size(); partition++) {
+            Donor donor = byIndex.get(table.ownerOf(partition).index);
+            donor.held[donor.left++] = partition;
         }
-        List<ConsumerSlot> byLoad = new ArrayList<>(table.consumers);
-        byLoad.sort(ConsumerSlot.BY_LOAD.reversed());
+        PriorityQueue<Donor> donors = new PriorityQueue<>(Donor.MOST_LOADED);
+        donors.addAll(byIndex);
         boolean moved = false;
-        for (ConsumerSlot from : byLoad) {
-            moved |= level(from, held.getOrDefault(from, List.of()));
-        }
-        return moved;
-    }
-
-    /** @param held what the member had when the round began, topic by topic */
-    private boolean level(ConsumerSlot from, List<Integer> held) {
-        boolean moved = false;
-        int topic = -1;
-        ConsumerSlot to = from;
-        for (int partition : held) {
-            if (table.topicOf(partition) != topic) {
-                topic = table.topicOf(partition);
-                to = leastLoaded(topic);
-            }
-            if (to.load <= from.load - 2) {
-                give(to, partition);
-                to = leastLoaded(topic);
+        while (!donors.isEmpty()) {
+            Donor donor = donors.remove();
+            if (giveOne(donor)) {
+                donor.load = donor.consumer.load;
+                donors.add(donor);
                 moved = true;
             }
         }
         return moved;
+    }
+
+    private boolean giveOne(Donor donor) {
+        ConsumerSlot from = donor.consumer;
+        int refusedTopic = -1;
+        while (donor.left > 0) {
+            int partition = donor.held[--donor.left];
+            if (table.topicOf(partition) != refusedTopic) {
+                ConsumerSlot to = leastLoaded(table.topicOf(partition));
+                if (to.load <= from.load - 2) {
+                    bySubscription.get(from.subscription).change(from, () -> give(to, partition));
+                    return true;
+                }
+                refusedTopic = table.topicOf(partition);
+            }
+        }
+        return false;
     }
 }

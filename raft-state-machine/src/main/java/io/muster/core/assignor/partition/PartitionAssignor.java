@@ -78,9 +78,5 @@ public interface PartitionAssignor extends Assignor {
         public Member(SortedSet<UUID> subscribed, Partitions<UUID> before) {
             this(new Subscription(subscribed), before, null, null);
         }
-
-        SortedSet<UUID> subscribed() {
-            return subscription.topics();
-        }
     }
 }

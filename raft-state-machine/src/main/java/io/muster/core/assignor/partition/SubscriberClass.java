@@ -2,7 +2,7 @@ package io.muster.core.assignor.partition;
 
 import java.util.TreeSet;
 
-/** Members with equal subscriptions in one rack, the least loaded first. Peers with less loaded members come first. */
+/** Members with equal subscriptions, the least loaded first. Peers with less loaded members come first. */
 final class SubscriberClass implements Comparable<SubscriberClass> {
     private final TreeSet<ConsumerSlot> members = new TreeSet<>(ConsumerSlot.BY_LOAD);
     private ConsumerSlot least;

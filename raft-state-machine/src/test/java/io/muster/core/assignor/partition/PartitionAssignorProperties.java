@@ -79,7 +79,7 @@ class PartitionAssignorProperties {
         target.forEach((from, had) -> had.byKey()
                 .keySet()
                 .forEach(topic -> members.forEach((to, member) -> {
-                    if (member.subscribed().contains(topic)) {
+                    if (member.subscription().topics().contains(topic)) {
                         assertThat(had.size())
                                 .isLessThanOrEqualTo(target.get(to).size() + 1);
                     }
@@ -193,12 +193,12 @@ class PartitionAssignorProperties {
         target.forEach((id, partitions) -> partitions.forEach((topic, partition) -> {
             PartitionAssignor.Member member = members.get(id);
             assertThat(member).isNotNull();
-            assertThat(member.subscribed()).contains(topic);
+            assertThat(member.subscription().topics()).contains(topic);
             given.add(topic + ":" + partition);
             places[0]++;
         }));
         TreeSet<UUID> subscribed = new TreeSet<>();
-        members.values().forEach(member -> subscribed.addAll(member.subscribed()));
+        members.values().forEach(member -> subscribed.addAll(member.subscription().topics()));
         int expected = topics.entrySet().stream()
                 .filter(topic -> subscribed.contains(topic.getKey()))
                 .mapToInt(topic -> topic.getValue().partitions())
@@ -243,7 +243,7 @@ class PartitionAssignorProperties {
             SortedMap<String, PartitionAssignor.Member> members, SortedMap<String, Partitions<UUID>> target) {
         TreeMap<String, PartitionAssignor.Member> after = new TreeMap<>();
         members.forEach((id, member) -> after.put(
-                id, new PartitionAssignor.Member(member.subscribed(), target.getOrDefault(id, Partitions.none()))));
+                id, new PartitionAssignor.Member(member.subscription().topics(), target.getOrDefault(id, Partitions.none()))));
         return after;
     }
 }
