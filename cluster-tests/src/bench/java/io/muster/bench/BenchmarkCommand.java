@@ -52,11 +52,17 @@ public final class BenchmarkCommand implements Callable<Integer> {
     int rounds;
 
     @Option(
+            names = "--minutes",
+            paramLabel = "N",
+            description = "How long records flow in load, in place of 60, or 20 with --short.")
+    int minutes;
+
+    @Option(
             names = "--only",
             split = ",",
             paramLabel = "NAME",
             completionCandidates = ScenarioNames.class,
-            description = "Some of: ${COMPLETION-CANDIDATES}.")
+            description = "Some of: ${COMPLETION-CANDIDATES}. Default: all but load.")
     List<String> only = new ArrayList<>();
 
     @Option(
@@ -120,12 +126,15 @@ public final class BenchmarkCommand implements Callable<Integer> {
             return ExitCode.USAGE;
         }
         Effort sizes = smoke ? Effort.SMOKE : brief ? Effort.SHORT : Effort.FULL;
+        if (minutes > 0) {
+            sizes = sizes.withLoadTime(Duration.ofMinutes(minutes));
+        }
         Effort effort = rounds > 0 ? sizes.withRounds(rounds) : sizes;
         Files.createDirectories(TABLES.getParent());
         StringBuilder sections = new StringBuilder();
         try (Testbed testbed = new Testbed(progress, beside)) {
             for (BenchmarkScenario scenario : BenchmarkScenario.all()) {
-                if (only.isEmpty() || only.contains(scenario.name())) {
+                if (only.isEmpty() ? scenario.runsByDefault() : only.contains(scenario.name())) {
                     sections.append("\n### " + scenario.title() + "\n\n" + run(scenario, testbed, effort));
                     Files.writeString(TABLES, heading(effort) + sections); // for a run that is interrupted
                 }
@@ -143,11 +152,6 @@ public final class BenchmarkCommand implements Callable<Integer> {
         try (run) {
             ResultTable table = scenario.measure(run);
             testbed.endScenario();
-            if (scenario.hasChart()) {
-                Files.writeString(
-                        TABLES.resolveSibling(scenario.name() + ".svg"),
-                        table.chart().svg());
-            }
             return table.markdown(limit);
         } catch (Exception | AssertionError e) {
             failed = true;

@@ -1,5 +1,7 @@
 package io.muster.bench.report;
 
+import static io.muster.bench.report.Svg.text;
+
 import java.util.List;
 import java.util.Map;
 
@@ -20,10 +22,7 @@ public record BarChart(List<String> headings, Map<String, List<Double>> rows) {
                 .mapToDouble(value -> value)
                 .max()
                 .orElseThrow();
-        StringBuilder svg = new StringBuilder("""
-                <svg xmlns="http://www.w3.org/2000/svg" width="%d" height="%d" font-family="sans-serif" font-size="13">
-                <rect width="100%%" height="100%%" fill="white"/>
-                """.formatted(left(headings.size()), (rows.size() + 2) * ROW_HEIGHT));
+        StringBuilder svg = new StringBuilder(Svg.begin(left(headings.size()), (rows.size() + 2) * ROW_HEIGHT));
         for (int panel = 0; panel < headings.size(); panel++) {
             svg.append(text(left(panel), ROW_HEIGHT, headings.get(panel)));
         }
@@ -39,18 +38,14 @@ public record BarChart(List<String> headings, Map<String, List<Double>> rows) {
                                 left(panel),
                                 baseline - 13,
                                 width,
-                                row.getKey().contains("Muster") ? "#1f6feb" : "#9aa4af"));
+                                Svg.color(row.getKey())));
                 svg.append(text(left(panel) + width + 6, baseline, ResultTable.format(value)));
             }
         }
-        return svg + "</svg>\n";
+        return svg + Svg.END;
     }
 
     private static int left(int panel) {
         return LABEL_WIDTH + panel * PANEL_WIDTH;
-    }
-
-    private static String text(int x, int y, String words) {
-        return "<text x=\"%d\" y=\"%d\">%s</text>\n".formatted(x, y, words);
     }
 }

@@ -99,7 +99,8 @@ public final class ResultTable {
                 Row peer = new Row(row.section(), baseline);
                 double base = readings.containsKey(peer) ? median(values(peer, i)) : Double.NaN;
                 double ratio = Double.isFinite(base) ? median / base : Double.NaN;
-                cells.add(Double.isFinite(ratio) ? String.format(Locale.ROOT, "%.2f", ratio) : "");
+                String digits = ratio > 0 && ratio < 0.02 ? "%.4f" : "%.2f";
+                cells.add(Double.isFinite(ratio) ? String.format(Locale.ROOT, digits, ratio) : "");
             }
         }
         return cells;

@@ -22,7 +22,8 @@ public interface BenchmarkScenario {
                 new FailoverScenario(),
                 new NeighboursScenario(),
                 new SamplingScenario(),
-                new PatternsScenario());
+                new PatternsScenario(),
+                new LoadScenario());
     }
 
     /** What {@code --only} takes. */
@@ -30,9 +31,9 @@ public interface BenchmarkScenario {
 
     String title();
 
-    /** Whether the figures that it compares are also drawn, as {@code NAME.svg} beside the tables. */
-    default boolean hasChart() {
-        return false;
+    /** Whether it also runs without {@code --only}. */
+    default boolean runsByDefault() {
+        return true;
     }
 
     ResultTable measure(ScenarioRun run) throws Exception;

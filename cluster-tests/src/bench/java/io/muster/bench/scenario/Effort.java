@@ -10,6 +10,7 @@ import java.time.Duration;
  * @param roundTime how long a round measures a rate
  * @param largeGroup members and partitions of the group that rebalances
  * @param alwaysThreeBrokers whether three brokers also take part where one broker is the baseline
+ * @param loadTime how long records flow in the scenario {@code load}
  */
 public record Effort(
         int rounds,
@@ -18,16 +19,21 @@ public record Effort(
         Duration roundTime,
         int largeGroup,
         int newGroups,
-        boolean alwaysThreeBrokers) {
-    public static final Effort FULL = new Effort(5, 2, 5, Duration.ofSeconds(3), 1_000, 10_000, true);
-    public static final Effort SHORT = new Effort(3, 1, 1, Duration.ofSeconds(1), 1_000, 1_000, false);
+        boolean alwaysThreeBrokers,
+        Duration loadTime) {
+    public static final Effort FULL = new Effort(5, 2, 5, Duration.ofSeconds(3), 1_000, 10_000, true, Duration.ofHours(1));
+    public static final Effort SHORT = new Effort(3, 1, 1, Duration.ofSeconds(1), 1_000, 1_000, false, Duration.ofMinutes(20));
 
     /** Shows that every scenario works. Its figures mean nothing. */
-    public static final Effort SMOKE = new Effort(1, 0, 1, Duration.ofMillis(200), 20, 20, false);
+    public static final Effort SMOKE = new Effort(1, 0, 1, Duration.ofMillis(200), 20, 20, false, Duration.ofSeconds(30));
 
     public Effort withRounds(int next) {
         return new Effort(
-                next, warmUpFactor, Math.min(next, failovers), roundTime, largeGroup, newGroups, alwaysThreeBrokers);
+                next, warmUpFactor, Math.min(next, failovers), roundTime, largeGroup, newGroups, alwaysThreeBrokers, loadTime);
+    }
+
+    public Effort withLoadTime(Duration next) {
+        return new Effort(rounds, warmUpFactor, failovers, roundTime, largeGroup, newGroups, alwaysThreeBrokers, next);
     }
 
     /** The groups of a large shard: those whose lag is sampled. */

@@ -28,11 +28,6 @@ final class HandOverScenario implements BenchmarkScenario {
     }
 
     @Override
-    public boolean hasChart() {
-        return true;
-    }
-
-    @Override
     public ResultTable measure(ScenarioRun run) throws Exception {
         ResultTable table = new ResultTable(
                 "A fourth member joins a group at rest with %d partitions. When the group is at rest again, one leaves. A reading is the mean over the partitions that moved."
@@ -64,6 +59,7 @@ final class HandOverScenario implements BenchmarkScenario {
                         List.of(
                                 () -> change(Client.STREAMS, broker, topic),
                                 () -> change(Client.STREAMS, muster, topic))));
+        run.saveChart(table.chart().svg());
         return table;
     }
 

@@ -8,6 +8,8 @@ import io.muster.bench.servers.Contender;
 import io.muster.bench.servers.MeasuredKafka;
 import io.muster.bench.servers.Testbed;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -79,6 +81,15 @@ public final class ScenarioRun implements AutoCloseable {
     void report(ResultTable table, String section, Reading reading) {
         add(table, section, reading);
         progress.say(name + " " + section + ": " + reading);
+    }
+
+    void say(String what) {
+        progress.say(name + ": " + what);
+    }
+
+    /** Writes it as {@code NAME.svg} beside the tables. */
+    void saveChart(String svg) throws IOException {
+        Files.writeString(Path.of("target", "benchmark", name + ".svg"), svg);
     }
 
     /** The rows so far, for a scenario that has failed. */

@@ -41,6 +41,12 @@ public final class MeasuredMuster implements AutoCloseable {
         }
     }
 
+    /** For somebody who wants to look at the groups during a run. */
+    String addresses() {
+        return "the gateways are at " + cluster.bootstrap() + ", and admin commands take "
+                + String.join(" ", leader.adminOptions());
+    }
+
     public String anyMemberId(String groupId) {
         return GroupView.of(leader, groupId).memberIds().iterator().next();
     }

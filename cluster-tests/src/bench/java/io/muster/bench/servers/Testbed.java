@@ -87,6 +87,7 @@ public final class Testbed implements AutoCloseable {
             MeasuredKafka kafka = oneBroker();
             progress.say("starting three Muster nodes");
             muster = new MeasuredMuster(Contender.MUSTER, kafka, node -> {});
+            progress.say(muster.addresses());
         }
         return muster;
     }
