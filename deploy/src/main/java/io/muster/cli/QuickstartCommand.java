@@ -52,6 +52,11 @@ final class QuickstartCommand implements Callable<Integer> {
             description = "End after the demo; with 1 if the counts are wrong or the application noticed the kill.")
     private boolean once;
 
+    @Option(
+            names = "--load-balancing",
+            description = "Instead of the word count, run three consumers of which one is too slow, and show how Muster relieves it.")
+    private boolean loadBalancing;
+
     @Spec
     private CommandSpec spec;
 
@@ -62,7 +67,12 @@ final class QuickstartCommand implements Callable<Integer> {
             err.println("muster quickstart: --once runs the demo, so it cannot be combined with --no-demo");
             return ExitCode.USAGE;
         }
-        QuickstartOptions options = new QuickstartOptions(port, data, release, !noDemo, secure, once);
+        if (loadBalancing && (once || noDemo)) {
+            err.println("muster quickstart: --load-balancing cannot be combined with --once or --no-demo");
+            return ExitCode.USAGE;
+        }
+        QuickstartOptions options =
+                new QuickstartOptions(port, data, release, !noDemo && !loadBalancing, secure, once, loadBalancing);
         return new Quickstart(options, spec.commandLine().getOut(), Main::execute).run(err);
     }
 }

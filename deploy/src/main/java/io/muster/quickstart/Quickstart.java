@@ -86,8 +86,13 @@ public final class Quickstart {
             QuickstartCluster cluster = new QuickstartCluster(layout, kafka, nodes, admin);
             if (options.demo()) {
                 runDemo(cluster);
+            } else if (options.loadBalancing()) {
+                try (LoadBalancingDemo demo = new LoadBalancingDemo(layout.clientProperties())) {
+                    announce(cluster, "explain " + LoadBalancingDemo.GROUP);
+                    demo.run(out, this::isStopRequested);
+                }
             } else {
-                announce(cluster);
+                announce(cluster, "list");
                 stopRequested.await();
             }
         }
@@ -110,7 +115,7 @@ public final class Quickstart {
                 out.println();
                 cluster.nodes().restartEnded(out);
                 cluster.nodes().awaitReady(waiter);
-                announce(cluster);
+                announce(cluster, "describe " + WordCount.GROUP);
                 runUntilStopped(cluster.nodes(), demo);
             }
         }
@@ -149,7 +154,8 @@ public final class Quickstart {
     }
 
     /** Prints how to use the cluster, and writes the same for scripts. */
-    private void announce(QuickstartCluster cluster) throws QuickstartException, IOException, InterruptedException {
+    private void announce(QuickstartCluster cluster, String groupsCommand)
+            throws QuickstartException, IOException, InterruptedException {
         QuickstartLayout layout = cluster.layout();
         NodeLayout leader = waiter.untilPresent(
                 "a leader", () -> cluster.admin().leaderSeenBy(layout.nodes().get(0)));
@@ -171,7 +177,7 @@ public final class Quickstart {
         out.println("  export MUSTER_ADMIN=" + layout.admin());
         out.println("  export " + layout.security().adminVariable());
         out.println("  muster cluster status");
-        out.println(options.demo() ? "  muster groups describe " + WordCount.GROUP : "  muster groups list");
+        out.println("  muster groups " + groupsCommand);
         out.println("  kill -9 " + cluster.nodes().process(leader).pid() + "    # " + leader.name()
                 + ", the leader; the other two go on");
     }

@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param data null for a temporary directory, which is removed at the end
  * @param demo whether the word-count application runs
+ * @param loadBalancing whether the consumers of {@link LoadBalancingDemo} run in its place
  */
 public record QuickstartOptions(
-        int port, @Nullable Path data, KafkaRelease release, boolean demo, boolean secure, boolean once) {
+        int port, @Nullable Path data, KafkaRelease release, boolean demo, boolean secure, boolean once, boolean loadBalancing) {
     boolean keepsData() {
         return data != null;
     }

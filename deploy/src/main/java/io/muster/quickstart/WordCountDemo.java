@@ -8,17 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -51,36 +47,17 @@ final class WordCountDemo implements AutoCloseable {
 
     /** Creates the topics and connects; {@link #start} then runs the application. */
     WordCountDemo(Map<String, Object> client, Path stateDir) throws QuickstartException, InterruptedException {
-        createTopics(client);
+        DemoTopics.create(
+                client,
+                List.of(
+                        new NewTopic(WordCount.SENTENCES, WordCount.PARTITIONS, (short) 1),
+                        new NewTopic(WordCount.COUNTS, WordCount.PARTITIONS, (short) 1)));
         Map<String, Object> transactional = new HashMap<>(client);
         transactional.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "muster-demo-sentences");
         producer = new KafkaProducer<>(transactional, new StringSerializer(), new StringSerializer());
         streams = new KafkaStreams(WordCount.topology(), WordCount.config(client, stateDir.toString()));
         sentences = new TopicReader<>(client, WordCount.SENTENCES, WordCount.PARTITIONS, new StringDeserializer());
         counts = new TopicReader<>(client, WordCount.COUNTS, WordCount.PARTITIONS, new LongDeserializer());
-    }
-
-    private static void createTopics(Map<String, Object> client) throws QuickstartException, InterruptedException {
-        List<NewTopic> topics = List.of(
-                new NewTopic(WordCount.SENTENCES, WordCount.PARTITIONS, (short) 1),
-                new NewTopic(WordCount.COUNTS, WordCount.PARTITIONS, (short) 1));
-        try (Admin admin = Admin.create(client)) {
-            for (Map.Entry<String, KafkaFuture<Void>> created :
-                    admin.createTopics(topics).values().entrySet()) {
-                awaitCreated(created.getKey(), created.getValue());
-            }
-        }
-    }
-
-    private static void awaitCreated(String topic, KafkaFuture<Void> created)
-            throws QuickstartException, InterruptedException {
-        try {
-            created.get();
-        } catch (ExecutionException e) {
-            if (!(e.getCause() instanceof TopicExistsException)) {
-                throw new QuickstartException("topic " + topic + " cannot be created: " + e.getCause(), e);
-            }
-        }
     }
 
     /** Starts the application, and gets the producer ready meanwhile. */

@@ -147,6 +147,16 @@ class MainTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"--once", "--no-demo"})
+    @Timeout(60)
+    void quickstart_loadBalancingWithAnOptionOfTheWordCount_isWrongUsage(String option) {
+        int exit = Main.execute("quickstart", "--load-balancing", option);
+
+        assertThat(exit).isEqualTo(2);
+        assertThat(said()).contains("--load-balancing cannot be combined");
+    }
+
+    @ParameterizedTest
     @CsvSource({"coordinator, 1", "gateway, 0"})
     @Timeout(60)
     void skipEntry_ofALogThatTheNodeLacks_isRefused(String role, int shard, @TempDir Path directory)
