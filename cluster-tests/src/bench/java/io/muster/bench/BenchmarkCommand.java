@@ -54,7 +54,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
     @Option(
             names = "--minutes",
             paramLabel = "N",
-            description = "How long records flow in load, in place of 60, or 20 with --short.")
+            description = "How long records flow in load, in place of 60, or 18 with --short.")
     int minutes;
 
     @Option(

@@ -29,7 +29,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.awaitility.Awaitility;
 
-/** Java consumers at their defaults that sleep for each record of a topic of their own. Times are milliseconds since {@link #begin}. */
+/** Java consumers at their defaults that sleep for each record of a topic of their own. Times are as in {@link Workload}. */
 public final class WorkingGroup {
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final byte[] VALUE = new byte[20];
@@ -93,7 +93,7 @@ public final class WorkingGroup {
                                 == PARTITIONS);
     }
 
-    /** Starts the clock at this {@link System#nanoTime}. */
+    /** Sets the {@link System#nanoTime} at which the warm-up ends. */
     public void begin(long nanoTime) {
         beginNanos = nanoTime;
         moves.clear();
@@ -109,7 +109,7 @@ public final class WorkingGroup {
         consumers.forEach(consumer -> consumer.getNow(null));
         double[] rates = workload.rates(byFirstOwner, from);
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            due[partition] += rates[partition] * workload.noise(partition, from) * millis / 1e3;
+            due[partition] += rates[partition] * workload.factor(partition, from) * millis / 1e3;
             for (; due[partition] > 0; due[partition] -= arrivals.nextExponential()) {
                 times.get(partition).onSent(now());
                 var unused = producer.send(new ProducerRecord<>(topic, partition, null, VALUE), (stored, e) -> {

@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * How fast records arrive in each partition, and how long each member takes for one. Times are milliseconds since the first record.
+ * How fast records arrive in each partition, and how long each member takes for one. Times are in milliseconds, and negative during
+ * the warm-up.
  *
  * @param period of the changes of the hot partitions
  */
@@ -74,8 +75,11 @@ public record Workload(Kind kind, int members, Duration period) {
         return Arrays.stream(weights).map(weight -> weight * total / sum).toArray();
     }
 
-    /** What multiplies a partition's rate: 0.5 to 1.5 for ten seconds at a time, and 5 in one of a hundred. */
-    double noise(int partition, int millis) {
+    /** What multiplies a partition's rate. Noise is 0.5 to 1.5 for ten seconds at a time, and 5 in one of a hundred. */
+    double factor(int partition, int millis) {
+        if (millis < 0) {
+            return 1.0 / FACTOR; // which overloads no member
+        }
         if (kind != Kind.NOISY) {
             return 1;
         }

@@ -22,7 +22,7 @@ public record Effort(
         boolean alwaysThreeBrokers,
         Duration loadTime) {
     public static final Effort FULL = new Effort(5, 2, 5, Duration.ofSeconds(3), 1_000, 10_000, true, Duration.ofHours(1));
-    public static final Effort SHORT = new Effort(3, 1, 1, Duration.ofSeconds(1), 1_000, 1_000, false, Duration.ofMinutes(20));
+    public static final Effort SHORT = new Effort(3, 1, 1, Duration.ofSeconds(1), 1_000, 1_000, false, Duration.ofMinutes(18));
 
     /** Shows that every scenario works. Its figures mean nothing. */
     public static final Effort SMOKE = new Effort(1, 0, 1, Duration.ofMillis(200), 20, 20, false, Duration.ofSeconds(30));

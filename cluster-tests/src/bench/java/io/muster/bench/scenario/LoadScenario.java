@@ -33,7 +33,8 @@ final class LoadScenario implements BenchmarkScenario {
     private static final List<Integer> ZIPF_SIZES = List.of(Workload.ZIPF_MEMBERS, 5, 6, 8);
     private static final int MAX_DELAY_SECONDS = 5;
     private static final int PERIOD_MILLIS = 600_000;
-    private static final int SEND_MILLIS = 250;
+    private static final int SEND_MILLIS = 500;
+    private static final int WARM_UP_MILLIS = 60_000;
     private static final int PROGRESS_MILLIS = 60_000;
     private static final int CHART_POINTS = 120;
     private static final Set<Kind> CHARTED = Set.of(Kind.UNEVEN, Kind.SLOW_MEMBER, Kind.CHANGING);
@@ -56,7 +57,7 @@ final class LoadScenario implements BenchmarkScenario {
     @Override
     public ResultTable measure(ScenarioRun run) throws Exception {
         int end = (int) run.effort().loadTime().toMillis();
-        Duration period = Duration.ofMillis(Math.min(PERIOD_MILLIS, end / 2));
+        Duration period = Duration.ofMillis(end > PERIOD_MILLIS ? PERIOD_MILLIS : end / 2);
         Contender kafka = run.testbed().oneBroker().contender().named(KAFKA);
         Contender muster = run.testbed().muster().atFollower().named(Contender.MUSTER);
         List<WorkingGroup> groups = new ArrayList<>();
@@ -110,16 +111,17 @@ final class LoadScenario implements BenchmarkScenario {
         Map<String, Object> config = kafka.clientConfig(Map.of("linger.ms", SEND_MILLIS));
         try (var producer = new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer())) {
             groups.forEach(group -> producer.partitionsFor(group.id()));
-            long beginNanos = System.nanoTime();
+            int warmUp = Math.min(WARM_UP_MILLIS, end / 2);
+            long beginNanos = System.nanoTime() + warmUp * 1_000_000L;
             groups.forEach(group -> group.begin(beginNanos));
-            run.say("the records begin");
-            for (int millis = SEND_MILLIS; millis <= end; millis += SEND_MILLIS) {
+            run.say("warming up for " + warmUp / 1000 + " s");
+            for (int millis = SEND_MILLIS - warmUp; millis <= end; millis += SEND_MILLIS) {
                 TimeUnit.NANOSECONDS.sleep(beginNanos + millis * 1_000_000L - System.nanoTime());
                 for (WorkingGroup group : groups) {
                     group.send(producer, millis - SEND_MILLIS, SEND_MILLIS);
                 }
                 producer.flush();
-                if (millis % PROGRESS_MILLIS == 0) {
+                if (millis >= 0 && millis % PROGRESS_MILLIS == 0) {
                     sayProgress(run, groups, millis);
                 }
             }
@@ -185,10 +187,12 @@ final class LoadScenario implements BenchmarkScenario {
                 .orElse("none");
     }
 
-    /** Over the last third of each phase. */
+    /** Over the end of each phase, for a third of the last one, which the end of the run may cut short. */
     private static double settledDelay(WorkingGroup group, int end) {
         int phase = phaseMillis(group, end);
-        return group.p99Delay(phase / 3, multiples(phase, end).toArray());
+        int[] ends =
+                IntStream.concat(multiples(phase, end - 1), IntStream.of(end)).toArray();
+        return group.p99Delay((end - (ends.length - 1) * phase) / 3, ends);
     }
 
     /** The time for which the same partitions are hot. */
