@@ -49,9 +49,9 @@ public record DelayChart(int lengthMillis, Map<String, List<Line>> panels) {
         for (int y = TOP; y <= BOTTOM; y += DECADE_HEIGHT) {
             svg.append("<path d=\"M%d %dh%d\" stroke=\"#e1e4e8\"/>\n".formatted(left, y, WIDTH));
         }
-        for (int quarter = 0; quarter <= 4; quarter++) {
-            String minutes = ResultTable.format(lengthMillis / 60e3 * quarter / 4);
-            svg.append(text(left + WIDTH * quarter / 4, BOTTOM + 20, "middle", "black", minutes));
+        for (int third = 0; third <= 3; third++) {
+            String minutes = ResultTable.format(lengthMillis / 60e3 * third / 3);
+            svg.append(text(left + WIDTH * third / 3, BOTTOM + 20, "middle", "black", minutes));
         }
         return svg + text(left + WIDTH / 2, BOTTOM + 38, "middle", "black", "minutes");
     }
