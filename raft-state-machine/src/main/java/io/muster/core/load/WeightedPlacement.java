@@ -5,15 +5,22 @@ import static io.muster.core.load.Layout.NOBODY;
 import io.muster.core.value.load.LoadMove;
 import io.muster.core.value.load.LoadPlan;
 import io.muster.core.value.load.UnitId;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the owners of a group that is assigned by load. Units stay where they are, except for the plan's moves. Those without an owner
- * go to the least busy members, and a member without units takes its share from the busiest. Costs O(members * units) at most.
+ * go to the least busy members, and a member without units takes its share from the busiest. Only a preference is worth any other move.
+ * Costs O(members * units) at most.
  */
 public final class WeightedPlacement {
     /** Idle units are spread too, because they may wake up. */
@@ -22,7 +29,7 @@ public final class WeightedPlacement {
     /** How far above the average a member may be filled for a unit that prefers it. */
     private static final double PREFERENCE_BAND = 1.15;
 
-    /** A new member that stays below this share of the average also takes units that prefer their owner. */
+    /** A member starves below this share of the others' load. A new one then also takes units that prefer their owner. */
     private static final double MIN_SHARE = 0.7;
 
     /** Sums of equal weights differ in their last bits. */
@@ -33,6 +40,15 @@ public final class WeightedPlacement {
 
     /** How busy all members would be if the load could be divided freely. */
     private final double level;
+
+    /** Members for which {@link #relay} found no replacement. */
+    private final BitSet cannotRelay = new BitSet();
+
+    /** Which units may change hands. */
+    @FunctionalInterface
+    private interface Rule {
+        boolean allows(int unit, int from, int to);
+    }
 
     private WeightedPlacement(Layout layout, LoadPlan plan) {
         this.layout = layout;
@@ -52,6 +68,14 @@ public final class WeightedPlacement {
     /** The index of each unit's owner; {@link Layout#NOBODY} only if no member may take it. */
     public static int[] owners(Layout layout, LoadPlan plan) {
         return new WeightedPlacement(layout, plan).place();
+    }
+
+    /** As {@link #owners}, after members may have subscribed to more. They take of what they lack, if its owners are much busier. */
+    public static int[] ownersAfterWidening(Layout layout, LoadPlan plan) {
+        WeightedPlacement placement = new WeightedPlacement(layout, plan);
+        int[] owners = placement.place();
+        placement.shareLackedKeys();
+        return owners;
     }
 
     private IntStream takers() {
@@ -96,28 +120,69 @@ public final class WeightedPlacement {
                 .boxed()
                 .sorted(Comparator.comparingDouble(unit -> -bins.weights[unit]))
                 .forEachOrdered(this::adopt);
-        newcomers.forEach(member -> fill(member, true));
-        newcomers.stream()
-                .filter(member -> bins.busy(member) < MIN_SHARE * level)
-                .forEachOrdered(member -> fill(member, false));
+        if (!newcomers.isEmpty()) {
+            share(newcomers);
+        }
         return bins.owners;
     }
 
+    private void shareLackedKeys() {
+        List<Set<String>> keys = IntStream.range(0, layout.members().size())
+                .mapToObj(member -> bins.unitsOf(member).stream()
+                        .map(unit -> layout.units().get(unit).id().key())
+                        .collect(Collectors.toSet()))
+                .toList();
+        Rule isLacked = (unit, from, to) ->
+                !keys.get(to).contains(layout.units().get(unit).id().key()) && layout.keepsPreference(unit, from, to);
+        Round round = new Round(isLacked, false);
+        round.fill(takers().filter(member -> bins.byBusy.descendingSet().stream()
+                        .takeWhile(donor -> bins.busy(member) < MIN_SHARE * bins.busy(donor))
+                        .anyMatch(donor -> round.best(donor, member, null) != NOBODY))
+                .boxed()
+                .toList());
+    }
+
+    /** The average says little if subscriptions differ or one unit outweighs it. So a round without it follows each round with it. */
+    private void share(List<Integer> receivers) {
+        boolean hasPreferences = IntStream.range(0, bins.owners.length).anyMatch(layout.fit()::hasPreference);
+        if (hasPreferences) {
+            new Round(this::isPreferred, true).fill(receivers);
+            receivers.forEach(this::relay);
+        }
+        new Round(layout::keepsPreference, true).fill(receivers);
+        new Round(layout::keepsPreference, false).fill(receivers);
+        if (hasPreferences) {
+            new Round((unit, from, to) -> true, true).fill(starving(receivers));
+            new Round((unit, from, to) -> true, false).fill(starving(receivers));
+        }
+    }
+
+    private boolean isPreferred(int unit, int from, int to) {
+        return layout.fit().prefers(unit, to);
+    }
+
+    private List<Integer> starving(List<Integer> members) {
+        return members.stream()
+                .filter(member -> bins.busy(member) < MIN_SHARE * level)
+                .toList();
+    }
+
     private void adopt(int unit) {
+        boolean hasPreference = layout.fit().hasPreference(unit);
         int best = NOBODY;
         int preferred = NOBODY;
         for (int member : bins.byBusy) {
-            boolean seeksPreferred =
-                    preferred == NOBODY && layout.fit().hasPreference(unit) && bins.busy(member) < PREFERENCE_BAND * level;
-            if (best != NOBODY && !seeksPreferred && (bins.capacities[best] >= 1 || bins.busy(member) >= bins.busyWith(best, unit))) {
+            boolean seeksPreferred = hasPreference && preferred == NOBODY && bins.busy(member) < PREFERENCE_BAND * level;
+            if (best != NOBODY
+                    && !seeksPreferred
+                    && (bins.capacities[best] >= 1 || bins.busy(member) >= bins.busyWith(best, unit))) {
                 break;
             }
             if (mayTake(unit, member)) {
                 best = best == NOBODY || bins.busyWith(member, unit) < bins.busyWith(best, unit) ? member : best;
                 if (preferred == NOBODY
                         && layout.fit().prefers(unit, member)
-                        && bins.busyWith(member, unit)
-                                <= Math.max(PREFERENCE_BAND * level, bins.busyWith(best, unit)) + EPSILON) {
+                        && bins.busyWith(member, unit) <= Math.max(PREFERENCE_BAND * level, bins.busyWith(best, unit)) + EPSILON) {
                     preferred = member;
                 }
             }
@@ -127,34 +192,117 @@ public final class WeightedPlacement {
         }
     }
 
-    private void fill(int newcomer, boolean keepsPreferences) {
-        Integer donor = bins.byBusy.last();
-        while (donor != null && bins.busy(donor) > level + EPSILON && bins.busy(newcomer) < level - EPSILON) {
-            int unit = donor.intValue() == newcomer ? NOBODY : bestToTake(donor, newcomer, keepsPreferences);
-            Integer next = bins.byBusy.lower(donor);
-            if (unit == NOBODY) {
-                donor = next;
-            } else {
-                bins.move(unit, newcomer);
-                donor = next != null && bins.busy(next) > bins.busy(donor) ? next : donor;
+    /**
+     * Takes units that prefer the receiver from owners that they do not prefer and that have none to spare, if those get a preferred
+     * unit from a busier member instead. Otherwise each rolling restart would leave more partitions in the wrong zone.
+     */
+    private void relay(int receiver) {
+        for (int unit = 0; unit < bins.owners.length && bins.busy(receiver) < level - EPSILON; unit++) {
+            int owner = bins.owners[unit];
+            if (owner != NOBODY
+                    && !cannotRelay.get(owner)
+                    && bins.busyWith(receiver, unit) <= PREFERENCE_BAND * level
+                    && layout.fit().prefers(unit, receiver)
+                    && !layout.fit().prefers(unit, owner)
+                    && mayTake(unit, receiver)) {
+                bins.move(unit, receiver);
+                if (!new Round(this::isPreferred, true).fill(List.of(owner))) {
+                    bins.move(unit, owner);
+                    cannotRelay.set(owner);
+                }
             }
         }
     }
 
-    /** The heaviest unit that leaves neither member on the other side of the average; failing that, the lightest that evens them out. */
-    private int bestToTake(int donor, int newcomer, boolean keepsPreferences) {
-        int lightest = NOBODY;
-        for (int unit : bins.unitsOf(donor)) {
-            if (bins.busyWith(newcomer, unit) < bins.busy(donor) - EPSILON
-                    && layout.fit().allows(unit, newcomer)
-                    && (!keepsPreferences || layout.keepsPreference(unit, donor, newcomer))) {
-                if (bins.busyWith(newcomer, unit) <= level + EPSILON
-                        && bins.busyWithout(donor, unit) >= level - EPSILON) {
+    /** Gives units from the busiest members to the least busy receiver, one at a time, for as long as that evens them out. */
+    private final class Round {
+        private final Rule rule;
+        private final boolean stopsAtLevel;
+
+        /** By receiver and donor, the last unit taken: heavier ones did not fit, and never will. {@code NOBODY} if none does. */
+        private final Map<Integer, Map<Integer, Integer>> lastTaken = new HashMap<>();
+
+        Round(Rule rule, boolean stopsAtLevel) {
+            this.rule = rule;
+            this.stopsAtLevel = stopsAtLevel;
+        }
+
+        /** Returns whether a unit has moved. */
+        boolean fill(List<Integer> receivers) {
+            NavigableSet<Integer> waiting = new TreeSet<>(
+                    Comparator.comparingDouble(bins::busy).thenComparingInt(Integer::intValue));
+            waiting.addAll(receivers);
+            boolean hasMoved = false;
+            for (Integer receiver = waiting.pollFirst(); receiver != null; receiver = waiting.pollFirst()) {
+                int unit = next(receiver);
+                if (unit != NOBODY) {
+                    int donor = bins.owners[unit];
+                    boolean donorWaits = waiting.remove(donor);
+                    bins.move(unit, receiver);
+                    waiting.addAll(donorWaits ? List.of(receiver, donor) : List.of(receiver));
+                    hasMoved = true;
+                }
+            }
+            return hasMoved;
+        }
+
+        private int next(int receiver) {
+            if (!layout.members().get(receiver).takesNew() || (stopsAtLevel && bins.busy(receiver) >= level - EPSILON)) {
+                return NOBODY;
+            }
+            Map<Integer, Integer> ofDonors = lastTaken.computeIfAbsent(receiver, unused -> new HashMap<>());
+            for (int donor : bins.byBusy.descendingSet()) {
+                if (bins.busy(donor) <= (stopsAtLevel ? level : bins.busy(receiver)) + EPSILON) {
+                    break;
+                }
+                Integer last = ofDonors.get(donor);
+                if (last == null || last != NOBODY) {
+                    int unit = best(donor, receiver, last);
+                    ofDonors.put(donor, unit);
+                    if (unit != NOBODY) {
+                        return unit;
+                    }
+                }
+            }
+            lastTaken.remove(receiver);
+            return NOBODY;
+        }
+
+        /** The heaviest unit that fits; failing that, the lightest if it leaves both less busy than the donor was. */
+        private int best(int donor, int receiver, @Nullable Integer last) {
+            NavigableSet<Integer> units = bins.unitsOf(donor);
+            for (int unit : last == null ? units : units.tailSet(last, false)) {
+                if (fits(unit, donor, receiver) && mayMove(unit, donor, receiver)) {
                     return unit;
                 }
-                lightest = unit;
             }
+            for (int unit : units.descendingSet()) {
+                if (!helps(unit, donor, receiver)) {
+                    break;
+                }
+                if (mayMove(unit, donor, receiver)) {
+                    return unit;
+                }
+            }
+            return NOBODY;
         }
-        return lightest;
+
+        private boolean mayMove(int unit, int donor, int receiver) {
+            return layout.fit().allows(unit, receiver) && rule.allows(unit, donor, receiver);
+        }
+
+        private boolean helps(int unit, int donor, int receiver) {
+            return bins.busyWith(receiver, unit) < bins.busy(donor) - EPSILON;
+        }
+
+        /** Whether neither ends on the other side of the average. A unit above the average is best off alone. */
+        private boolean fits(int unit, int donor, int receiver) {
+            double left = bins.busyWithout(donor, unit);
+            if (!stopsAtLevel) {
+                return bins.busyWith(receiver, unit) <= left + EPSILON;
+            }
+            boolean isAlone = bins.unitsOf(receiver).isEmpty() && bins.capacities[receiver] >= bins.capacities[donor];
+            return left >= level - EPSILON && (isAlone || bins.busyWith(receiver, unit) <= level + EPSILON);
+        }
     }
 }
