@@ -1,11 +1,11 @@
 package io.muster.core;
 
-import io.muster.core.group.LoadPlans;
 import io.muster.core.group.CommitValidation;
 import io.muster.core.group.Disconnects;
 import io.muster.core.group.Freezes;
 import io.muster.core.group.GroupLogic;
 import io.muster.core.group.GroupValidation;
+import io.muster.core.group.LoadPlans;
 import io.muster.core.group.MemberTimers;
 import io.muster.core.group.ProducerFences;
 import io.muster.core.message.Arrival;
@@ -146,7 +146,8 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
                             alter.changes(), draft.context().config())
                     .or(() -> GroupConfigs.validateAlias(alter.changes(), draft.context()))
                     .or(() -> GroupConfigs.validateLevel(
-                            alter.changes(), draft.context().featureLevel()));
+                            alter.changes(), draft.context().featureLevel()))
+                    .or(() -> LoadPlans.validate(draft, types.consumer(), alter.changes()));
             if (error.isPresent()) {
                 return reply(new Refused(GroupError.INVALID_CONFIG, error.get()));
             }
@@ -157,6 +158,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
             }
             draft.emit(new CommonRecord.ConfigsSet(next));
             Disconnects.onConfigsChanged(draft);
+            LoadPlans.forgetIfOff(draft);
             return ifExists(logic -> logic.onConfigsChanged(draft));
         }
 
@@ -254,7 +256,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
 
         @Override
         public Optional<GroupLogic<?, ?>> on(OperatorCommand.BalanceLoad balance) {
-            return answer(logic -> reply(LoadPlans.apply(draft, logic.steering().epoch(), balance)));
+            return answer(logic -> reply(LoadPlans.apply(draft, logic, balance)));
         }
 
         private Optional<GroupLogic<?, ?>> ifStreams(Runnable step) {

@@ -80,6 +80,9 @@ public final class ConfigFile {
                 CoordinatorSection.read(root.section("coordinator"), cluster.name(), node.has(Role.COORDINATOR));
         RaftConfig.Timing raft = raft(root.section("raft"));
         SamplerConfig health = sampler(root.section("health"));
+        if (!health.enabled() && node.has(Role.COORDINATOR)) {
+            coordinator = CoordinatorSection.withoutSampler(root, coordinator);
+        }
         Upstream upstream = upstream(root.section("upstream"), node.roles());
         MonitoringConfig monitoring =
                 MonitoringConfig.read(root.section("monitoring"), ConsoleConfig.read(root, node, cluster));

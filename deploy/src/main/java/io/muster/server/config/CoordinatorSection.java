@@ -1,6 +1,7 @@
 package io.muster.server.config;
 
 import io.muster.core.value.CoordinatorConfig;
+import io.muster.core.value.CoordinatorConfig.LoadBalancing;
 import io.muster.core.value.CoordinatorConfig.Retention;
 import io.muster.core.value.CoordinatorConfig.StreamsDefaults;
 import io.muster.core.value.CoordinatorConfig.TypeDefaults;
@@ -42,6 +43,8 @@ final class CoordinatorSection {
                 .flatMap(MigrationPolicy::named)
                 .orElseThrow();
         List<Assignor> partitionAssignors = assignors.read(consumer, GroupType.CONSUMER);
+        LoadBalancing loadBalancing =
+                new LoadBalancing(consumer.flag("loadBalancing", false), streams.flag("loadBalancing", false), true);
         CoordinatorConfig config = new CoordinatorConfig(
                 clusterName,
                 type(consumer),
@@ -52,9 +55,22 @@ final class CoordinatorSection {
                         section.millis("patternRefresh", "10s", "10s", "1h"), policy, partitionAssignors),
                 section.millis("brokerWaitTimeout", "3s", "100ms", "30s"),
                 section.integer("largeTargetSize", CoordinatorConfig.DEFAULT_LARGE_TARGET_SIZE, 0, Integer.MAX_VALUE),
-                section.flag("shortHeartbeats", true));
+                section.flag("shortHeartbeats", true),
+                loadBalancing);
         section.requireNothingElse();
         return config;
+    }
+
+    /** For a coordinator that does not sample its groups, and so knows no load. */
+    static CoordinatorConfig withoutSampler(ConfigSection root, CoordinatorConfig config) {
+        String message = "needs health.enabled, because the samples measure the load";
+        if (config.loadBalancing().consumer()) {
+            root.refuse("coordinator.consumer.loadBalancing", message);
+        }
+        if (config.loadBalancing().streams()) {
+            root.refuse("coordinator.streams.loadBalancing", message);
+        }
+        return config.withLoadBalancing(new LoadBalancing(false, false, false));
     }
 
     /** Without {@code emptyGroupRelease} the claim leaves early, so no value of that key is its default. */

@@ -245,6 +245,20 @@ class ConfigFileTest {
         return warnings;
     }
 
+    @ParameterizedTest
+    @CsvSource({"consumer, true, false", "streams, false, true"})
+    void loadBalancing_needsTheSampler(String type, boolean consumer, boolean streams) throws Exception {
+        String on = minimal() + "coordinator: {" + type + ": {loadBalancing: true}}\n";
+        String noSampler = "health: {enabled: false}";
+
+        assertThat(ConfigFile.read(file(on)).coordinator().loadBalancing())
+                .isEqualTo(new CoordinatorConfig.LoadBalancing(consumer, streams, true));
+        assertThat(ConfigFile.read(file(minimal() + noSampler)).coordinator().loadBalancing())
+                .isEqualTo(new CoordinatorConfig.LoadBalancing(false, false, false));
+        assertThatThrownBy(() -> ConfigFile.read(file(on + noSampler)))
+                .hasMessageContaining("coordinator." + type + ".loadBalancing needs health.enabled");
+    }
+
     @Test
     void read_ofNoFile_saysSo() {
         assertThatThrownBy(() -> ConfigFile.read(directory.resolve("none.yaml")))

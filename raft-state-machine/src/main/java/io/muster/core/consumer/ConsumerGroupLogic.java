@@ -1,8 +1,7 @@
 package io.muster.core.consumer;
 
-import io.muster.core.value.load.LoadPlan;
-import io.muster.core.load.Layout;
 import io.muster.core.group.MemberGroupLogic;
+import io.muster.core.load.Layout;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.ConsumerCommand;
@@ -155,7 +154,12 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
 
     @Override
     public Layout layout(GroupDraft draft) {
-        return new ConsumerTargetComputation(draft.group(), ConsumerTargetAssignments.assignorOf(draft), LoadPlan.NONE).layout();
+        return ConsumerTargetAssignments.computation(draft).layout();
+    }
+
+    @Override
+    public String loadConflict(GroupDraft draft) {
+        return ConsumerTargetAssignments.computation(draft).loadConflict();
     }
 
     @Override

@@ -7,12 +7,16 @@ import io.muster.core.load.Layout;
 import io.muster.core.load.WeightedPlacement;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.state.Group;
+import io.muster.core.value.history.HistoryEntry.Reason;
+import io.muster.core.value.load.LoadMove;
 import io.muster.core.value.load.LoadPlan;
 import io.muster.core.value.load.UnitId;
 import io.muster.core.value.topic.TopicInfo;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,61 +25,80 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A consumer group as assignment by load sees it. With {@code range}, topics of one size are co-partitioned and move together. */
 final class ConsumerLayout implements Layout.Fit {
+    /** After these, a member may read a topic that it could not before. */
+    private static final Set<Reason> WIDENING =
+            EnumSet.of(Reason.SUBSCRIPTION_CHANGED, Reason.TOPICS_CHANGED, Reason.DRAIN_ENDED, Reason.THAWED);
+
     private final Group group;
     private final PartitionAssignor assignor;
+    private final String conflict;
     private final List<ConsumerMember> members;
     private final List<PartitionAssignor.Member> inputs;
-    private final Set<String> racks;
     private final List<Bundle> units = new ArrayList<>();
 
-    private record Bundle(List<TopicInfo> topics, int number) {}
+    /** @param racks those of its replicas; empty if no member is in any of them */
+    private record Bundle(List<TopicInfo> topics, int number, Set<String> racks) {}
 
     /** @param eligible the assignor's input */
     ConsumerLayout(Group group, PartitionAssignor assignor, SortedMap<String, PartitionAssignor.Member> eligible) {
         this.group = group;
         this.assignor = assignor;
-        members = ConsumerGroup.of(group).members().all().stream()
-                .filter(member -> eligible.containsKey(member.id()))
+        conflict = conflict(group, assignor, eligible);
+        members = eligible.keySet().stream()
+                .map(ConsumerGroup.of(group).members()::get)
                 .toList();
-        inputs = members.stream()
-                .map(member -> Objects.requireNonNull(eligible.get(member.id())))
-                .toList();
-        racks = inputs.stream()
+        inputs = List.copyOf(eligible.values());
+        // Range does not look at racks.
+        Set<String> racks = inputs.stream()
                 .map(PartitionAssignor.Member::rackId)
-                .filter(Objects::nonNull)
+                .filter(rack -> rack != null && !isRange(assignor))
                 .collect(Collectors.toSet());
         for (List<TopicInfo> topics : bundles()) {
-            IntStream.range(0, topics.get(0).partitions()).forEach(number -> units.add(new Bundle(topics, number)));
+            for (int number = 0; number < topics.get(0).partitions(); number++) {
+                Set<String> replicas = topics.get(0).racks().racksOf(number);
+                units.add(new Bundle(topics, number, Collections.disjoint(racks, replicas) ? Set.of() : replicas));
+            }
         }
     }
 
-    private boolean isRange() {
-        return assignor.name().equals("range");
+    /** Why the assignor's promises cannot be kept by weight; empty if they can. A member without topics takes no part. */
+    static String conflict(
+            Group group, PartitionAssignor assignor, SortedMap<String, PartitionAssignor.Member> eligible) {
+        boolean differ = isRange(assignor)
+                && eligible.values().stream()
+                        .map(member -> member.subscription().topics().size())
+                        .anyMatch(topics ->
+                                topics > 0 && topics < group.topicBasis().size());
+        return differ ? "the group uses range, and its members' subscriptions differ" : LoadPlans.conflict(assignor);
+    }
+
+    private static boolean isRange(PartitionAssignor assignor) {
+        return !assignor.isCustom() && assignor.name().equals("range");
     }
 
     private Collection<List<TopicInfo>> bundles() {
-        return isRange()
+        return isRange(assignor) && conflict.isEmpty()
                 ? group.topicBasis().values().stream()
                         .collect(Collectors.groupingBy(TopicInfo::partitions, TreeMap::new, Collectors.toList()))
                         .values()
                 : group.topicBasis().values().stream().map(List::of).toList();
     }
 
-    /** Whether the assignor's promises can be kept. */
-    boolean canPlace() {
-        return !isRange()
-                || inputs.stream()
-                        .allMatch(input -> input.subscription().topics().size()
-                                == group.topicBasis().size());
+    /** For the planner. */
+    Layout layout() {
+        Set<String> draining = group.constraints().draining();
+        return layout(
+                member -> !isAway(member) && !draining.contains(member.id()),
+                conflict.isEmpty() ? LoadPlans.obstacle(group, assignor) : conflict);
     }
 
-    Layout layout() {
+    private Layout layout(Predicate<ConsumerMember> takesNew, String obstacle) {
         Map<UUID, int[]> owners = new HashMap<>();
         for (TopicInfo topic : group.topicBasis().values()) {
             int[] nobody = new int[topic.partitions()];
@@ -91,38 +114,59 @@ final class ConsumerLayout implements Layout.Fit {
                 }));
         return new Layout(
                 members.stream()
-                        .map(member -> new Layout.Member(member.id(), member.origin().stableId(), true))
+                        .map(member ->
+                                new Layout.Member(member.id(), member.origin().stableId(), takesNew.test(member)))
                         .toList(),
-                units.stream()
-                        .map(unit -> unit(unit, topic -> Objects.requireNonNull(owners.get(topic.id()))[unit.number()]))
-                        .toList(),
+                units.stream().map(unit -> unit(unit, owners)).toList(),
                 this,
-                canPlace()
-                        ? LoadPlans.obstacle(group, assignor)
-                        : "the group uses range, and its members' subscriptions differ");
+                obstacle);
     }
 
-    private Layout.Unit unit(Bundle bundle, Function<TopicInfo, Integer> ownerOf) {
-        int owner = bundle.topics().stream()
-                .map(ownerOf)
-                .filter(member -> member != Layout.NOBODY)
-                .findFirst()
-                .orElse(Layout.NOBODY);
-        List<UnitId> partitions = bundle.topics().stream()
-                .map(topic -> new UnitId(topic.name(), bundle.number()))
-                .toList();
-        return new Layout.Unit(partitions.get(0), partitions, owner, owner != Layout.NOBODY && reads(members.get(owner), bundle));
+    /** Partitions that have had different owners, as before a vote for {@code range}, are placed anew. */
+    private Layout.Unit unit(Bundle bundle, Map<UUID, int[]> owners) {
+        List<UnitId> partitions = new ArrayList<>();
+        int owner = Layout.NOBODY;
+        boolean isSplit = false;
+        for (TopicInfo topic : bundle.topics()) {
+            partitions.add(new UnitId(topic.name(), bundle.number()));
+            int ofPartition = Objects.requireNonNull(owners.get(topic.id()))[bundle.number()];
+            if (ofPartition != Layout.NOBODY) {
+                isSplit |= owner != Layout.NOBODY && owner != ofPartition;
+                owner = ofPartition;
+            }
+        }
+        return owner == Layout.NOBODY || isSplit
+                ? new Layout.Unit(partitions.get(0), partitions, Layout.NOBODY, false)
+                : new Layout.Unit(partitions.get(0), partitions, owner, reads(members.get(owner), bundle));
     }
 
     private static boolean reads(ConsumerMember member, Bundle bundle) {
-        return member.epoch() != MemberHeartbeat.TEMPORARY_LEAVE_EPOCH
+        return !isAway(member)
                 && bundle.topics().stream()
                         .allMatch(topic -> member.current().assigned().contains(topic.id(), bundle.number()));
     }
 
-    /** The target of every eligible member. */
+    private static boolean isAway(ConsumerMember member) {
+        return member.epoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH;
+    }
+
+    /**
+     * The target of every eligible member; there must be no {@link #conflict}. A static member that is away is left out of the planned
+     * moves. It still gets its share of what has no owner, because its return brings no new target.
+     */
     SortedMap<String, Partitions<UUID>> place(LoadPlan plan) {
-        int[] owners = WeightedPlacement.owners(layout(), plan);
+        Set<String> away = members.stream()
+                .filter(ConsumerLayout::isAway)
+                .map(ConsumerMember::id)
+                .collect(Collectors.toSet());
+        List<LoadMove> moves = plan.moves().stream()
+                .filter(move -> !away.contains(move.from()) && !away.contains(move.to()))
+                .toList();
+        Layout layout = layout(member -> true, "");
+        LoadPlan feasible = new LoadPlan(plan.weights(), moves);
+        int[] owners = mayHaveWidened()
+                ? WeightedPlacement.ownersAfterWidening(layout, feasible)
+                : WeightedPlacement.owners(layout, feasible);
         List<Map<UUID, List<Integer>>> shares = new ArrayList<>();
         members.forEach(member -> shares.add(new HashMap<>()));
         for (int unit = 0; unit < owners.length; unit++) {
@@ -141,30 +185,29 @@ final class ConsumerLayout implements Layout.Fit {
         return target;
     }
 
+    /** By the first and the last cause of this rebalance. A mere join or leave must not undo what the planner has arranged. */
+    private boolean mayHaveWidened() {
+        return group.history().last().stream()
+                .anyMatch(last -> WIDENING.contains(last.reason())
+                        || last.start()
+                                .filter(start -> WIDENING.contains(start.reason()))
+                                .isPresent());
+    }
+
     @Override
     public boolean allows(int unit, int member) {
-        return inputs.get(member).subscription().topics().contains(firstTopic(unit).id());
+        UUID topic = units.get(unit).topics().get(0).id();
+        return inputs.get(member).subscription().topics().contains(topic);
     }
 
     @Override
     public boolean hasPreference(int unit) {
-        return replicaRacks(unit).stream().anyMatch(racks::contains);
+        return !units.get(unit).racks().isEmpty();
     }
 
     @Override
     public boolean prefers(int unit, int member) {
         String rack = inputs.get(member).rackId();
-        return rack != null && replicaRacks(unit).contains(rack);
-    }
-
-    /** {@code range} does not look at racks. */
-    private Set<String> replicaRacks(int unit) {
-        return isRange()
-                ? Set.of()
-                : firstTopic(unit).racks().racksOf(units.get(unit).number());
-    }
-
-    private TopicInfo firstTopic(int unit) {
-        return units.get(unit).topics().get(0);
+        return rack != null && units.get(unit).racks().contains(rack);
     }
 }

@@ -1,11 +1,10 @@
 package io.muster.core.consumer;
 
-import io.muster.core.group.LoadPlans;
-import io.muster.core.value.load.LoadPlan;
 import io.muster.core.assignor.partition.PartitionAssignor;
 import io.muster.core.assignor.partition.PartitionAssignors;
 import io.muster.core.collection.PersistentMap;
 import io.muster.core.group.LargeTargets;
+import io.muster.core.group.LoadPlans;
 import io.muster.core.group.NewcomerDelay;
 import io.muster.core.group.TargetAssignment;
 import io.muster.core.message.ConsumerGroupRecord;
@@ -20,6 +19,7 @@ import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.assignment.AssignorChoice;
 import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.history.HistoryEntry;
+import io.muster.core.value.load.LoadPlan;
 import io.muster.core.value.steering.HypotheticalChange;
 import io.muster.core.value.topic.TopicInfo;
 import java.util.Comparator;
@@ -45,12 +45,17 @@ final class ConsumerTargetAssignments {
         if (group.assignmentEpoch() < group.groupEpoch()
                 && !NewcomerDelay.isRunning(draft)
                 && intervalIsOver(draft, group)) {
-            PartitionAssignor assignor = assignorOf(draft);
-            ConsumerTargetComputation computation = new ConsumerTargetComputation(draft.group(), assignor, LoadPlans.inForce(draft.group(), draft.context(), assignor));
-            if (!LargeTargets.offloadIfNeeded(draft, assignor, computation.shares(), () -> computation)) {
+            ConsumerTargetComputation computation = computation(draft);
+            if (!LargeTargets.offloadIfNeeded(draft, computation.assignor(), computation.shares(), () -> computation)) {
                 adopt(draft, computation.compute());
             }
         }
+    }
+
+    static ConsumerTargetComputation computation(GroupDraft draft) {
+        PartitionAssignor assignor = assignorOf(draft);
+        return new ConsumerTargetComputation(
+                draft.group(), assignor, LoadPlans.inForce(draft.group(), draft.context(), assignor));
     }
 
     private static boolean intervalIsOver(GroupDraft draft, ConsumerGroup group) {

@@ -1,14 +1,14 @@
 package io.muster.core.consumer;
 
-import io.muster.core.load.Layout;
-import io.muster.core.value.load.LoadPlan;
 import io.muster.core.assignor.partition.PartitionAssignor;
 import io.muster.core.collection.Partitions;
 import io.muster.core.group.FrozenTarget;
 import io.muster.core.group.TargetAssignment;
+import io.muster.core.load.Layout;
 import io.muster.core.message.ConsumerGroupRecord.MemberSet;
 import io.muster.core.message.TargetComputation;
 import io.muster.core.state.Group;
+import io.muster.core.value.load.LoadPlan;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +24,9 @@ import java.util.UUID;
  * @param plan empty unless it is assigned by load
  */
 record ConsumerTargetComputation(Group group, PartitionAssignor assignor, LoadPlan plan) implements TargetComputation {
+    /** Placing a partition by its weight takes at most about so many times the work of counting it. */
+    private static final long COST_BY_WEIGHT = 10;
+
     /** What a member subscribes to. Comparable, so that a hash map stays fast when a client chooses names that collide. */
     private record Request(List<String> names, String pattern) implements Comparable<Request> {
         @Override
@@ -77,11 +80,8 @@ record ConsumerTargetComputation(Group group, PartitionAssignor assignor, LoadPl
     }
 
     private SortedMap<String, Partitions<UUID>> assign(SortedMap<String, PartitionAssignor.Member> eligible) {
-        if (!plan.isEmpty()) {
-            ConsumerLayout byLoad = new ConsumerLayout(group, assignor, eligible);
-            if (byLoad.canPlace()) {
-                return byLoad.place(plan);
-            }
+        if (!plan.isEmpty() && ConsumerLayout.conflict(group, assignor, eligible).isEmpty()) {
+            return new ConsumerLayout(group, assignor, eligible).place(plan);
         }
         TreeMap<UUID, PartitionAssignor.Topic> topics = new TreeMap<>();
         group.topicBasis()
@@ -93,6 +93,10 @@ record ConsumerTargetComputation(Group group, PartitionAssignor assignor, LoadPl
 
     Layout layout() {
         return new ConsumerLayout(group, assignor, eligible()).layout();
+    }
+
+    String loadConflict() {
+        return ConsumerLayout.conflict(group, assignor, eligible());
     }
 
     private SortedMap<String, PartitionAssignor.Member> eligible() {
@@ -125,7 +129,7 @@ record ConsumerTargetComputation(Group group, PartitionAssignor assignor, LoadPl
     /** The work for each member at most: the number of partitions to assign, or of topics to look up. */
     long shares() {
         return Math.max(
-                group.partitionCount(),
+                group.partitionCount() * (plan.isEmpty() ? 1 : COST_BY_WEIGHT),
                 ConsumerGroup.of(group).members().topics().named());
     }
 }

@@ -55,6 +55,11 @@ public interface GroupLogic<C extends Command, R extends GroupRecord> {
     /** See {@code GroupSnapshot.layout}. The draft is thrown away afterwards. */
     Layout layout(GroupDraft draft);
 
+    /** Why the assignor that the members have chosen rules out assignment by load; empty if it does not. Costs O(members). */
+    default String loadConflict(GroupDraft draft) {
+        return "";
+    }
+
     /** The group's configs changed. */
     default void onConfigsChanged(GroupDraft draft) {}
 

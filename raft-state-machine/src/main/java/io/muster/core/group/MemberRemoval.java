@@ -102,6 +102,9 @@ public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember
         if (!members.isEmpty()) {
             epoch.raise(draft, reason, members.get(0).id(), why.withOthers(members.size() - 1));
             NewcomerDelay.onRemoval(draft, members);
+            if (draft.group().typed().isEmpty()) {
+                LoadPlans.onEmptied(draft);
+            }
         }
     }
 

@@ -245,12 +245,21 @@ public final class GroupConfigs {
 
     /** The name of the config that turns assignment by load on for this group. */
     public static String loadBalancing(Group group) {
-        return group.is(GroupType.STREAMS) ? STREAMS_LOAD_BALANCING : CONSUMER_LOAD_BALANCING;
+        return loadBalancing(group.typed().type().orElse(GroupType.CONSUMER));
     }
 
+    public static String loadBalancing(GroupType type) {
+        return switch (type) {
+            case CONSUMER -> CONSUMER_LOAD_BALANCING;
+            case STREAMS -> STREAMS_LOAD_BALANCING;
+        };
+    }
+
+    /** Whether the group's own config, or else the node's default, turns assignment by load on, and the feature level allows it. */
     public static boolean balancesLoad(Group group, DecisionContext context) {
+        String name = loadBalancing(group);
         return context.featureLevel() >= FeatureLevel.LOAD_PLANS
-                && Boolean.parseBoolean(text(group, loadBalancing(group)));
+                && Boolean.parseBoolean(group.configs().getOrDefault(name, defaultText(name, context.config())));
     }
 
     public static boolean fencesProducers(Group group) {
@@ -270,10 +279,16 @@ public final class GroupConfigs {
         return names;
     }
 
-    /** The configs to describe for a group. As in Kafka, internal ones appear only when they are set. */
-    public static SortedSet<String> described(Set<String> own) {
+    /** The configs to describe for a group. As in Kafka, internal ones appear only when they are set, here also by the node. */
+    public static SortedSet<String> described(Set<String> own, CoordinatorConfig config) {
         SortedSet<String> names = all();
         names.removeIf(name -> INTERNAL.contains(name) && !own.contains(name));
+        if (config.loadBalancing().consumer()) {
+            names.add(CONSUMER_LOAD_BALANCING);
+        }
+        if (config.loadBalancing().streams()) {
+            names.add(STREAMS_LOAD_BALANCING);
+        }
         return names;
     }
 
@@ -309,6 +324,12 @@ public final class GroupConfigs {
         }
         if (name.equals(STREAMS_ASSIGNOR_NAME)) {
             return TaskAssignors.of(config).standard().name();
+        }
+        if (name.equals(CONSUMER_LOAD_BALANCING)) {
+            return String.valueOf(config.loadBalancing().consumer());
+        }
+        if (name.equals(STREAMS_LOAD_BALANCING)) {
+            return String.valueOf(config.loadBalancing().streams());
         }
         String text = TEXT_DEFAULTS.get(name);
         return text == null ? String.valueOf(defaultOf(name, config)) : text;

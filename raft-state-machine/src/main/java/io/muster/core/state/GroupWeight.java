@@ -204,6 +204,7 @@ public record GroupWeight(long members, long shared) {
                 + weigh(group.freeze())
                 + weigh(group.constraints())
                 + group.seek().map(HeapBytes::of).orElse(0L)
+                + HeapBytes.of(group.loadPlan())
                 + typed.formerMemberBytes()
                 + group.history().last().map(GroupWeight::weigh).orElse(0L)
                 + typed.sharedRecords().stream()

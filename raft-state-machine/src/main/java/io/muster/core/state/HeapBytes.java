@@ -15,6 +15,7 @@ import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.assignment.TaskOffset;
 import io.muster.core.value.classic.ClassicSubscription;
+import io.muster.core.value.load.LoadPlan;
 import io.muster.core.value.member.ClientInfo;
 import io.muster.core.value.member.Endpoint;
 import io.muster.core.value.steering.PartitionScope;
@@ -41,6 +42,8 @@ public final class HeapBytes {
     private static final int REFERENCE = 4;
     private static final int STRING = 44;
     private static final int TREE = 80;
+    private static final int BOXED_INT = 16;
+    private static final int USUAL_ID = STRING + 36;
     private static final int PARTITIONS_KEY = 76;
 
     /** With its entry in the mailbox, its future and its sender's bookkeeping. */
@@ -90,6 +93,8 @@ public final class HeapBytes {
                     .sum();
         } else if (command instanceof OperatorCommand.StartSeek start) {
             return of(start.request());
+        } else if (command instanceof OperatorCommand.BalanceLoad balance) {
+            return of(balance.plan()) + of(balance.reason());
         } else if (command instanceof CommitCommand.Admit admit) {
             return ofTopicPartitions(admit.partitions());
         }
@@ -170,6 +175,23 @@ public final class HeapBytes {
 
     static long of(PartitionScope scope) {
         return OBJECT + ofNames(scope.topics()) + of(scope.partitions());
+    }
+
+    /** Takes members' ids to be of the usual length, because every join and leave asks. */
+    static long of(LoadPlan plan) {
+        if (plan.isEmpty()) {
+            return 0;
+        }
+        long bytes = 2L * (TREE + OBJECT)
+                + (long) plan.weights().capacities().size() * (ENTRY + BOXED_INT + USUAL_ID)
+                + (long) plan.moves().size() * (2 * OBJECT + 3 * USUAL_ID);
+        for (Map.Entry<String, List<Integer>> weights : plan.weights().byKey().entrySet()) {
+            bytes += ENTRY
+                    + OBJECT
+                    + of(weights.getKey())
+                    + (long) weights.getValue().size() * (REFERENCE + BOXED_INT);
+        }
+        return bytes;
     }
 
     static long of(Seek seek) {

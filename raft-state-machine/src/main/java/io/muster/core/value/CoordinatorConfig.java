@@ -24,8 +24,40 @@ public record CoordinatorConfig(
         ConsumerDefaults onlyConsumer,
         long maxWaitMillis,
         long largeTargetSize,
-        boolean shortHeartbeats) {
+        boolean shortHeartbeats,
+        LoadBalancing loadBalancing) {
     public static final int DEFAULT_LARGE_TARGET_SIZE = 5_000_000;
+
+    /** Assigns no group by load unless its own config says so. */
+    public CoordinatorConfig(
+            String clusterName,
+            TypeDefaults consumer,
+            TypeDefaults streams,
+            StreamsDefaults onlyStreams,
+            Retention retention,
+            ConsumerDefaults onlyConsumer,
+            long maxWaitMillis,
+            long largeTargetSize,
+            boolean shortHeartbeats) {
+        this(
+                clusterName,
+                consumer,
+                streams,
+                onlyStreams,
+                retention,
+                onlyConsumer,
+                maxWaitMillis,
+                largeTargetSize,
+                shortHeartbeats,
+                new LoadBalancing(false, false, true));
+    }
+
+    /**
+     * Which types of groups are assigned by load unless their own config says otherwise (ADR 31).
+     *
+     * @param isSampled whether the node samples its groups; no load is known without that
+     */
+    public record LoadBalancing(boolean consumer, boolean streams, boolean isSampled) {}
 
     /** Defaults and bounds of one group type. */
     public record TypeDefaults(
@@ -148,7 +180,8 @@ public record CoordinatorConfig(
                 onlyConsumer,
                 maxWaitMillis,
                 largeTargetSize,
-                shortHeartbeats);
+                shortHeartbeats,
+                loadBalancing);
     }
 
     public CoordinatorConfig withLargeTargetSize(long next) {
@@ -161,7 +194,8 @@ public record CoordinatorConfig(
                 onlyConsumer,
                 maxWaitMillis,
                 next,
-                shortHeartbeats);
+                shortHeartbeats,
+                loadBalancing);
     }
 
     public CoordinatorConfig withAssignors(List<Assignor> ofConsumers, List<Assignor> ofStreams) {
@@ -174,7 +208,22 @@ public record CoordinatorConfig(
                 onlyConsumer.withAssignors(ofConsumers),
                 maxWaitMillis,
                 largeTargetSize,
-                shortHeartbeats);
+                shortHeartbeats,
+                loadBalancing);
+    }
+
+    public CoordinatorConfig withLoadBalancing(LoadBalancing next) {
+        return new CoordinatorConfig(
+                clusterName,
+                consumer,
+                streams,
+                onlyStreams,
+                retention,
+                onlyConsumer,
+                maxWaitMillis,
+                largeTargetSize,
+                shortHeartbeats,
+                next);
     }
 
     public static CoordinatorConfig defaults(String clusterName) {

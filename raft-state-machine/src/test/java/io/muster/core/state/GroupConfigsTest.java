@@ -58,12 +58,25 @@ class GroupConfigsTest {
 
     @Test
     void described_areInternalOnes_onlyOfGroupsThatHaveThem() {
-        assertThat(GroupConfigs.described(Set.of()))
+        assertThat(GroupConfigs.described(Set.of(), CONFIG))
                 .hasSize(10)
                 .doesNotContain(GroupConfigs.STREAMS_ACCEPTABLE_RECOVERY_LAG);
-        assertThat(GroupConfigs.described(Set.of(GroupConfigs.STREAMS_ACCEPTABLE_RECOVERY_LAG)))
+        assertThat(GroupConfigs.described(Set.of(GroupConfigs.STREAMS_ACCEPTABLE_RECOVERY_LAG), CONFIG))
                 .hasSize(11)
                 .contains(GroupConfigs.STREAMS_ACCEPTABLE_RECOVERY_LAG);
+    }
+
+    @Test
+    void loadBalancing_asTheNodesDefault_isDescribed() {
+        CoordinatorConfig config = CONFIG.withLoadBalancing(new CoordinatorConfig.LoadBalancing(true, false, true));
+
+        assertThat(GroupConfigs.described(Set.of(), config))
+                .contains(GroupConfigs.CONSUMER_LOAD_BALANCING)
+                .doesNotContain(GroupConfigs.STREAMS_LOAD_BALANCING);
+        assertThat(GroupConfigs.defaultText(GroupConfigs.CONSUMER_LOAD_BALANCING, config))
+                .isEqualTo("true");
+        assertThat(GroupConfigs.defaultText(GroupConfigs.STREAMS_LOAD_BALANCING, config))
+                .isEqualTo("false");
     }
 
     @Test

@@ -141,7 +141,7 @@ record DescribeConfigsApi(CoordinatorConfig defaults, GroupConfigOwners owners) 
         List<DescribeConfigsResourceResult> configs = new ArrayList<>(result.configs());
         configs.removeIf(config -> GroupConfigs.isKept(config.name()));
         List<String> keys = asked.configurationKeys();
-        GroupConfigs.described(own.configs().keySet()).stream()
+        GroupConfigs.described(own.configs().keySet(), defaults).stream()
                 .filter(name -> keys == null || keys.isEmpty() || keys.contains(name))
                 .forEach(name -> configs.add(config(name, own.configs(), upstreams.get(name), synonyms)));
         configs.sort(Comparator.comparing(DescribeConfigsResourceResult::name));
