@@ -20,6 +20,10 @@ import io.muster.core.value.classic.ClassicProfile;
 import io.muster.core.value.classic.Migration;
 import io.muster.core.value.history.HistoryDetail;
 import io.muster.core.value.history.HistoryEntry;
+import io.muster.core.value.load.LoadMove;
+import io.muster.core.value.load.LoadPlan;
+import io.muster.core.value.load.LoadWeights;
+import io.muster.core.value.load.UnitId;
 import io.muster.core.value.member.ClientInfo;
 import io.muster.core.value.member.ConnectionUse;
 import io.muster.core.value.member.Endpoint;
@@ -269,6 +273,11 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
         List<GroupRecord> records = new ArrayList<>();
         records.add(new CommonRecord.ClaimSet(new Claim.None(TIME, new OffsetsDigest(-7), 5)));
         records.add(new CommonRecord.TenantSet("User:alice"));
+        records.add(new CommonRecord.LoadPlanSet(new LoadPlan(
+                new LoadWeights(new TreeMap<>(Map.of("orders", List.of(0, 300))), new TreeMap<>(Map.of("one", 33))),
+                List.of(new LoadMove(new UnitId("orders", 1), "m", "n")))));
+        records.add(new CommonRecord.LoadPlanSet(LoadPlan.NONE));
+        records.addAll(history(HistoryEntry.Ending.OPEN, "LOAD_MOVED"));
         return new StoredSamples(
                 10,
                 records,

@@ -401,6 +401,11 @@ public final class GroupStory {
         }
     }
 
+    /** The node has restarted with other settings. */
+    public void loadBalancing(CoordinatorConfig.LoadBalancing settings) {
+        config = config.withLoadBalancing(settings);
+    }
+
     /** Targets are computed in the background from now on, whatever their size. */
     public void computeInBackground() {
         config = config.withLargeTargetSize(0);

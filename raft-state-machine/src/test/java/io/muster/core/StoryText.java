@@ -16,6 +16,7 @@ import io.muster.core.value.TimerChange;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.history.HistoryEntry;
+import io.muster.core.value.load.LoadPlan;
 import io.muster.core.value.member.ConnectionUse;
 import io.muster.core.value.steering.Constraint;
 import io.muster.core.value.steering.OffsetMove;
@@ -164,6 +165,12 @@ public final class StoryText {
             Seek seek = set.seek();
             return "seek " + seek.request().id() + ": " + seek.stage()
                     + (seek.request().force() ? ", forced" : "");
+        } else if (record instanceof CommonRecord.LoadPlanSet set) {
+            LoadPlan plan = set.plan();
+            return plan.isEmpty()
+                    ? "plan: none"
+                    : "plan: weights " + plan.weights().byKey() + ", capacities "
+                            + plan.weights().capacities() + ", " + plan.moves().size() + " to move";
         } else if (record instanceof CommonRecord.TenantSet set) {
             return "tenant: " + set.tenant();
         } else if (record instanceof CommonRecord.ParkedSet set) {

@@ -8,14 +8,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.capacity.LiveHeap;
 import io.muster.capacity.MemoryPlan;
 import io.muster.core.message.Command;
+import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberRequest;
+import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.value.load.LoadPlan;
+import io.muster.core.value.load.LoadWeights;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -80,6 +89,25 @@ final class GroupWeightHeapTest {
         shard.partitions(10_000);
         join(10, 2, (group, member) -> subscribe(group, member, 0, names("t", 1)));
         assertChargeFollowsHeap();
+    }
+
+    @Test
+    void manyWeights() {
+        shard.partitions(10_000);
+        join(10, 1, (group, member) -> subscribe(group, member, 0, names("t", 1)));
+        TreeMap<String, Optional<String>> on =
+                new TreeMap<>(Map.of(GroupConfigs.CONSUMER_LOAD_BALANCING, Optional.of("true")));
+        send(member -> new GroupCommand.AlterConfigs(member.groupId(), on, false));
+        assertThat(send(member -> new OperatorCommand.BalanceLoad(
+                        member.groupId(), member.memberEpoch(), planOfWeights(10_000), "")))
+                .containsOnly(new Response.Done());
+        assertChargeFollowsHeap();
+    }
+
+    private static LoadPlan planOfWeights(int partitions) {
+        List<Integer> percents =
+                IntStream.range(0, partitions).mapToObj(number -> number % 200).toList();
+        return new LoadPlan(new LoadWeights(new TreeMap<>(Map.of("t0", percents)), new TreeMap<>()), List.of());
     }
 
     @Test

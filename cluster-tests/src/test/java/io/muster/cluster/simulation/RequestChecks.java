@@ -77,6 +77,9 @@ final class RequestChecks {
                         && refusal.message().contains("latest seek"))) {
             return;
         }
+        if (command instanceof OperatorCommand.BalanceLoad) {
+            return; // The group may have changed since the plan was made.
+        }
         if (command instanceof OperatorCommand.RollBackTopology || command instanceof OperatorCommand.ApproveTopology) {
             return; // The operator does not look whether there is a version to go back to, and may approve too late.
         }

@@ -2,9 +2,17 @@ package io.muster.cluster.simulation;
 
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.CommonRecord;
+import io.muster.core.message.GroupCommand;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.OperatorCommand.ControlSeek;
 import io.muster.core.state.Group;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.GroupMember;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.load.LoadMove;
+import io.muster.core.value.load.LoadPlan;
+import io.muster.core.value.load.LoadWeights;
+import io.muster.core.value.load.UnitId;
 import io.muster.core.value.member.MemberSelector;
 import io.muster.core.value.steering.ConstraintRequest;
 import io.muster.core.value.steering.PartitionScope;
@@ -13,10 +21,14 @@ import io.muster.core.value.steering.SeekPosition;
 import io.muster.core.value.steering.SeekRequest;
 import io.muster.runtime.log.GroupBatch;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
-/** An operator who pauses, drains and seeks in one group at random. The leader often dies in the middle of a seek. */
+/** An operator who pauses, drains, seeks and moves load in one group at random. The leader often dies in the middle of a seek. */
 final class SimulatedSteering {
     private static final String NAME = "ops";
 
@@ -42,6 +54,7 @@ final class SimulatedSteering {
         this.members = members;
         cluster.checks().groups().observe(this::maybeKillLeader);
         time.after(4_000 + time.pick(5_000), this::act);
+        time.after(4_000 + time.pick(5_000), this::balance);
     }
 
     /** Ends all pauses and drains. */
@@ -63,6 +76,40 @@ final class SimulatedSteering {
             time.after(time.pick(1_000), () -> cluster.submit(command));
         }
         time.after(500 + time.pick(7_000), this::act);
+    }
+
+    /** Stands in for the sampler. The plan may be late, and may name a partition that its member does not have. */
+    private void balance() {
+        if (time.isCalm()) {
+            return;
+        }
+        cluster.leader()
+                .map(leader -> leader.group(groupId))
+                .filter(group -> group.is(GroupType.CONSUMER) && !group.typed().isEmpty())
+                .ifPresent(group -> {
+                    Optional<String> enabled = Optional.of(String.valueOf(time.chance(90)));
+                    cluster.submit(new GroupCommand.AlterConfigs(
+                            groupId, new TreeMap<>(Map.of(GroupConfigs.CONSUMER_LOAD_BALANCING, enabled)), false));
+                    OperatorCommand plan =
+                            new OperatorCommand.BalanceLoad(groupId, group.typed().groupEpoch(), somePlan(group), NAME);
+                    time.after(time.pick(300), () -> cluster.submit(plan));
+                });
+        time.after(1_000 + time.pick(9_000), this::balance);
+    }
+
+    private LoadPlan somePlan(Group group) {
+        List<String> ids =
+                group.typed().members().all().stream().map(GroupMember::id).toList();
+        String topic = someTopic();
+        String from = ids.get(time.pick(ids.size()));
+        return new LoadPlan(
+                new LoadWeights(
+                        new TreeMap<>(Map.of(topic, List.of(time.pick(500), time.pick(500), time.pick(500)))),
+                        new TreeMap<>(Map.of(from, 1 + time.pick(200)))),
+                IntStream.range(0, time.pick(4))
+                        .mapToObj(
+                                number -> new LoadMove(new UnitId(topic, number), from, ids.get(time.pick(ids.size()))))
+                        .toList());
     }
 
     private OperatorCommand someCommand() {

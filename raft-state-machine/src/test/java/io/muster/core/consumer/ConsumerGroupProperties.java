@@ -62,6 +62,28 @@ class ConsumerGroupProperties {
         checkSettled(life);
     }
 
+    @Property(tries = 40)
+    void anyLife_withPlans_followsPausesAndDrains_andEndsSettled(@ForAll long seed) {
+        RandomConsumerLife life = new RandomConsumerLife(new Random(seed));
+        for (int step = 0; step < 60; step++) {
+            life.step();
+            if (step % 3 == 0) {
+                life.balance();
+            }
+            if (step % 7 == 0) {
+                life.steer();
+            }
+            checkPauses(life.story().group());
+            checkOwners(ConsumerGroup.of(life.story().group()));
+        }
+        life.settle();
+        ConstraintChecks.membersHaveFollowed(life.story());
+        life.endConstraints();
+        life.settle();
+        checkSettled(life);
+        assertThat(life.story().group().loadPlan().moves()).isEmpty();
+    }
+
     /** A topic that the group no longer reads has no name. */
     private static void checkPauses(Group group) {
         ConstraintChecks.targetsFollowPauses(

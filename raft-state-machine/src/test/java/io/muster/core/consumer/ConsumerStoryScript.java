@@ -7,8 +7,13 @@ import io.muster.core.message.Command;
 import io.muster.core.message.ConsumerCommand;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.MemberHeartbeat.Sender;
+import io.muster.core.message.OperatorCommand;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.classic.ClassicGroup;
+import io.muster.core.value.load.LoadMove;
+import io.muster.core.value.load.LoadPlan;
+import io.muster.core.value.load.LoadWeights;
+import io.muster.core.value.load.UnitId;
 import io.muster.core.value.member.ClientInfo;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +39,9 @@ public final class ConsumerStoryScript extends StoryScript {
             return matches(words);
         }
         Map<String, String> options = options(words);
+        if (words.get(0).equals("balance")) {
+            return balance(options);
+        }
         return ClassicSteps.command(words, options, epoch(words, options));
     }
 
@@ -53,6 +61,31 @@ public final class ConsumerStoryScript extends StoryScript {
         story().occupy(new ClassicGroup(
                 Integer.parseInt(parts.get(0).get(1)), parts.get(0).contains("rebalancing"), members));
         return true;
+    }
+
+    /** {@code balance [weights=foo:300,50;bar:50] [capacities=m1:50] [moves=foo:0:m1:m2;...] [epoch=SAMPLED]} is the sampler's plan. */
+    private Command balance(Map<String, String> options) {
+        TreeMap<String, List<Integer>> weights = new TreeMap<>();
+        parts(options, "weights")
+                .forEach(part -> weights.put(
+                        part[0],
+                        Stream.of(part[1].split(",")).map(Integer::valueOf).toList()));
+        TreeMap<String, Integer> capacities = new TreeMap<>();
+        parts(options, "capacities").forEach(part -> capacities.put(part[0], Integer.valueOf(part[1])));
+        List<LoadMove> moves = parts(options, "moves")
+                .map(part -> new LoadMove(new UnitId(part[0], Integer.parseInt(part[1])), part[2], part[3]))
+                .toList();
+        int epoch = options.containsKey("epoch")
+                ? Integer.parseInt(options.get("epoch"))
+                : story().group().typed().groupEpoch();
+        return new OperatorCommand.BalanceLoad(
+                GroupStory.GROUP, epoch, new LoadPlan(new LoadWeights(weights, capacities), moves), "one is behind");
+    }
+
+    private static Stream<String[]> parts(Map<String, String> options, String name) {
+        return Stream.ofNullable(options.get(name))
+                .flatMap(value -> Stream.of(value.split(";")))
+                .map(part -> part.split(":"));
     }
 
     /** {@code matches PATTERN foo,bar} is what a gateway found for a pattern. */

@@ -5,6 +5,7 @@ import io.muster.core.RandomLife;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.MemberHeartbeat.Sender;
+import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.member.ClientInfo;
 import java.util.List;
@@ -55,6 +56,21 @@ final class RandomConsumerLife extends RandomLife<RandomConsumerLife.Consumer> {
     RandomConsumerLife(Random random) {
         super(random, new TreeSet<>(TOPICS), PARTITIONS);
         config("consumer.assignment.interval.ms", random.nextBoolean() ? "0" : "1000");
+    }
+
+    /** The sampler sends random weights, and moves if the group is at rest, which it often may become first. */
+    void balance() {
+        config("consumer.load.balancing.enable", String.valueOf(random.nextInt(10) > 0));
+        for (int round = random.nextInt(6); round > 0; round--) {
+            receive(beatAll());
+        }
+        if (story().group().exists()) {
+            receive(story().decide(List.of(new OperatorCommand.BalanceLoad(
+                    GroupStory.GROUP,
+                    story().group().typed().groupEpoch(),
+                    RandomPlans.of(story().snapshot().snapshot().layout(), random),
+                    "at random"))));
+        }
     }
 
     @Override

@@ -1,0 +1,175 @@
+package io.muster.core.consumer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.Cost;
+import io.muster.core.load.Layout;
+import io.muster.core.load.WeightedPlacement;
+import io.muster.core.value.CoordinatorConfig.LoadBalancing;
+import io.muster.core.value.load.LoadPlan;
+import io.muster.core.value.load.LoadWeights;
+import io.muster.core.value.load.UnitId;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the stories {@code load-*.txt} do not show. */
+class LoadPlansTest {
+    private static final String WEIGHTS = "balance weights=foo:100";
+
+    @Test
+    void nodesDefault_applies_unlessTheGroupSaysOtherwise() {
+        ConsumerStoryScript script = new ConsumerStoryScript();
+        script.story().loadBalancing(new LoadBalancing(true, false, true));
+        script.play("> topics foo=2\n> join m1 topics=foo");
+
+        assertThat(script.play("> level 9\n> " + WEIGHTS)).contains("not assigned by load");
+        assertThat(script.play("> level 10\n> " + WEIGHTS)).contains("BalanceLoad: done");
+        assertThat(script.play("> config consumer.load.balancing.enable=false\n> " + WEIGHTS))
+                .contains("plan: none", "not assigned by load");
+    }
+
+    @Test
+    void nodesDefault_turnedOff_forgetsThePlanAtTheNextRebalance() {
+        ConsumerStoryScript script = new ConsumerStoryScript();
+        script.story().loadBalancing(new LoadBalancing(true, false, true));
+        script.play("> topics foo=4\n> join m1 topics=foo\n> balance weights=foo:370,10,10,10");
+
+        script.story().loadBalancing(new LoadBalancing(false, false, true));
+        script.play("> join m2 topics=foo");
+
+        assertThat(script.story().group().loadPlan()).isEqualTo(LoadPlan.NONE);
+        assertThat(ConsumerGroup.of(script.story().group()).members().all())
+                .allMatch(member -> member.target().size() == 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"consumer", "streams"})
+    void config_onANodeWithoutSampler_isRefused(String type) {
+        ConsumerStoryScript script = new ConsumerStoryScript();
+        script.story().loadBalancing(new LoadBalancing(false, false, false));
+
+        assertThat(script.play("> config " + type + ".load.balancing.enable=true"))
+                .contains("INVALID_CONFIG", "health.enabled");
+        assertThat(script.play("> config " + type + ".load.balancing.enable=false"))
+                .contains("AlterConfigs: done");
+    }
+
+    @Test
+    void newSubscriber_getsItsShareOfTheTopic() {
+        PlannedGroup group = new PlannedGroup("foo=4 qux=4");
+        group.play("join m1 topics=foo & join m2 topics=foo", WEIGHTS, "beat m1 topics=foo,qux");
+
+        group.play("beat m2 topics=foo,qux");
+
+        assertThat(group.owners().tailMap(new UnitId("qux", 0)).values())
+                .containsExactlyInAnyOrder("m1", "m1", "m2", "m2");
+    }
+
+    @Test
+    void newcomer_ofASmallTopic_getsItsShare() {
+        PlannedGroup group = new PlannedGroup("foo=40 bar=4");
+        group.play("join m1 topics=foo & join m2 topics=bar", WEIGHTS);
+
+        group.play("join m3 topics=bar");
+
+        assertThat(group.countOf("m3")).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"uniform", "range"})
+    void drainedMember_getsNothing_andThenItsShare(String assignor) {
+        PlannedGroup group = new PlannedGroup("foo=6 bar=6");
+        group.play("join m1 topics=foo,bar assignor=" + assignor, WEIGHTS, "join m2 topics=foo,bar");
+
+        group.play("drain m2", "join m3 topics=foo,bar");
+        assertThat(List.of(group.countOf("m2"), group.countOf("m3"))).containsExactly(0, 6);
+
+        group.play("undrain m2", "beat m1");
+        assertThat(group.countOf("m2")).isEqualTo(4);
+    }
+
+    @Test
+    void memberThatJoinedAFrozenGroup_getsItsShareByWeight_atTheThaw() {
+        PlannedGroup group = new PlannedGroup("foo=4");
+        group.play("join m1 topics=foo", "balance weights=foo:200,100,50,50", "freeze 60000", "join m2 topics=foo");
+        assertThat(group.countOf("m2")).isZero();
+
+        group.play("thaw", "beat m1");
+
+        assertThat(group.owners().values()).containsExactly("m2", "m1", "m1", "m1");
+    }
+
+    @Test
+    void staticMemberThatIsAway_getsPartitionsThatNobodyElseReads() {
+        PlannedGroup group = new PlannedGroup("foo=2 bar=2");
+        group.play("join m1 topics=foo & join m2 topics=bar i=two", WEIGHTS, "away m2 i=two");
+
+        group.play("topics bar=3", "beat m1");
+
+        assertThat(group.countOf("m2")).isEqualTo(3);
+    }
+
+    @Test
+    void deletedGroup_forgetsItsPlan() {
+        PlannedGroup group = new PlannedGroup("foo=2");
+        group.play("join m1 topics=foo", WEIGHTS, "leave m1");
+        assertThat(group.story().group().loadPlan().isEmpty()).isFalse();
+
+        group.play("delete", "join m2 topics=foo");
+
+        assertThat(group.story().group().loadPlan()).isEqualTo(LoadPlan.NONE);
+    }
+
+    @Test
+    void targetByWeight_goesToTheBackground_soonerThanOneByCount() {
+        PlannedGroup group = new PlannedGroup("foo=5001");
+
+        assertThat(group.play("join m1 topics=foo")).doesNotContain("ComputeTarget");
+        assertThat(group.play(WEIGHTS, "join m2 topics=foo")).contains("ComputeTarget");
+    }
+
+    @Test
+    void classicMember_holdsMovesBack() {
+        PlannedGroup group = new PlannedGroup("foo=2");
+
+        group.play("join m1 topics=foo", "classic-join c1 new", "classic-join c1");
+
+        assertThat(group.layout().obstacle()).isEqualTo("the group has members of the classic protocol");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 1_000})
+    void membersThatJoinAtOnce_shareTenThousandPartitionsEvenly_inFewSteps(int count) {
+        List<Integer> percents = new Random(1).ints(10_000, 10, 200).boxed().toList();
+        LoadWeights weights = new LoadWeights(new TreeMap<>(Map.of("foo", percents)), new TreeMap<>());
+        AtomicLong questions = new AtomicLong();
+        Layout layout = new Layout(
+                IntStream.range(0, count)
+                        .mapToObj(number -> new Layout.Member("m" + number, "m" + number, true))
+                        .toList(),
+                IntStream.range(0, 10_000)
+                        .mapToObj(number -> new Layout.Unit(new UnitId("foo", number), List.of(), 0, true))
+                        .toList(),
+                (unit, member) -> questions.incrementAndGet() > 0,
+                "");
+        double[] loads = new double[count];
+
+        Cost cost = Cost.of(() -> {
+            int[] owners = WeightedPlacement.owners(layout, new LoadPlan(weights, List.of()));
+            IntStream.range(0, owners.length).forEach(unit -> loads[owners[unit]] += percents.get(unit));
+        });
+
+        double mean = percents.stream().mapToInt(percent -> percent).sum() / (double) count;
+        assertThat(IntStream.range(0, count).mapToDouble(member -> loads[member] / mean))
+                .allMatch(share -> share > 0.9 && share < 1.1);
+        assertThat(questions.get()).isLessThan(100_000);
+        assertThat(cost.bytes()).isLessThan(200_000_000);
+    }
+}
