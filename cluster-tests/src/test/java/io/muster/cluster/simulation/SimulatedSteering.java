@@ -53,6 +53,7 @@ final class SimulatedSteering {
         this.topics = topics;
         this.members = members;
         cluster.checks().groups().observe(this::maybeKillLeader);
+        cluster.checks().groups().observe(this::countPlans);
         time.after(4_000 + time.pick(5_000), this::act);
         time.after(4_000 + time.pick(5_000), this::balance);
     }
@@ -160,6 +161,15 @@ final class SimulatedSteering {
 
     private String someTopic() {
         return topics.get(time.pick(topics.size()));
+    }
+
+    private void countPlans(GroupBatch batch, Group group) {
+        if (group.id().equals(groupId)
+                && batch.records().stream()
+                        .anyMatch(record -> record instanceof CommonRecord.LoadPlanSet set
+                                && !set.plan().moves().isEmpty())) {
+            checks.count(SteeringChecks.Reached.PLANS_WITH_MOVES);
+        }
     }
 
     private void maybeKillLeader(GroupBatch batch, Group group) {

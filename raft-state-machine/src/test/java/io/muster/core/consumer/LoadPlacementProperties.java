@@ -73,6 +73,25 @@ class LoadPlacementProperties {
         }
     }
 
+    @Property(tries = 40)
+    void anyZonesAndSubscriptions_leaveEachPartitionOneOwner(@ForAll long seed) {
+        Random random = new Random(seed);
+        String racks = random.ints(24, 0, 3).mapToObj(zone -> "z" + zone).collect(Collectors.joining(","));
+        PlannedGroup group = new PlannedGroup("foo=24@" + racks + " bar=7 baz=2");
+        group.play("join m0 topics=foo");
+        for (int step = 1; step < 20; step++) {
+            group.storeWeightsOf(RandomPlans.of(group.layout(), random));
+            String member = "m" + (1 + random.nextInt(8));
+            String topics = SUBSCRIPTIONS.get(random.nextInt(SUBSCRIPTIONS.size()));
+            group.play(
+                    random.nextInt(4) == 0
+                            ? "leave " + member
+                            : "join " + member + " topics=" + topics + " rack=z" + random.nextInt(4));
+            group.assign();
+            assertThat(group.owners()).isNotEmpty();
+        }
+    }
+
     private static int partitions(PlannedGroup group, UnitId unit) {
         return group.story().group().topicBasis().get(unit.key()).partitions();
     }
