@@ -24,8 +24,8 @@ import java.util.UUID;
  * @param plan empty unless it is assigned by load
  */
 record ConsumerTargetComputation(Group group, PartitionAssignor assignor, LoadPlan plan) implements TargetComputation {
-    /** Placing a partition by its weight takes at most about so many times the work of counting it. */
-    private static final long COST_BY_WEIGHT = 10;
+    /** How many partitions one counts as if it is placed by weight. That costs most when many members in several zones join at once. */
+    private static final long COST_BY_WEIGHT = 25;
 
     /** What a member subscribes to. Comparable, so that a hash map stays fast when a client chooses names that collide. */
     private record Request(List<String> names, String pattern) implements Comparable<Request> {
