@@ -14,8 +14,8 @@ final class Capacities {
 
     private static final double STEADILY_UNEVEN = 1.15;
 
-    /** Members that keep up where slower ones do not are taken to be 75% busy, until a move shows otherwise. */
-    private static final double HEADROOM = 4.0 / 3;
+    /** Members that keep up where slower ones do not are taken to be 70% busy, until a move shows otherwise. */
+    private static final double HEADROOM = 1 / 0.7;
 
     /** How busy the members that a group needs may be. */
     private static final double TARGET_BUSY = 0.8;
