@@ -1,5 +1,6 @@
 package io.muster.admin;
 
+import java.util.concurrent.TimeUnit;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
@@ -138,6 +139,7 @@ public final class AdminService implements BindableService, AutoCloseable {
                 history,
                 samples,
                 InstantSource.system(),
+                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 executor);
         thread.every(setup.config().interval().toMillis(), sampler.tickMillis(), sampler::tick);
     }

@@ -6,7 +6,6 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import io.grpc.Status;
 import io.muster.admin.explain.ClassicExplanations;
 import io.muster.admin.health.ClassicGroups;
-import io.muster.admin.health.StallLimit;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupExplanation;
@@ -60,16 +59,16 @@ record HealthCalls(
         return describe(request).thenComposeAsync(this::lagOf, CallDeadlines.sameCall());
     }
 
-    /** Only the leader has the group's configs. */
+    /** Only the leader has the group's configs and its load. */
     private CompletableFuture<GroupLagResponse> lagOf(GroupDetails group) {
         CompletableFuture<Optional<LeaderSnapshot>> leader =
                 lags.knowsBrokers() && group.getLeaderId().equals(descriptions.nodeId())
                         ? groups.snapshotIfLeader(group.getGroupId())
                         : completedFuture(Optional.empty());
-        return leader.thenApply(found -> found.map(LeaderSnapshot::snapshot)
-                        .map(StallLimit::configOf)
-                        .orElse(0L))
-                .thenComposeAsync(limit -> lags.of(group, limit, topologies::describe), CallDeadlines.sameCall());
+        return leader.thenComposeAsync(
+                found -> found.map(here -> lags.withLoad(group, here.snapshot(), topologies::describe))
+                        .orElseGet(() -> lags.of(group, 0, topologies::describe)),
+                CallDeadlines.sameCall());
     }
 
     private CompletableFuture<GroupDetails> describe(GroupRequest request) {

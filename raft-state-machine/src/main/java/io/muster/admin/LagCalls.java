@@ -1,5 +1,7 @@
 package io.muster.admin;
 
+import io.muster.core.GroupSnapshot;
+import io.muster.admin.health.StallLimit;
 import io.grpc.Status;
 import io.muster.admin.health.LagHistory;
 import io.muster.admin.health.PartitionOwners;
@@ -33,6 +35,19 @@ record LagCalls(Optional<BrokerOffsets> offsets, LagHistory history, Executor th
 
     static boolean isUpstreamFailure(Throwable failure) {
         return List.of(NO_UPSTREAM, UPSTREAM_FAILED).contains(ErrorDetails.reasonOf(failure));
+    }
+
+    /** As {@link #of}, on the group's leader. */
+    CompletableFuture<GroupLagResponse> withLoad(
+            GroupDetails group,
+            GroupSnapshot snapshot,
+            Function<DescribeTopologyRequest, CompletableFuture<GroupTopology>> topologies) {
+        return of(group, StallLimit.configOf(snapshot), topologies)
+                .thenApplyAsync(
+                        lag -> history.loadOf(snapshot)
+                                .map(load -> lag.toBuilder().setLoad(load).build())
+                                .orElse(lag),
+                        thread);
     }
 
     /**

@@ -288,6 +288,7 @@ class SampledShardTest {
                 new LagHistory(setup, clock),
                 samples,
                 clock,
+                shard::wallMillis,
                 samplerThread::add);
     }
 

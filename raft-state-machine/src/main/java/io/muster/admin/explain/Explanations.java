@@ -93,11 +93,11 @@ public final class Explanations {
     /** Adds what the group's lag suggests. */
     public static GroupExplanation withLag(GroupExplanation explanation, GroupLagResponse lag) {
         GroupExplanation found = with(
-                explanation,
+                lag.hasLoad() ? explanation.toBuilder().setLoad(lag.getLoad()).build() : explanation,
                 Stream.of(
                                 new RetentionFindings(lag).all(),
                                 new StallFindings(explanation, lag).all(),
-                                LagFindings.of(explanation.getGroupId(), lag))
+                                LoadFindings.addTo(LagFindings.of(explanation.getGroupId(), lag), lag.getLoad()))
                         .flatMap(List::stream)
                         .toList());
         return lag.getTrouble().isEmpty()

@@ -61,6 +61,7 @@ enum FindingKind {
     UNREAD,
     LAGGING,
     GROUP_LAG,
+    LOAD,
     REFUSED;
 
     private static final int MAX_MEMBER_IDS = 20;

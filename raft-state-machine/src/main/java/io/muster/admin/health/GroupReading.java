@@ -1,5 +1,6 @@
 package io.muster.admin.health;
 
+import io.muster.core.state.GroupConfigs;
 import io.muster.admin.explain.ClassicExplanations;
 import io.muster.admin.explain.Explanations;
 import io.muster.admin.explain.Symptoms;
@@ -36,10 +37,10 @@ import java.util.stream.Stream;
  *
  * @param listing without health
  * @param term of the leadership in which it was read
- * @param stuckAfterMillis the group config
+ * @param snapshot of a group that does not exist, for a classic group
  */
 record GroupReading(
-        GroupListing listing, long term, PartitionOwners owners, GroupExplanation explanation, long stuckAfterMillis) {
+        GroupListing listing, long term, PartitionOwners owners, GroupExplanation explanation, GroupSnapshot snapshot) {
     private static final int MAX_TEXT_LENGTH = 300;
     private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
 
@@ -81,7 +82,7 @@ record GroupReading(
                 leadership.term(),
                 new PartitionOwners(group, versions),
                 explanation,
-                StallLimit.configOf(snapshot));
+                snapshot);
     }
 
     private static List<TopologyVersion> versions(GroupDetails group, GroupSnapshot snapshot) {
@@ -100,13 +101,23 @@ record GroupReading(
         return listing.getGroupId();
     }
 
+    /** Whether it is a group of Muster's with members. */
+    boolean hasOwnMembers() {
+        return snapshot.group().typed().members().size() > 0;
+    }
+
+    boolean balancesLoad() {
+        return hasOwnMembers() && GroupConfigs.balancesLoad(snapshot.group(), snapshot.context());
+    }
+
     /**
      * @param lag without partitions, and with the reason as its trouble, if the offsets could not be read
      * @param previous the group's last sample in this leadership
      */
-    Sample complete(GroupLagResponse lag, List<Refusal> refusals, Optional<Sample> previous) {
+    Sample complete(GroupLagResponse lag, Optional<TrackedLoad> load, List<Refusal> refusals, Optional<Sample> previous) {
         GroupHealth.Builder health = GroupHealth.newBuilder().setSampledAtMillis(lag.getSampledAtMillis());
         addLag(health, lag);
+        load.ifPresent(tracked -> addLoad(health, tracked));
         addFindings(health, Explanations.withLag(Explanations.withRefusals(explanation, refusals), lag));
         addRebalances(health);
         addPauses(health);
@@ -129,6 +140,14 @@ record GroupReading(
         }
         if (lag.hasLagMillis()) {
             health.setLagMillis(lag.getLagMillis()).setLagMillisIsLowerBound(lag.getLagMillisIsLowerBound());
+        }
+    }
+
+    /** A part of the load would tell an autoscaler to shrink the group. */
+    private static void addLoad(GroupHealth.Builder health, TrackedLoad load) {
+        health.setLoadMoves(load.moves());
+        if (health.getLagTrouble().isEmpty()) {
+            load.last().ifPresent(last -> last.advice().membersNeeded().ifPresent(health::setMembersNeeded));
         }
     }
 

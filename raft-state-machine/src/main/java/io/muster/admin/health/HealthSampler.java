@@ -1,5 +1,6 @@
 package io.muster.admin.health;
 
+import java.util.function.LongSupplier;
 import io.muster.cluster.ShardRouter;
 import io.muster.core.GroupSnapshot;
 import io.muster.rpc.proto.AdminWire.GroupListing;
@@ -39,7 +40,8 @@ import org.slf4j.event.Level;
 
 /**
  * Goes through the groups of the shards that this node leads in rounds, one batch per tick (ADR 24). The pace is fixed: more groups make
- * a round longer, and a slow broker makes batches overlap. Confined to its thread.
+ * a round longer, and a slow broker makes batches overlap. Groups that are assigned by load do not wait for their place in the round,
+ * and may take half of each batch. Confined to its thread.
  */
 public final class HealthSampler {
     static final int BATCHES_PER_INTERVAL = 4;
@@ -76,6 +78,7 @@ public final class HealthSampler {
     private final SampledGroups samples;
     private final Executor thread;
     private final SampleBatch batches;
+    private final BalancingTurns balancing;
     private final LogThrottle failures = LogThrottle.oncePer(Duration.ofMinutes(1));
     private final Turns liveCandidates = new Turns(CANDIDATES_PER_ROUND);
     private final Turns emptyCandidates = new Turns(EMPTY_CANDIDATES_PER_ROUND);
@@ -87,6 +90,8 @@ public final class HealthSampler {
     private Set<String> inRound = new HashSet<>();
 
     private int ticksInRound = BATCHES_PER_INTERVAL;
+    private long ticks;
+    private long roundBeganTick;
     private int inFlight;
     private boolean listingClassic;
 
@@ -115,11 +120,15 @@ public final class HealthSampler {
     private static final class Batch {
         final List<GroupReading> owned = new ArrayList<>();
         final List<CompletableFuture<Optional<GroupReading>>> classic = new ArrayList<>();
+        final Set<Integer> silentShards = new HashSet<>();
         int groups;
         int partitions;
     }
 
-    /** @param thread runs its tasks one at a time, and is the one that calls {@link #tick} */
+    /**
+     * @param monotonicMillis times the readings for their rates
+     * @param thread runs its tasks one at a time, and is the one that calls {@link #tick}
+     */
     public HealthSampler(
             SamplerSetup setup,
             LocalShards shards,
@@ -129,6 +138,7 @@ public final class HealthSampler {
             LagHistory history,
             SampledGroups samples,
             InstantSource clock,
+            LongSupplier monotonicMillis,
             Executor thread) {
         this.config = setup.config();
         this.shards = shards;
@@ -137,7 +147,9 @@ public final class HealthSampler {
         this.history = history;
         this.samples = samples;
         this.thread = thread;
-        this.batches = new SampleBatch(setup.offsets(), history, samples, refusals, clock, thread, this::onFailure);
+        this.balancing = new BalancingTurns(history);
+        LoadSamples loads = new LoadSamples(config.interval().toMillis(), shards, history, monotonicMillis, thread);
+        this.batches = new SampleBatch(setup.offsets(), history, loads, samples, refusals, clock, thread, this::onFailure);
     }
 
     /** The pause between two calls of {@link #tick}. */
@@ -147,22 +159,57 @@ public final class HealthSampler {
 
     /** Begins the next batch, if one is due. Waits for shards, but for no broker. */
     public void tick() {
+        ticks++;
         ticksInRound = Math.min(ticksInRound + 1, BATCHES_PER_INTERVAL);
         if (steps.isEmpty() && ticksInRound == BATCHES_PER_INTERVAL) {
             beginRound();
         }
-        if (steps.isEmpty()
-                || inFlight == MAX_BATCHES_IN_FLIGHT
-                || isBehind(steps.element().shard())) {
+        if (inFlight == MAX_BATCHES_IN_FLIGHT) {
             return;
         }
         Batch batch = new Batch();
+        readBalancing(batch, GROUPS_PER_BATCH / 2, PARTITIONS_PER_BATCH / 2);
+        // A few large groups that are due in turn must not stop the round.
+        batch.partitions = Math.min(batch.partitions, PARTITIONS_PER_BATCH / 2);
+        readRound(batch);
+        readBalancing(batch, GROUPS_PER_BATCH - batch.groups, PARTITIONS_PER_BATCH - batch.partitions);
+        if (batch.groups > 0) {
+            send(batch);
+        }
+    }
+
+    private void readRound(Batch batch) {
+        if (steps.isEmpty() || isBehind(steps.element().shard())) {
+            return;
+        }
+        long freshFromTick = Math.min(roundBeganTick, ticks - BATCHES_PER_INTERVAL + 1);
         while (!steps.isEmpty()
                 && batch.groups + steps.element().groupIds().size() <= GROUPS_PER_BATCH
                 && batch.partitions < PARTITIONS_PER_BATCH) {
-            read(steps.remove(), batch);
+            Step step = steps.remove();
+            List<String> due = step.groupIds().stream()
+                    .filter(groupId -> !balancing.wasReadSince(groupId, freshFromTick))
+                    .toList();
+            if (!due.isEmpty()) {
+                read(new Step(step.shard(), due), batch);
+            }
         }
-        send(batch);
+    }
+
+    private void readBalancing(Batch batch, int maxGroups, int maxPartitions) {
+        Set<Integer> ready = IntStream.range(0, shards.count())
+                .filter(shard -> leads(shard) && !isBehind(shard))
+                .boxed()
+                .collect(Collectors.toSet());
+        balancing.takeDue(ticks, ready::contains, maxGroups, maxPartitions).stream()
+                .collect(Collectors.groupingBy(new ShardRouter(shards.count())::shardOf))
+                .forEach((shard, groupIds) -> {
+                    for (Step step : stepsOf(shard, groupIds)) {
+                        if (!batch.silentShards.contains(shard)) {
+                            read(step, batch);
+                        }
+                    }
+                });
     }
 
     /** The round goes on where it was once the backlog is gone. A stuck shard does not count as led, and holds nothing up. */
@@ -176,6 +223,7 @@ public final class HealthSampler {
         if (leadsAny) {
             ticksInRound = 0;
         }
+        roundBeganTick = ticks;
         inRound = new HashSet<>();
         IntStream.range(0, shards.count())
                 .filter(this::leads)
@@ -184,6 +232,7 @@ public final class HealthSampler {
         enqueueByShard(knownClassicIds());
         samples.retain(inRound);
         history.retain(inRound);
+        balancing.retain(inRound);
         if (!config.enabled()) {
             steps.clear();
         } else if (leadsAny && !listingClassic) {
@@ -242,9 +291,14 @@ public final class HealthSampler {
                 added.add(groupId);
             }
         }
-        for (int from = 0; from < added.size(); from += GROUPS_PER_STEP) {
-            steps.add(new Step(shard, added.subList(from, Math.min(added.size(), from + GROUPS_PER_STEP))));
-        }
+        steps.addAll(stepsOf(shard, added));
+    }
+
+    private static List<Step> stepsOf(int shard, List<String> groupIds) {
+        return IntStream.iterate(0, from -> from < groupIds.size(), from -> from + GROUPS_PER_STEP)
+                .mapToObj(from ->
+                        new Step(shard, groupIds.subList(from, Math.min(groupIds.size(), from + GROUPS_PER_STEP))))
+                .toList();
     }
 
     private void read(Step step, Batch batch) {
@@ -253,6 +307,7 @@ public final class HealthSampler {
         if (snapshots.isEmpty()) {
             // A stuck shard must not cost the others a timeout per step.
             steps.removeIf(other -> other.shard() == step.shard());
+            batch.silentShards.add(step.shard());
         }
         batch.groups += snapshots.size();
         for (int i = 0; i < snapshots.size(); i++) {
@@ -279,8 +334,12 @@ public final class HealthSampler {
     private void add(LeaderSnapshot leader, ShardLeadership leadership, Batch batch) {
         GroupSnapshot snapshot = leader.snapshot();
         int lastRead = history.partitionsOf(snapshot.group().id());
+        balancing.remove(snapshot.group().id());
         if (snapshot.group().exists()) {
             GroupReading group = GroupReading.ofOwned(leader, leadership);
+            if (group.balancesLoad()) {
+                balancing.onRead(group.groupId(), leadership.shard(), ticks);
+            }
             batch.owned.add(group);
             batch.partitions += Math.max(lastRead, group.owners().size());
         } else {

@@ -1,57 +1,100 @@
 package io.muster.admin.health;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.muster.admin.explain.LoadReport;
+import io.muster.admin.health.HeapShare.Rank;
+import io.muster.core.GroupSnapshot;
+import io.muster.core.load.LoadAdvice;
+import io.muster.core.state.GroupConfigs;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
+import io.muster.rpc.proto.AdminWire.GroupLoad;
 import io.muster.session.BrokerOffsets.Reading;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Turns readings into lag, and remembers them within a share of the heap. Those of the sampler and those that operators ask for go into
- * the same series. Thread-safe.
+ * Turns readings into lag, and remembers them and the groups' load within a share of the heap. Those of the sampler and those that
+ * operators ask for go into the same series of lag, but only the sampler's measure the load. Thread-safe.
  */
 public final class LagHistory {
     // Estimates of the heap, in bytes.
     private static final long GROUP_BYTES = 1_600;
     private static final long PARTITION_BYTES = 450;
 
-    private final long stuckAfterMillis;
-    private final long limitBytes;
+    private final SamplerConfig config;
     private final InstantSource clock;
+
+    @GuardedBy("this")
+    private final HeapShare heap;
 
     @GuardedBy("this")
     private final Map<String, Kept> groups = new HashMap<>();
 
     @GuardedBy("this")
-    private long usedBytes;
+    private final Map<String, TrackedLoad> loads = new HashMap<>();
 
-    private record Kept(GroupProgress progress, int partitions) {
-        long bytes() {
-            return GROUP_BYTES + PARTITION_BYTES * partitions;
-        }
-    }
+    /** The groups that were assigned by load at their last sample. Those that are not in {@link #loads} found no room. */
+    @GuardedBy("this")
+    private final Set<String> balancing = new HashSet<>();
+
+    private record Kept(GroupProgress progress, int partitions) {}
 
     public LagHistory(SamplerSetup setup, InstantSource clock) {
-        this.stuckAfterMillis = setup.config().stuckAfter().toMillis();
-        this.limitBytes = setup.pastBytes();
+        this.config = setup.config();
+        this.heap = new HeapShare(setup.pastBytes());
         this.clock = clock;
     }
 
     /** Costs O(partitions). A group for which there is no room gets its lag in records only. */
     public GroupLagResponse add(String groupId, Reading reading, PartitionOwners owners, long groupStuckAfterMillis) {
         long nowMillis = clock.millis();
+        StallLimit limit = new StallLimit(config.stuckAfter().toMillis(), groupStuckAfterMillis);
         return reserve(groupId, reading.partitions().size())
-                .map(progress -> progress.add(
-                        reading, owners, new StallLimit(stuckAfterMillis, groupStuckAfterMillis), nowMillis))
+                .map(progress -> progress.add(reading, owners, limit, nowMillis))
                 .orElseGet(() ->
                         GroupProgress.withoutPast(reading, owners, nowMillis).build());
     }
 
+    /** As of the group's last sample in the present leadership. Its members may have changed since. */
+    public Optional<LoadAdvice> adviceOf(String groupId) {
+        return findLoad(groupId).flatMap(TrackedLoad::last).map(TrackedLoad.Result::advice);
+    }
+
+    /** Empty for a group without members or advice, unless it should be assigned by load and cannot be. Costs O(members log members). */
+    public Optional<GroupLoad> loadOf(GroupSnapshot snapshot) {
+        if (snapshot.group().typed().members().size() == 0) {
+            return Optional.empty();
+        }
+        String groupId = snapshot.group().id();
+        LoadReport report = new LoadReport(snapshot);
+        return findLoad(groupId)
+                .flatMap(TrackedLoad::last)
+                .map(last -> report.of(last.advice(), last.obstacle()))
+                .or(() -> GroupConfigs.balancesLoad(snapshot.group(), snapshot.context())
+                        ? whyUnmeasured(groupId).map(report::unmeasured)
+                        : Optional.empty());
+    }
+
+    private synchronized Optional<LoadReport.Unmeasured> whyUnmeasured(String groupId) {
+        if (!config.enabled()) {
+            return Optional.of(LoadReport.Unmeasured.SAMPLER_OFF);
+        }
+        return balancing.contains(groupId) && !loads.containsKey(groupId)
+                ? Optional.of(LoadReport.Unmeasured.NO_ROOM)
+                : Optional.empty();
+    }
+
     synchronized Optional<GroupProgress> find(String groupId) {
         return Optional.ofNullable(groups.get(groupId)).map(Kept::progress);
+    }
+
+    synchronized Optional<TrackedLoad> findLoad(String groupId) {
+        return Optional.ofNullable(loads.get(groupId));
     }
 
     /** How many the group's last reading had; 0 if that is not known. */
@@ -60,19 +103,50 @@ public final class LagHistory {
     }
 
     synchronized void retain(Set<String> groupIds) {
+        balancing.retainAll(groupIds);
+        List.copyOf(loads.keySet()).stream().filter(id -> !groupIds.contains(id)).forEach(this::forgetLoad);
+        groups.forEach((groupId, kept) -> {
+            if (!groupIds.contains(groupId)) {
+                heap.release(kept.progress());
+            }
+        });
         groups.keySet().retainAll(groupIds);
-        usedBytes = groups.values().stream().mapToLong(Kept::bytes).sum();
+    }
+
+    /** Replaces what is kept of the group's load. Returns false if there is no room. */
+    synchronized boolean keepLoad(String groupId, TrackedLoad load, long bytes, boolean balances) {
+        forgetLoad(groupId);
+        if (balances) {
+            balancing.add(groupId);
+        }
+        boolean fits = heap.reserve(load, balances ? Rank.BALANCING : Rank.ADVICE, bytes, () -> evictLoad(groupId));
+        if (fits) {
+            loads.put(groupId, load);
+        }
+        return fits;
+    }
+
+    synchronized void forgetLoad(String groupId) {
+        balancing.remove(groupId);
+        Optional.ofNullable(loads.remove(groupId)).ifPresent(heap::release);
+    }
+
+    private synchronized void evictLoad(String groupId) {
+        loads.remove(groupId);
+    }
+
+    private synchronized void evictPast(String groupId) {
+        groups.remove(groupId);
     }
 
     private synchronized Optional<GroupProgress> reserve(String groupId, int partitions) {
         Kept before = groups.remove(groupId);
-        usedBytes -= before == null ? 0 : before.bytes();
-        Kept kept = new Kept(before == null ? new GroupProgress() : before.progress(), partitions);
-        if (kept.bytes() > limitBytes - usedBytes) {
+        GroupProgress progress = before == null ? new GroupProgress() : before.progress();
+        Rank rank = balancing.contains(groupId) ? Rank.BALANCING : Rank.PAST;
+        if (!heap.reserve(progress, rank, GROUP_BYTES + PARTITION_BYTES * partitions, () -> evictPast(groupId))) {
             return Optional.empty();
         }
-        groups.put(groupId, kept);
-        usedBytes += kept.bytes();
-        return Optional.of(kept.progress());
+        groups.put(groupId, new Kept(progress, partitions));
+        return Optional.of(progress);
     }
 }

@@ -1,5 +1,6 @@
 package io.muster.admin.health;
 
+import io.muster.rpc.proto.AdminWire.PartitionLagOrBuilder;
 import io.muster.rpc.proto.AdminWire.PartitionLag;
 import io.muster.rpc.proto.AdminWire.PartitionLag.Progress;
 import io.muster.session.BrokerOffsets.Position;
@@ -80,10 +81,15 @@ final class PartitionProgress {
         timer.suspend();
     }
 
+    static long readableEnd(PartitionLagOrBuilder lag, long committed) {
+        return lag.hasLastStableOffset() && committed <= lag.getLastStableOffset()
+                ? lag.getLastStableOffset()
+                : lag.getEndOffset();
+    }
+
     private void onLog(PartitionLag.Builder lag, long nowMillis) {
         end = lag.getEndOffset();
-        long readable =
-                lag.hasLastStableOffset() && committed <= lag.getLastStableOffset() ? lag.getLastStableOffset() : end;
+        long readable = readableEnd(lag, committed);
         endHasMoved = readable != readableEnd;
         readableEnd = readable;
         // Without a commit the group may have begun at the end.

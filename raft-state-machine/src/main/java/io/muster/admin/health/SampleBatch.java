@@ -1,5 +1,6 @@
 package io.muster.admin.health;
 
+import org.jspecify.annotations.Nullable;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.muster.core.collection.Partitions;
@@ -33,6 +34,7 @@ import java.util.function.BiConsumer;
 record SampleBatch(
         Optional<BatchedOffsets> offsets,
         LagHistory history,
+        LoadSamples loads,
         SampledGroups samples,
         RefusalTable refusals,
         InstantSource clock,
@@ -40,8 +42,12 @@ record SampleBatch(
         BiConsumer<String, Throwable> failed) {
     private static final int MAX_SCANS = 250;
 
+    /** Has a reading or a failure. Times are monotonic. */
+    private record Answer(Reading reading, @Nullable Throwable failure, long begunMillis, long readMillis) {}
+
     /** Completes when every group is stored, and the brokers have no request of this batch left. */
     CompletableFuture<?> complete(List<GroupReading> groups) {
+        long begunMillis = loads.clock().getAsLong();
         Map<String, Partitions<String>> assigned = new HashMap<>();
         groups.forEach(group -> assigned.put(group.groupId(), group.owners().partitions()));
         Map<String, List<RefusalTally>> refused = refusals.ofGroups(assigned.keySet(), clock.millis());
@@ -51,7 +57,8 @@ record SampleBatch(
                         .map(group -> complete(
                                 group,
                                 Objects.requireNonNullElseGet(readings.get(group.groupId()), SampleBatch::noBrokers),
-                                refused.getOrDefault(group.groupId(), List.of())))
+                                refused.getOrDefault(group.groupId(), List.of()),
+                                begunMillis))
                         .toList())
                 .thenComposeAsync(this::scan, thread);
     }
@@ -62,13 +69,10 @@ record SampleBatch(
     }
 
     private CompletableFuture<String> complete(
-            GroupReading group, CompletableFuture<Reading> reading, List<RefusalTally> refused) {
-        return reading.handleAsync(
-                        (read, failure) -> failure == null
-                                ? history.add(group.groupId(), read, group.owners(), group.stuckAfterMillis())
-                                : unknown(group.groupId(), failure),
-                        thread)
-                .thenAccept(lag -> store(group, lag, refused))
+            GroupReading group, CompletableFuture<Reading> reading, List<RefusalTally> refused, long begunMillis) {
+        // The time is taken at once, because the sampler's thread may be busy.
+        return reading.handle((read, failure) -> new Answer(read, failure, begunMillis, loads.clock().getAsLong()))
+                .thenAcceptAsync(answer -> store(group, answer, refused), thread)
                 .handle((stored, failure) -> {
                     if (failure != null) {
                         failed.accept(group.groupId(), failure);
@@ -86,9 +90,24 @@ record SampleBatch(
                 .build();
     }
 
-    private void store(GroupReading group, GroupLagResponse lag, List<RefusalTally> refused) {
+    private void store(GroupReading group, Answer answer, List<RefusalTally> refused) {
+        Throwable failure = answer.failure();
+        GroupLagResponse lag = failure == null
+                ? history.add(group.groupId(), answer.reading(), group.owners(), StallLimit.configOf(group.snapshot()))
+                : unknown(group.groupId(), failure);
         List<Refusal> described = refused.stream().map(RefusalCodec::describe).toList();
-        samples.put(group.complete(lag, described, samples.find(group.groupId(), group.term())));
+        samples.put(group.complete(lag, load(group, lag, answer), described, samples.find(group.groupId(), group.term())));
+    }
+
+    /** A group's health does not depend on the planner. */
+    private Optional<TrackedLoad> load(GroupReading group, GroupLagResponse lag, Answer answer) {
+        try {
+            return loads.onSample(group, lag, answer.begunMillis(), answer.readMillis());
+        } catch (RuntimeException e) {
+            history.forgetLoad(group.groupId());
+            failed.accept(group.groupId(), e);
+            return Optional.empty();
+        }
     }
 
     /** An idle topic of transactions ends with markers that its readers never commit. They must not count as stuck. */

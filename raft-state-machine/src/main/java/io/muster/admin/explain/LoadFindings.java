@@ -1,0 +1,37 @@
+package io.muster.admin.explain;
+
+import io.muster.rpc.proto.AdminWire.Finding;
+import io.muster.rpc.proto.AdminWire.GroupLoad;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Adds the advice on a group's load to the findings on its lag. It never warns: a member that stays behind on purpose looks overloaded. */
+final class LoadFindings {
+    private LoadFindings() {}
+
+    static List<Finding.Builder> addTo(List<Finding.Builder> ofLag, GroupLoad load) {
+        if (load.getAdvice().isEmpty()) {
+            return ofLag;
+        }
+        List<String> overloaded = load.getMembersList().stream()
+                .filter(member -> member.getState() == GroupLoad.Member.State.STATE_OVERLOADED)
+                .map(GroupLoad.Member::getMemberId)
+                .toList();
+        Finding.Builder finding = FindingKind.LOAD
+                .info(load.getText())
+                .setAdvice(load.getAdvice())
+                .addAllMemberIds(FindingKind.limited(overloaded));
+        boolean knowsBetter = !overloaded.isEmpty() && load.getVerdict() != GroupLoad.Verdict.VERDICT_STUCK;
+        return Stream.concat(Stream.of(finding), knowsBetter ? withoutGuesses(ofLag) : ofLag.stream())
+                .toList();
+    }
+
+    /** Lag alone suggests more members where they would not help, and may say that no member stands out. */
+    private static Stream<Finding.Builder> withoutGuesses(List<Finding.Builder> ofLag) {
+        return ofLag.stream()
+                .filter(finding -> !FindingKind.GROUP_LAG.is(finding))
+                .map(finding -> FindingKind.FALLING_BEHIND.is(finding)
+                        ? finding.setAdvice("The note on the members' load says what would help.")
+                        : finding);
+    }
+}

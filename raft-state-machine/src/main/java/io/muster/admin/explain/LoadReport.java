@@ -1,0 +1,107 @@
+package io.muster.admin.explain;
+
+import io.muster.core.GroupSnapshot;
+import io.muster.core.load.LoadAdvice;
+import io.muster.core.load.LoadAdvice.MemberLoad;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.value.load.LoadMove;
+import io.muster.rpc.proto.AdminWire.GroupLoad;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Describes a group's load for the admin API and for its history. */
+public final class LoadReport {
+    /** The answer about 10,000 members is large without their load. */
+    static final int MAX_MEMBERS = 1_000;
+
+    /** Why a group that should be assigned by load has no samples of it. */
+    public enum Unmeasured {
+        SAMPLER_OFF,
+        NO_ROOM
+    }
+
+    private final GroupSnapshot snapshot;
+    private final KnownMembers members;
+    private final LoadSentences sentences;
+
+    /** @param snapshot may be later than the advice */
+    public LoadReport(GroupSnapshot snapshot) {
+        this.snapshot = snapshot;
+        this.members = new KnownMembers(snapshot.group().typed(), snapshot.history());
+        this.sentences = new LoadSentences(snapshot, members);
+    }
+
+    /** @param obstacle that of the advice's layout */
+    public GroupLoad of(LoadAdvice advice, String obstacle) {
+        LoadSentences.Said said = sentences.of(advice, obstacle);
+        GroupLoad.Builder load = GroupLoad.newBuilder()
+                .setBalancing(GroupConfigs.balancesLoad(snapshot.group(), snapshot.context()))
+                .setVerdict(GroupLoad.Verdict.valueOf("VERDICT_" + advice.verdict().name()))
+                .setText(said.text())
+                .setAdvice(said.advice())
+                .setCapacityKnown(advice.membersNeeded().isPresent())
+                .setObstacle(obstacle)
+                .setOmittedMembers(Math.max(0, advice.members().size() - MAX_MEMBERS));
+        advice.membersNeeded().ifPresent(load::setMembersNeeded);
+        listed(advice).forEach(member -> load.addMembers(describe(member)));
+        for (LoadMove move : advice.plan().moves()) {
+            load.addMovesBuilder()
+                    .setName(sentences.name(move.unit()))
+                    .setFromMemberId(move.from())
+                    .setToMemberId(move.to());
+        }
+        return load.build();
+    }
+
+    /** For a group whose config is on. */
+    public GroupLoad unmeasured(Unmeasured why) {
+        String obstacle = LoadSentences.obstacle(why);
+        LoadSentences.Said said = LoadSentences.of(why);
+        return GroupLoad.newBuilder()
+                .setBalancing(true)
+                .setVerdict(GroupLoad.Verdict.VERDICT_MEASURING)
+                .setText(said.text())
+                .setAdvice(said.advice())
+                .setObstacle(obstacle)
+                .build();
+    }
+
+    /** Each move with its cause; empty if there are none. */
+    public String reason(LoadAdvice advice) {
+        return sentences.reason(advice);
+    }
+
+    private static List<MemberLoad> listed(LoadAdvice advice) {
+        Set<String> moving = new HashSet<>();
+        advice.plan().moves().forEach(move -> moving.addAll(List.of(move.from(), move.to())));
+        return advice.members().stream()
+                .sorted(Comparator.comparing((MemberLoad member) -> moving.contains(member.memberId()))
+                        .thenComparing(MemberLoad::state)
+                        .thenComparingDouble(MemberLoad::rate)
+                        .reversed())
+                .limit(MAX_MEMBERS)
+                .sorted(Comparator.comparing(MemberLoad::memberId))
+                .toList();
+    }
+
+    private GroupLoad.Member describe(MemberLoad member) {
+        GroupLoad.Member.Builder described = GroupLoad.Member.newBuilder()
+                .setMemberId(member.memberId())
+                .setClientId(members.origin(member.memberId()).client().clientId())
+                .setState(
+                        switch (member.state()) {
+                            case UNKNOWN -> GroupLoad.Member.State.STATE_UNSPECIFIED;
+                            case KEEPS_UP -> GroupLoad.Member.State.STATE_KEEPS_UP;
+                            case BEHIND -> GroupLoad.Member.State.STATE_BEHIND;
+                            case OVERLOADED -> GroupLoad.Member.State.STATE_OVERLOADED;
+                        })
+                .setRate(member.rate())
+                .setRateAfter(member.rateAfter())
+                .setHandled(member.handled())
+                .setBacklog(member.backlog());
+        member.capacity().ifPresent(described::setCapacity);
+        return described.build();
+    }
+}

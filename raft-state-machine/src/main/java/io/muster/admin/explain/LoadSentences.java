@@ -1,0 +1,213 @@
+package io.muster.admin.explain;
+
+import static io.muster.admin.explain.Phrases.capitalize;
+import static io.muster.admin.explain.Phrases.count;
+
+import io.muster.core.GroupSnapshot;
+import io.muster.core.limit.ClientText;
+import io.muster.core.load.LoadAdvice;
+import io.muster.core.load.LoadAdvice.MemberLoad;
+import io.muster.core.load.LoadAdvice.State;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.HistoryMessages;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.load.LoadMove;
+import io.muster.core.value.load.UnitId;
+import io.muster.core.value.member.MemberNames;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** All that is said about a group's load: in its lag, its explanation and its history. */
+final class LoadSentences {
+    private static final int MAX_NAMED_MOVES = 10;
+
+    /** The history cuts a text at 2,000 characters. */
+    private static final int MAX_REASON_LENGTH = 1_500;
+
+    /** @param advice empty if there is nothing to point out */
+    record Said(String text, String advice) {}
+
+    private final GroupSnapshot snapshot;
+    private final KnownMembers members;
+    private final boolean isStreams;
+    private final String unit;
+
+    LoadSentences(GroupSnapshot snapshot, KnownMembers members) {
+        this.snapshot = snapshot;
+        this.members = members;
+        this.isStreams = snapshot.group().is(GroupType.STREAMS);
+        this.unit = Phrases.unit(isStreams ? GroupType.STREAMS : GroupType.CONSUMER);
+    }
+
+    static String obstacle(LoadReport.Unmeasured why) {
+        return switch (why) {
+            case SAMPLER_OFF -> "the group's leader does not sample its groups";
+            case NO_ROOM -> "the group's leader has no room in its heap to measure the load";
+        };
+    }
+
+    static Said of(LoadReport.Unmeasured why) {
+        return new Said(
+                "Assignment by load is on, but nothing moves, because " + obstacle(why) + ".",
+                switch (why) {
+                    case SAMPLER_OFF -> "Set health.enabled to true on every coordinator.";
+                    case NO_ROOM -> "Give the coordinators more heap, or turn assignment by load on for fewer groups.";
+                });
+    }
+
+    Said of(LoadAdvice advice, String obstacle) {
+        String culprit = unit + advice.culprit().map(id -> " " + name(id)).orElse("");
+        return switch (advice.verdict()) {
+            case MEASURING -> new Said("The load is being measured. That takes a few commits of each member.", "");
+            case KEEPS_UP -> new Said("Every member keeps up.", "");
+            case CATCHES_UP -> new Said("A member has a backlog, but has not stayed behind or is working it off.", "");
+            case MOVE -> new Said(overloaded(advice) + gain(advice), howToMove(obstacle));
+            case UNDO ->
+                new Said(
+                        overloaded(advice) + "Earlier moves made it worse, so " + moved(advice) + " should go back.",
+                        howToMove(obstacle));
+            case STUCK ->
+                new Said(
+                        "Moving cannot help: " + culprit + " makes no progress, and would make none on another member.",
+                        "Find out what its owner waits for, or which record it fails on.");
+            case TOO_HOT ->
+                new Said(
+                        overloaded(advice) + "Moving cannot help: " + culprit
+                                + " alone gets more than any member can handle.",
+                        "More members do not help either. Spread its records over more partitions, look for a hot key, or speed up the processing.");
+            case BUSY ->
+                new Said(
+                        overloaded(advice) + "Moving cannot help, because no other member has room." + needed(advice),
+                        "If the members wait for something that they share, such as a database, look there first. Otherwise add "
+                                + (isStreams ? "threads" : "members") + ", up to one per " + unit
+                                + ", or speed up the processing.");
+            case NO_GAIN ->
+                new Said(
+                        overloaded(advice) + "No move that is allowed would gain 10%." + needed(advice),
+                        "A " + unit + " stays if its zone or the subscriptions tie it to its owner, if it has just moved or has no"
+                                + " committed offset, or if it is too large for the others' room. Add a member that may take it,"
+                                + " or speed up the processing.");
+            case DID_NOT_HELP ->
+                new Said(
+                        overloaded(advice) + "Earlier moves did not help, so nothing moves for a while.",
+                        "Look for records that cost more than others, or for something that the members share, such as a database.");
+        };
+    }
+
+    /** As in {@code orders-3 to member b, because member a got 79 records a second and handled 50}. */
+    String reason(LoadAdvice advice) {
+        Map<String, List<String>> byOwner = new LinkedHashMap<>();
+        List<LoadMove> moves = advice.plan().moves();
+        int named = 0;
+        while (named < Math.min(moves.size(), MAX_NAMED_MOVES)
+                && reason(advice, byOwner).length() < MAX_REASON_LENGTH) {
+            LoadMove move = moves.get(named++);
+            byOwner.computeIfAbsent(move.from(), unused -> new ArrayList<>())
+                    .add(name(move.unit()) + " to " + label(move.to()));
+        }
+        return reason(advice, byOwner) + (named < moves.size() ? "; and " + (moves.size() - named) + " more" : "");
+    }
+
+    private String reason(LoadAdvice advice, Map<String, List<String>> byOwner) {
+        return byOwner.entrySet().stream()
+                .map(owner -> label(owner.getKey()) + cause(advice, owner.getKey()) + " "
+                        + String.join(", ", owner.getValue()))
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String cause(LoadAdvice advice, String memberId) {
+        if (advice.verdict() == LoadAdvice.Verdict.UNDO) {
+            return " undoes a move that made it worse, and gives";
+        }
+        return busiest(advice, member -> member.memberId().equals(memberId))
+                .filter(member -> member.state() == State.OVERLOADED || member.state() == State.BEHIND)
+                .map(member -> " got " + rate(member.rate()) + " records a second and handled "
+                        + rate(capacity(member)) + ", so it gives")
+                .orElse(" makes room, and gives");
+    }
+
+    /** As in {@code orders-3} or {@code 0_3}. */
+    String name(UnitId id) {
+        return id.key() + (isStreams ? "_" : "-") + id.number();
+    }
+
+    private String label(String memberId) {
+        return MemberNames.label(members.origin(memberId));
+    }
+
+    /** Ends with a space, unless it is empty. */
+    private String overloaded(LoadAdvice advice) {
+        Predicate<MemberLoad> isOverloaded = member -> member.state() == State.OVERLOADED;
+        long others = advice.members().stream().filter(isOverloaded).count() - 1;
+        return busiest(advice, isOverloaded)
+                .map(member -> capitalize(members.name(member.memberId())) + " is overloaded: it gets "
+                        + rate(member.rate()) + " records a second and handles " + rate(capacity(member)) + ". "
+                        + (others == 0 ? "" : (others == 1 ? "So is " : "So are ") + count(others, "other member") + ". "))
+                .orElse("");
+    }
+
+    /** Only the members that give are compared, because the capacity of one that keeps up is not known. */
+    private String gain(LoadAdvice advice) {
+        return "Moving " + moved(advice) + " would "
+                + busiest(advice, member -> member.rateAfter() < member.rate() && capacity(member) > 0)
+                        .map(member -> "take the load of " + MemberNames.of(members.origin(member.memberId())) + " from "
+                                + percent(member.rate(), member) + " to " + percent(member.rateAfter(), member)
+                                + " of its capacity.")
+                        .orElse("help.");
+    }
+
+    private String moved(LoadAdvice advice) {
+        List<String> names =
+                advice.plan().moves().stream().map(move -> name(move.unit())).toList();
+        return count(names.size(), unit) + " (" + HistoryMessages.abbreviated(names) + ")";
+    }
+
+    private String needed(LoadAdvice advice) {
+        int present = advice.members().size();
+        int needed = advice.membersNeeded().orElse(0);
+        return needed > present
+                ? " The group needs " + count(needed, isStreams ? "thread" : "member") + ", and has " + present + "."
+                : "";
+    }
+
+    private String howToMove(String obstacle) {
+        String blocked = obstacle.isEmpty() ? "" : "Nothing moves while " + obstacle + ".";
+        if (GroupConfigs.balancesLoad(snapshot.group(), snapshot.context())) {
+            return blocked.isEmpty() ? "Assignment by load is on, so Muster makes these moves by itself." : blocked;
+        }
+        String level = snapshot.context().featureLevel() < FeatureLevel.LOAD_PLANS
+                ? "Assignment by load needs feature level " + FeatureLevel.LOAD_PLANS + ". "
+                : "";
+        return (blocked.isEmpty() ? "" : blocked + " ") + level
+                + "To turn on assignment by load: kafka-configs.sh --bootstrap-server GATEWAY:PORT --entity-type groups --entity-name "
+                + ClientText.shellWord(snapshot.group().id()) + " --alter --add-config "
+                + GroupConfigs.loadBalancing(snapshot.group()) + "=true";
+    }
+
+    private static Optional<MemberLoad> busiest(LoadAdvice advice, Predicate<MemberLoad> among) {
+        return advice.members().stream()
+                .filter(among)
+                .max(Comparator.comparing(MemberLoad::state)
+                        .thenComparingDouble(member -> member.rate() / capacity(member)));
+    }
+
+    private static double capacity(MemberLoad member) {
+        return member.capacity().orElse(member.handled());
+    }
+
+    private static String percent(double rate, MemberLoad member) {
+        return Math.round(100 * rate / capacity(member)) + "%";
+    }
+
+    private static String rate(double perSecond) {
+        return String.format(Locale.ROOT, perSecond < 1 ? "%.2f" : perSecond < 10 ? "%.1f" : "%,.0f", perSecond);
+    }
+}

@@ -1,0 +1,66 @@
+package io.muster.admin.health;
+
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Divides a number of bytes among holders. When it is used up, a holder takes the room of those of lower ranks. Not thread-safe. */
+final class HeapShare {
+    /** The lowest first. */
+    enum Rank {
+        /** The load of a group that only gets advice. */
+        ADVICE,
+        /** The past of a group's lag, which tells whether the group is stuck. */
+        PAST,
+        /** Both, of a group that is assigned by load. */
+        BALANCING
+    }
+
+    private record Room(long bytes, Runnable evict) {}
+
+    private final long limitBytes;
+    private final long[] usedBytes = new long[Rank.values().length];
+    private final List<Map<Object, Room>> rooms = Stream.of(Rank.values())
+            .<Map<Object, Room>>map(rank -> new LinkedHashMap<>())
+            .toList();
+
+    HeapShare(long limitBytes) {
+        this.limitBytes = limitBytes;
+    }
+
+    /**
+     * Replaces the holder's room. A holder that does not fit has none afterwards, and evicts nobody.
+     *
+     * @param evict called if the room goes to another holder
+     */
+    boolean reserve(Object holder, Rank rank, long bytes, Runnable evict) {
+        release(holder);
+        if (bytes > freeFrom(rank.ordinal())) {
+            return false;
+        }
+        for (Map<Object, Room> lower : rooms.subList(0, rank.ordinal())) {
+            while (bytes > freeFrom(0) && !lower.isEmpty()) {
+                Map.Entry<Object, Room> oldest = lower.entrySet().iterator().next();
+                oldest.getValue().evict().run();
+                release(oldest.getKey());
+            }
+        }
+        rooms.get(rank.ordinal()).put(holder, new Room(bytes, evict));
+        usedBytes[rank.ordinal()] += bytes;
+        return true;
+    }
+
+    void release(Object holder) {
+        for (int rank = 0; rank < usedBytes.length; rank++) {
+            Room room = rooms.get(rank).remove(holder);
+            usedBytes[rank] -= room == null ? 0 : room.bytes();
+        }
+    }
+
+    /** What this rank and the higher ones leave. */
+    private long freeFrom(int rank) {
+        return limitBytes - Arrays.stream(usedBytes, rank, usedBytes.length).sum();
+    }
+}

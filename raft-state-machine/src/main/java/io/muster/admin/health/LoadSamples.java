@@ -1,0 +1,148 @@
+package io.muster.admin.health;
+
+import io.muster.admin.explain.LoadReport;
+import io.muster.core.GroupSnapshot;
+import io.muster.core.load.Layout;
+import io.muster.core.load.LoadAdvice;
+import io.muster.core.load.OffsetSample;
+import io.muster.core.message.OperatorCommand.BalanceLoad;
+import io.muster.core.message.Response;
+import io.muster.core.value.GroupType;
+import io.muster.core.value.load.LoadWeights;
+import io.muster.core.value.load.UnitId;
+import io.muster.rpc.proto.AdminWire.GroupLagResponse;
+import io.muster.rpc.proto.AdminWire.PartitionLag;
+import io.muster.session.LocalShards;
+import io.muster.session.ShardLeadership;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Feeds each sample to its group's tracker, and sends the plans of groups that are assigned by load to their shards (ADR 31). Confined to
+ * the sampler's thread, so planning delays no heartbeat.
+ *
+ * @param clock monotonic milliseconds
+ */
+record LoadSamples(long intervalMillis, LocalShards shards, LagHistory history, LongSupplier clock, Executor thread) {
+    /** A reading that took longer than this, and than the interval, moves nothing. */
+    private static final long LATE_MILLIS = 10_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(LoadSamples.class);
+
+    /**
+     * Returns the group's load, if it is tracked.
+     *
+     * @param lag without partitions if the offsets could not be read
+     */
+    Optional<TrackedLoad> onSample(GroupReading group, GroupLagResponse lag, long begunMillis, long readMillis) {
+        BooleanSupplier stillLeads = leadsIn(group.listing().getShard(), group.term());
+        if (!stillLeads.getAsBoolean()) {
+            return Optional.empty();
+        }
+        if (!group.hasOwnMembers()) {
+            history.forgetLoad(group.groupId());
+            return Optional.empty();
+        }
+        TrackedLoad load = history.findLoad(group.groupId())
+                .filter(TrackedLoad::isCurrent)
+                .orElseGet(() -> new TrackedLoad(intervalMillis, stillLeads));
+        if (!load.accepts(begunMillis, readMillis)) {
+            return Optional.of(load);
+        }
+        GroupSnapshot snapshot = group.snapshot();
+        Layout layout = snapshot.layout();
+        if (!history.keepLoad(group.groupId(), load, TrackedLoad.bytes(layout), group.balancesLoad())) {
+            return Optional.empty();
+        }
+        Map<UnitId, OffsetSample> offsets = offsets(lag, snapshot.group().is(GroupType.STREAMS));
+        LoadWeights stored = snapshot.group().loadPlan().weights();
+        LoadAdvice advice =
+                load.tracker.onSample(readMillis, layout, id -> Optional.ofNullable(offsets.get(id)), stored);
+        load.onSample(new TrackedLoad.Result(advice, layout.obstacle(), isBehind(advice, lag)), begunMillis, readMillis);
+        boolean isLate = clock.getAsLong() - begunMillis > Math.max(LATE_MILLIS, intervalMillis);
+        if (group.balancesLoad() && layout.obstacle().isEmpty() && !isLate && load.tracker.isDue(advice, stored)) {
+            submit(snapshot, load, advice);
+        }
+        return Optional.of(load);
+    }
+
+    private BooleanSupplier leadsIn(int shard, long term) {
+        return () -> {
+            ShardLeadership now = shards.leadership(shard);
+            return now.here() && now.term() == term;
+        };
+    }
+
+    /** Rare samples may never tell the tracker anything, but they show the age of the lag. */
+    private boolean isBehind(LoadAdvice advice, GroupLagResponse lag) {
+        return advice.members().stream().anyMatch(member -> switch (member.state()) {
+            case BEHIND, OVERLOADED -> true;
+            case UNKNOWN -> lag.getLagMillis() > intervalMillis;
+            case KEEPS_UP -> false;
+        });
+    }
+
+    static Map<UnitId, OffsetSample> offsets(GroupLagResponse lag, boolean isStreams) {
+        Map<UnitId, OffsetSample> offsets = new HashMap<>();
+        for (PartitionLag each : lag.getPartitionsList()) {
+            if (each.hasEndOffset()) {
+                long committed = committed(each, isStreams);
+                offsets.put(
+                        new UnitId(each.getTopic(), each.getPartition()),
+                        new OffsetSample(committed, PartitionProgress.readableEnd(each, committed), each.getStuck()));
+            }
+        }
+        return offsets;
+    }
+
+    /**
+     * Without a commit nothing moves, because a new owner with {@code auto.offset.reset=latest} would skip records. A Streams task often has
+     * an empty source, which must not pin it, and Streams begins at the earliest offset by default.
+     */
+    private static long committed(PartitionLag lag, boolean isStreams) {
+        if (lag.hasCommittedOffset()) {
+            return Math.max(lag.getCommittedOffset(), lag.getLogStartOffset());
+        }
+        return isStreams && lag.getLogStartOffset() == lag.getEndOffset() ? lag.getEndOffset() : OffsetSample.NONE;
+    }
+
+    private void submit(GroupSnapshot snapshot, TrackedLoad load, LoadAdvice advice) {
+        BalanceLoad command = new BalanceLoad(
+                snapshot.group().id(),
+                snapshot.group().typed().groupEpoch(),
+                advice.plan(),
+                new LoadReport(snapshot).reason(advice));
+        load.onSubmitted();
+        var unused = shards.submit(command)
+                .whenCompleteAsync(
+                        (response, failure) -> {
+                            if (response instanceof Response.Refused refused) {
+                                load.onRefused();
+                                LOG.atDebug()
+                                        .addKeyValue("groupId", command.groupId())
+                                        .addKeyValue("reason", refused.message())
+                                        .log("a plan of load is refused");
+                            } else {
+                                load.onApplied(advice, clock.getAsLong());
+                                log(command);
+                            }
+                        },
+                        thread);
+    }
+
+    private static void log(BalanceLoad command) {
+        if (!command.plan().moves().isEmpty()) {
+            LOG.atInfo()
+                    .addKeyValue("groupId", command.groupId())
+                    .addKeyValue("moves", command.plan().moves().size())
+                    .addKeyValue("reason", command.reason())
+                    .log("load is moved");
+        }
+    }
+}
