@@ -27,7 +27,10 @@ final class HealthJson {
                 .put("fullyPaused", health.getFullyPaused())
                 .put("stuckPartitions", health.getStuckPartitions())
                 .put("lastRebalance", health.hasLastRebalance() ? of(health.getLastRebalance()) : null)
-                .put("rebalancesLastHour", health.getRebalancesLastHour());
+                .put("rebalancesLastHour", health.getRebalancesLastHour())
+                .put("capacityKnown", health.hasMembersNeeded())
+                .put("membersNeeded", health.hasMembersNeeded() ? health.getMembersNeeded() : null)
+                .put("loadMoves", health.getLoadMoves());
     }
 
     static Json of(MigrationCheck check) {

@@ -38,7 +38,7 @@ final class GroupMetrics implements MultiCollector {
         GroupSelector.Selection selection = selector.select(sampled);
         List<GroupListing> groups = selection.groups();
         return new MetricSnapshots(
-                Stream.of(totals(sampled, selection.omitted()), conditions(groups), lags(groups), rebalances(groups))
+                Stream.of(totals(sampled, selection.omitted()), conditions(groups), lags(groups), loads(groups), rebalances(groups))
                         .flatMap(List::stream)
                         .toList());
     }
@@ -115,11 +115,34 @@ final class GroupMetrics implements MultiCollector {
                 .toList();
     }
 
-    /** The brokers rebalance a classic group, and do not say when. */
-    private static List<MetricSnapshot> rebalances(List<GroupListing> all) {
-        List<GroupListing> groups = all.stream()
+    private static List<MetricSnapshot> loads(List<GroupListing> all) {
+        List<GroupListing> groups = withoutClassic(all);
+        return List.of(
+                gauge(
+                        "muster_group_members_needed",
+                        "Members or stream threads that would be at most 80% busy if assigned by load",
+                        groups.stream()
+                                .filter(group -> group.getHealth().hasMembersNeeded())
+                                .toList(),
+                        group -> group.getHealth().getMembersNeeded()),
+                gauge(
+                        "muster_group_capacity_known",
+                        "Whether it is known how many members the group needs",
+                        groups,
+                        group -> group.getHealth().hasMembersNeeded() ? 1 : 0),
+                counter("muster_group_load_moves", "Partitions or tasks that were moved for their load", groups, group ->
+                        (double) group.getHealth().getLoadMoves()));
+    }
+
+    private static List<GroupListing> withoutClassic(List<GroupListing> groups) {
+        return groups.stream()
                 .filter(group -> group.getType() != GroupType.GROUP_TYPE_CLASSIC)
                 .toList();
+    }
+
+    /** The brokers rebalance a classic group, and do not say when. */
+    private static List<MetricSnapshot> rebalances(List<GroupListing> all) {
+        List<GroupListing> groups = withoutClassic(all);
         return List.of(
                 counter("muster_group_rebalances", "Rebalances that have ended", groups, group ->
                         (double) group.getHealth().getEndedRebalances()),

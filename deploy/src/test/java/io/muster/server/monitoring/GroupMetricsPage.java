@@ -32,7 +32,7 @@ public final class GroupMetricsPage {
                         .setType(GroupType.GROUP_TYPE_STREAMS)
                         .setState(state.name()));
         groups.add("classic").setType(GroupType.GROUP_TYPE_CLASSIC);
-        groups.add("orders");
+        groups.add("orders").getHealthBuilder().setMembersNeeded(2);
         groups.addTenants(1);
         return groups.page();
     }

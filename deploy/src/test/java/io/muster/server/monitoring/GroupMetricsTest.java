@@ -22,6 +22,8 @@ class GroupMetricsTest {
                 .setLagMillis(61_500)
                 .setStuck(true)
                 .setStuckPartitions(4)
+                .setMembersNeeded(3)
+                .setLoadMoves(6)
                 .setEndedRebalances(5)
                 .setEndedRebalancesMillis(2_500)
                 .getLastRebalanceBuilder()
@@ -43,6 +45,9 @@ class GroupMetricsTest {
                         "muster_group_sample_timestamp_seconds{group=\"orders\"} 9.0",
                         "muster_group_lag_records{group=\"orders\"} 1200.0",
                         "muster_group_lag_seconds{group=\"orders\"} 61.5",
+                        "muster_group_members_needed{group=\"orders\"} 3.0",
+                        "muster_group_capacity_known{group=\"orders\"} 1.0",
+                        "muster_group_load_moves_total{group=\"orders\"} 6.0",
                         "muster_group_rebalances_total{group=\"orders\"} 5.0",
                         "muster_group_rebalance_seconds_total{group=\"orders\"} 2.5",
                         "muster_group_current_rebalance_seconds{group=\"orders\"} 70.0");
@@ -112,6 +117,15 @@ class GroupMetricsTest {
         groups.add("orders-partial").getHealthBuilder().setLag(7).setLagTrouble("a leader is away");
 
         assertThat(groups.page()).contains("orders-unknown", "orders-partial").doesNotContain("muster_group_lag");
+    }
+
+    @Test
+    void membersNeeded_withoutAKnownCapacity_isAbsent_notZero() {
+        groups.add("orders");
+
+        assertThat(groups.page())
+                .contains("muster_group_capacity_known{group=\"orders\"} 0.0")
+                .doesNotContain("members_needed");
     }
 
     @Test
