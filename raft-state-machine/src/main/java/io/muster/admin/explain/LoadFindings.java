@@ -31,7 +31,7 @@ final class LoadFindings {
         return ofLag.stream()
                 .filter(finding -> !FindingKind.GROUP_LAG.is(finding))
                 .map(finding -> FindingKind.FALLING_BEHIND.is(finding)
-                        ? finding.setAdvice("The note on the members' load says what would help.")
+                        ? finding.setAdvice("The finding on the members' load says what would help.")
                         : finding);
     }
 }

@@ -85,7 +85,7 @@ final class LoadSentences {
                         "More members do not help either. Spread its records over more partitions, look for a hot key, or speed up the processing.");
             case BUSY ->
                 new Said(
-                        overloaded(advice) + "Moving cannot help, because no other member has room." + needed(advice),
+                        overloaded(advice) + noRoom(advice) + needed(advice),
                         "If the members wait for something that they share, such as a database, look there first. Otherwise add "
                                 + (isStreams ? "threads" : "members") + ", up to one per " + unit
                                 + ", or speed up the processing.");
@@ -102,7 +102,7 @@ final class LoadSentences {
         };
     }
 
-    /** As in {@code orders-3 to member b, because member a got 79 records a second and handled 50}. */
+    /** As in {@code a got 79 records a second and handled 50, so it gives orders-3 to b}. */
     String reason(LoadAdvice advice) {
         Map<String, List<String>> byOwner = new LinkedHashMap<>();
         List<LoadMove> moves = advice.plan().moves();
@@ -158,16 +158,29 @@ final class LoadSentences {
     private String gain(LoadAdvice advice) {
         return "Moving " + moved(advice) + " would "
                 + busiest(advice, member -> member.rateAfter() < member.rate() && capacity(member) > 0)
-                        .map(member -> "take the load of " + MemberNames.of(members.origin(member.memberId())) + " from "
+                        .map(member -> "take " + whoseLoad(advice, member) + " from "
                                 + percent(member.rate(), member) + " to " + percent(member.rateAfter(), member)
                                 + " of its capacity.")
                         .orElse("help.");
+    }
+
+    private String whoseLoad(LoadAdvice advice, MemberLoad member) {
+        boolean isTheOnlyOne =
+                advice.members().stream().allMatch(each -> (each.state() == State.OVERLOADED) == each.equals(member));
+        return isTheOnlyOne ? "its load" : "the load of " + members.name(member.memberId());
     }
 
     private String moved(LoadAdvice advice) {
         List<String> names =
                 advice.plan().moves().stream().map(move -> name(move.unit())).toList();
         return count(names.size(), unit) + " (" + HistoryMessages.abbreviated(names) + ")";
+    }
+
+    /** A member that keeps up does not show how much more it could handle. */
+    private static String noRoom(LoadAdvice advice) {
+        return advice.members().stream().anyMatch(member -> member.state() == State.KEEPS_UP)
+                ? "No move is known to help, because the other members have not shown that they have room."
+                : "Moving cannot help, because the group is busy throughout.";
     }
 
     private String needed(LoadAdvice advice) {

@@ -129,20 +129,10 @@ record LoadSamples(long intervalMillis, LocalShards shards, LagHistory history, 
                                         .addKeyValue("reason", refused.message())
                                         .log("a plan of load is refused");
                             } else {
+                                // The shard logs the moves with their history entry.
                                 load.onApplied(advice, clock.getAsLong());
-                                log(command);
                             }
                         },
                         thread);
-    }
-
-    private static void log(BalanceLoad command) {
-        if (!command.plan().moves().isEmpty()) {
-            LOG.atInfo()
-                    .addKeyValue("groupId", command.groupId())
-                    .addKeyValue("moves", command.plan().moves().size())
-                    .addKeyValue("reason", command.reason())
-                    .log("load is moved");
-        }
     }
 }
