@@ -97,6 +97,8 @@ def ordinary(topic, settings):
                 report("ERROR", "POISON")
                 if record.value() == b"crash" or released.wait() and stopping.is_set():
                     break
+            if record.value() == b"work":
+                time.sleep(0.01)
             report("READ", record.partition(), record.offset())
             if settings.get("enable.auto.commit") == "false":
                 try:

@@ -45,6 +45,11 @@ public final class SampleHeartbeats {
         return heartbeat(groupId, memberId, epoch, null, null);
     }
 
+    /** A heartbeat that confirms these partitions. */
+    static ConsumerHeartbeat owning(String groupId, String memberId, int epoch, Partitions<UUID> partitions) {
+        return heartbeat(groupId, memberId, epoch, null, partitions);
+    }
+
     /** The same heartbeat from a static member. */
     public static MemberHeartbeat ofInstance(MemberHeartbeat heartbeat, String instanceId) {
         return heartbeat.withSender(new Sender(

@@ -1,5 +1,7 @@
 package io.muster.runtime;
 
+import io.muster.core.state.GroupConfigs;
+import java.util.TreeMap;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,7 +15,6 @@ import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.ObservedGroup;
-import io.muster.core.message.Response;
 import io.muster.core.migration.ClassicConversion;
 import io.muster.core.value.classic.ClassicProfile;
 import io.muster.core.value.classic.ClassicSubscription;
@@ -21,13 +22,6 @@ import io.muster.core.value.member.ClientInfo;
 import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.rpc.proto.AdminWire.GroupType;
 import io.muster.rpc.proto.AdminWire.MigrationCheck.Verdict;
-import io.muster.runtime.log.TenantLimit;
-import io.muster.runtime.query.GroupObservation;
-import io.muster.runtime.query.GroupQueries;
-import io.muster.runtime.query.GroupSelection;
-import io.muster.runtime.query.GroupSummary;
-import io.muster.runtime.query.LeaderSnapshot;
-import io.muster.runtime.query.TenantUsage;
 import io.muster.session.BatchedOffsets;
 import io.muster.session.BrokerClassicGroups;
 import io.muster.session.BrokerOffsets.Position;
@@ -49,7 +43,6 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,6 +54,7 @@ class SampledShardTest {
     private static final int TICKS_PER_INTERVAL = 4;
 
     private final ShardFixture shard = new ShardFixture();
+    private final RunningLeader leader = new RunningLeader(shard);
     private final Shards shards = new Shards();
     private final Brokers brokers = new Brokers();
     private final SampledGroups samples = new SampledGroups(shards, number -> shard.leader());
@@ -68,8 +62,10 @@ class SampledShardTest {
     private final List<ObservedGroup.Member> seenByGateways = new ArrayList<>();
     private final List<String> askedOfGateways = new ArrayList<>();
     private HealthSampler sampler = sampler(true);
-    private boolean behind;
     private boolean joinUnanswered;
+
+    /** Runs ahead of the shard's time, so that the members need no heartbeats. */
+    private long samplerMillis;
 
     @BeforeEach
     void lead() {
@@ -93,14 +89,57 @@ class SampledShardTest {
         assertThat(shard.entries()).isEqualTo(entries);
     }
 
+    @Tag("full")
+    @Test
+    void groupThatBalances_isSampledEveryInterval_howeverLongTheRound() {
+        join(1_500);
+        balance("g7");
+        tick(6);
+        brokers.read.clear();
+
+        tick(4 * TICKS_PER_INTERVAL);
+
+        assertThat(brokers.read).filteredOn("g7"::equals).hasSize(4);
+        assertThat(Set.copyOf(brokers.read)).hasSize(1_500);
+        assertThat(brokers.batches).allMatch(size -> size <= 250);
+    }
+
+    @Tag("full")
+    @Test
+    void manyGroupsThatBalance_starveNoOther_andThoseThatAreBehindGoFirst() {
+        join(1_500);
+        IntStream.range(0, 1_400).forEach(number -> balance("g" + number));
+        brokers.behind = Set.of("g1399");
+        tick(4 * TICKS_PER_INTERVAL);
+        brokers.read.clear();
+
+        tick(4 * TICKS_PER_INTERVAL);
+
+        assertThat(brokers.read).filteredOn("g1399"::equals).hasSize(4);
+        assertThat(Set.copyOf(brokers.read)).hasSize(1_500);
+        assertThat(brokers.batches).allMatch(size -> size <= 250);
+    }
+
+    @Test
+    void groupThatBalances_inAShortRound_isSampledOncePerInterval_andNotDuringABacklog() {
+        join(3);
+        balance("g1");
+
+        tick(3 * TICKS_PER_INTERVAL);
+        leader.behind = true;
+        tick(3 * TICKS_PER_INTERVAL);
+
+        assertThat(brokers.batches).containsExactly(3, 3, 3);
+    }
+
     @Test
     void backlog_pausesTheRound_whichThenGoesOn() {
         join(3);
-        behind = true;
+        leader.behind = true;
 
         tick(2 * TICKS_PER_INTERVAL);
         assertThat(brokers.batches).isEmpty();
-        behind = false;
+        leader.behind = false;
         tick(1);
 
         assertThat(brokers.batches).containsExactly(3);
@@ -256,8 +295,14 @@ class SampledShardTest {
         shard.run(3_000);
     }
 
+    private void balance(String groupId) {
+        shard.ask(new GroupCommand.AlterConfigs(
+                groupId, new TreeMap<>(Map.of(GroupConfigs.CONSUMER_LOAD_BALANCING, Optional.of("true"))), false));
+    }
+
     private void tick(int times) {
         for (int i = 0; i < times; i++) {
+            samplerMillis += 2_500;
             sampler.tick();
             runSamplerThread();
         }
@@ -275,11 +320,11 @@ class SampledShardTest {
                 Optional.of(brokers),
                 Optional.of(brokers),
                 Long.MAX_VALUE);
-        InstantSource clock = () -> Instant.ofEpochMilli(shard.wallMillis());
+        InstantSource clock = () -> Instant.ofEpochMilli(shard.wallMillis() + samplerMillis);
         return new HealthSampler(
                 setup,
                 shards,
-                number -> new RunningLeader(),
+                number -> leader,
                 (groupId, question, report) -> {
                     askedOfGateways.add(groupId);
                     report.accept(new ClaimOutcome.Observed(new ObservedGroup(seenByGateways, !joinUnanswered)));
@@ -288,7 +333,7 @@ class SampledShardTest {
                 new LagHistory(setup, clock),
                 samples,
                 clock,
-                shard::wallMillis,
+                () -> samplerMillis,
                 samplerThread::add);
     }
 
@@ -301,60 +346,13 @@ class SampledShardTest {
         }
     }
 
-    /** Runs the shard's thread while the sampler waits for it. */
-    private final class RunningLeader implements GroupQueries {
-        @Override
-        public boolean isBehind() {
-            return behind;
-        }
-
-        @Override
-        public List<TenantUsage> tenants() {
-            throw new AssertionError("is not sampled");
-        }
-
-        @Override
-        public CompletableFuture<Response> limitTenant(TenantLimit limit) {
-            throw new AssertionError("would change the shard");
-        }
-
-        @Override
-        public CompletableFuture<List<Supplier<Optional<LeaderSnapshot>>>> peek(List<String> groupIds) {
-            CompletableFuture<List<Supplier<Optional<LeaderSnapshot>>>> peeked =
-                    shard.leader().peek(groupIds);
-            shard.run(0);
-            return peeked;
-        }
-
-        @Override
-        public List<String> groupIds() {
-            return shard.leader().groupIds();
-        }
-
-        @Override
-        public CompletableFuture<List<GroupSummary>> listGroups(GroupSelection selection) {
-            throw new AssertionError("would confirm the leadership");
-        }
-
-        @Override
-        public CompletableFuture<GroupObservation> observe(String groupId) {
-            throw new AssertionError("would load the group");
-        }
-
-        @Override
-        public CompletableFuture<Optional<LeaderSnapshot>> snapshot(String groupId) {
-            throw new AssertionError("would load the group");
-        }
-
-        @Override
-        public Runnable watch(String groupId, Runnable changed) {
-            throw new AssertionError("would burden each change");
-        }
-    }
-
     private static final class Brokers implements BatchedOffsets, BrokerClassicGroups {
         final List<Integer> batches = new ArrayList<>();
+        final List<String> read = new ArrayList<>();
         CompletableFuture<Boolean> answer = completedFuture(true);
+
+        /** If there are any, the other groups have read everything. */
+        Set<String> behind = Set.of();
 
         /** Null if the broker has no group "classic". */
         @Nullable
@@ -370,14 +368,17 @@ class SampledShardTest {
                 batches.add(assigned.size());
             }
             Map<String, CompletableFuture<Reading>> readings = new HashMap<>();
-            assigned.forEach((groupId, partitions) -> readings.put(groupId, answer.thenApply(any -> read(partitions))));
+            read.addAll(assigned.keySet());
+            assigned.forEach((groupId, partitions) -> readings.put(
+                    groupId,
+                    answer.thenApply(any -> read(partitions, behind.isEmpty() || behind.contains(groupId) ? 5 : 15))));
             return readings;
         }
 
-        private static Reading read(Partitions<String> partitions) {
+        private static Reading read(Partitions<String> partitions, long committed) {
             List<Position> positions = new ArrayList<>();
             partitions.forEach((topic, number) ->
-                    positions.add(new Position(topic, number, OptionalLong.of(5), OptionalLong.of(15))));
+                    positions.add(new Position(topic, number, OptionalLong.of(committed), OptionalLong.of(15))));
             return new Reading(positions, Optional.empty());
         }
 

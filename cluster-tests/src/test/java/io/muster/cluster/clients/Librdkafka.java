@@ -126,7 +126,10 @@ public final class Librdkafka implements AutoCloseable {
                 settings);
     }
 
-    /** A plain poll loop. It reports a read with partition and offset, and the values {@code hang} and {@code crash} as errors. */
+    /**
+     * A plain poll loop. It reports a read with partition and offset, and the values {@code hang} and {@code crash} as errors. The value
+     * {@code work} takes 10 ms.
+     */
     public static Librdkafka ordinary(String topic, Map<String, Object> settings) {
         return new Librdkafka(
                 topic,

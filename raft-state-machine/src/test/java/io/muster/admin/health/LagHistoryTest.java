@@ -144,6 +144,35 @@ class LagHistoryTest {
         assertThat(sample(5, 50).hasLagMillis()).isTrue();
     }
 
+    @Test
+    void loadOfAGroupThatOnlyGetsAdvice_givesWayToThePast_andNeverTakesItsRoom() {
+        history = history(3_000);
+        assertThat(history.keepLoad("other", load(), 2_000, false)).isTrue();
+
+        assertThat(sample(5, 50).hasLagMillis()).isTrue();
+
+        assertThat(history.findLoad("other")).isEmpty();
+        assertThat(history.keepLoad("other", load(), 2_000, false)).isFalse();
+    }
+
+    @Test
+    void groupThatBalances_takesTheRoomOfOthers_butOnlyIfItFitsThen() {
+        history = history(3_000);
+        sample(5, 50);
+
+        assertThat(history.keepLoad("huge", load(), 3_001, true)).isFalse();
+        assertThat(history.find("g")).isPresent();
+        assertThat(history.keepLoad("other", load(), 2_000, true)).isTrue();
+        assertThat(sample(5, 50).hasLagMillis()).isFalse();
+
+        history.retain(Set.of("g"));
+        assertThat(sample(5, 50).hasLagMillis()).isTrue();
+    }
+
+    private static TrackedLoad load() {
+        return new TrackedLoad(10_000, () -> true);
+    }
+
     private LagHistory history(long bytes) {
         return new LagHistory(
                 new SamplerSetup(SamplerConfig.OFF, Optional.empty(), Optional.empty(), bytes),

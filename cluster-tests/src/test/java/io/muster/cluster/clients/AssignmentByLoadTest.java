@@ -1,0 +1,267 @@
+package io.muster.cluster.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.cluster.clients.Librdkafka.Kind;
+import io.muster.cluster.kafka.KafkaSetup;
+import io.muster.cluster.kafka.KafkaVersion;
+import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.nodes.MusterCluster;
+import io.muster.cluster.nodes.MusterNode;
+import io.muster.rpc.proto.AdminWire.Finding;
+import io.muster.rpc.proto.AdminWire.GroupDetails;
+import io.muster.rpc.proto.AdminWire.GroupExplanation;
+import io.muster.rpc.proto.AdminWire.GroupLoad;
+import io.muster.rpc.proto.AdminWire.GroupRequest;
+import io.muster.rpc.proto.AdminWire.Rebalance;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Real consumers with automatic commits get the advice, and then the moves. Each group reads the topic of its own name. */
+@Tag("full")
+@Execution(ExecutionMode.CONCURRENT)
+class AssignmentByLoadTest {
+    private static final Logger LOG = LoggerFactory.getLogger(AssignmentByLoadTest.class);
+    private static final int PARTITIONS = 12;
+    private static final String CONFIG = """
+    coordinator:
+      consumer: {heartbeatInterval: 1s, minHeartbeatInterval: 1s}
+    health: {interval: 1s}
+    """;
+
+    @RegisterExtension
+    static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));
+
+    private static MusterCluster muster;
+
+    @BeforeAll
+    static void startMuster() throws Exception {
+        muster = MusterCluster.startOne(KAFKA.brokers(), CONFIG);
+    }
+
+    @AfterAll
+    static void stopMuster() {
+        muster.close();
+    }
+
+    /** The slow member gets 80 records a second, and handles 50. */
+    @Test
+    @SuppressWarnings("try") // the members only have to run
+    void javaGroup_withASlowMember_isAdvised_andThenRelieved() throws Exception {
+        String group = "load-java";
+        NumberedTopic.create(KAFKA.brokers().bootstrap(), group, PARTITIONS, 1);
+        Queue<String> read = new ConcurrentLinkedQueue<>();
+        try (JavaMember slow = new JavaMember(group, "busy", Duration.ofMillis(20), read);
+                JavaMember fast = new JavaMember(group, "other-1", Duration.ofMillis(1), read);
+                JavaMember another = new JavaMember(group, "other-2", Duration.ofMillis(1), read)) {
+            isAdvisedAndThenRelieved(group, 3, 4, 4, () -> List.copyOf(read));
+        }
+    }
+
+    /** Both members handle 100 records a second. One gets 120, and the other 30. */
+    @Test
+    void librdkafkaGroup_withHotPartitions_isAdvised_andThenRelieved() throws Exception {
+        Librdkafka.require();
+        String group = "load-librdkafka";
+        NumberedTopic.create(KAFKA.brokers().bootstrap(), group, PARTITIONS, 1);
+        try (Librdkafka busy = Librdkafka.ordinary(group, settings(group, "busy"));
+                Librdkafka other = Librdkafka.ordinary(group, settings(group, "other"))) {
+            isAdvisedAndThenRelieved(
+                    group,
+                    2,
+                    4,
+                    1,
+                    () -> Stream.of(busy, other)
+                            .flatMap(member -> member.events(Kind.READ).stream())
+                            .map(Librdkafka.Event::detail)
+                            .toList());
+        }
+    }
+
+    /**
+     * @param ofBusy the records for each partition that the member {@code busy} has at first, five times a second
+     * @param read the partition and offset of each record that was processed
+     */
+    private static void isAdvisedAndThenRelieved(String group, int members, int ofBusy, int ofOther, Supplier<List<String>> read)
+            throws Exception {
+        // Given
+        MusterNode node = muster.nodes().get(0);
+        GroupRequest request = GroupRequest.newBuilder().setGroupId(group).build();
+        await().ignoreExceptions().until(() -> {
+            GroupDetails details = node.admin().describeGroup(request);
+            return details.getMembersCount() == members && details.getState().equals("STABLE");
+        });
+        GroupDetails before = node.admin().describeGroup(request);
+        GroupDetails.Member busy = before.getMembersList().stream()
+                .filter(member -> member.getClientId().equals("busy"))
+                .findFirst()
+                .orElseThrow();
+        List<Integer> hot = busy.getCurrent().getPartitions(0).getPartitionsList();
+        Traffic traffic = new Traffic(group, hot, ofBusy, ofOther);
+        try (traffic;
+                Admin admin = Admin.create(Map.of("bootstrap.servers", muster.bootstrap()))) {
+            await().untilAsserted(() -> assertThat(explain(node, request).getFindingsList())
+                    .anySatisfy(finding -> {
+                        assertThat(finding.getSeverity()).isEqualTo(Finding.Severity.SEVERITY_INFO);
+                        assertThat(finding.getText()).startsWith("Member busy").contains("is overloaded", "Moving");
+                        assertThat(finding.getAdvice()).endsWith("consumer.load.balancing.enable=true");
+                    }));
+            LOG.info("{}", node.run("groups explain " + group).output());
+            assertThat(node.admin().describeGroup(request).getGroupEpoch()).isEqualTo(before.getGroupEpoch());
+
+            // When
+            AlterConfigOp on = new AlterConfigOp(
+                    new ConfigEntry("consumer.load.balancing.enable", "true"), AlterConfigOp.OpType.SET);
+            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group), List.of(on)))
+                    .all()
+                    .get();
+
+            // Then
+            await().untilAsserted(() -> {
+                GroupExplanation explanation = explain(node, request);
+                assertThat(explanation.getRebalancesList())
+                        .map(Rebalance::getCause)
+                        .anyMatch(cause -> cause.matches(
+                                ".*busy .* got \\d+ records a second and handled \\d+, so it gives " + group + "-\\d to other.*"));
+                assertThat(explanation.getLoad().getVerdict()).isEqualTo(GroupLoad.Verdict.VERDICT_KEEPS_UP);
+                assertThat(explanation.getFindingsList()).map(Finding::getKind).doesNotContain("LOAD");
+            });
+            LOG.info("{}", node.run("groups history " + group).output());
+            JsonNode health = new ObjectMapper()
+                    .readTree(node.run("groups list -o json --prefix " + group).output())
+                    .at("/groups/0/health");
+            assertThat(health.get("membersNeeded").asInt()).as("%s", health).isPositive();
+            assertThat(health.get("loadMoves").asInt()).as("%s", health).isPositive();
+        }
+        List<String> written = traffic.written();
+        await().until(() -> read.get().size() >= written.size());
+        assertThat(read.get().stream().sorted())
+                .isEqualTo(written.stream().sorted().toList());
+    }
+
+    private static GroupExplanation explain(MusterNode node, GroupRequest request) {
+        GroupExplanation explanation = node.admin().explainGroup(request);
+        LOG.info("{}: {}", request.getGroupId(), explanation.getLoad().getText());
+        return explanation;
+    }
+
+    private static Map<String, Object> settings(String group, String clientId) {
+        return Map.of(
+                "bootstrap.servers", muster.bootstrap(),
+                "group.id", group,
+                "client.id", clientId,
+                "group.protocol", "consumer",
+                "auto.offset.reset", "earliest",
+                "auto.commit.interval.ms", 200);
+    }
+
+    private static ConditionFactory await() {
+        return Awaitility.await()
+                .atMost(Duration.ofSeconds(90))
+                .pollInterval(Duration.ofMillis(500))
+                .pollInSameThread();
+    }
+
+    /** Writes to every partition five times a second. */
+    private static final class Traffic implements AutoCloseable {
+        private final KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", KAFKA.brokers().bootstrap()),
+                new StringSerializer(),
+                new StringSerializer());
+        private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+        private final Queue<Future<RecordMetadata>> sent = new ConcurrentLinkedQueue<>();
+
+        Traffic(String topic, List<Integer> hot, int ofHot, int ofOthers) {
+            Runnable write = () -> {
+                for (int partition = 0; partition < PARTITIONS; partition++) {
+                    for (int i = 0; i < (hot.contains(partition) ? ofHot : ofOthers); i++) {
+                        sent.add(producer.send(new ProducerRecord<>(topic, partition, "", "work")));
+                    }
+                }
+            };
+            var unused = thread.scheduleAtFixedRate(write, 0, 200, TimeUnit.MILLISECONDS);
+        }
+
+        /** The partition and offset of each record. */
+        List<String> written() throws Exception {
+            List<String> written = new ArrayList<>();
+            for (Future<RecordMetadata> each : sent) {
+                written.add(each.get().partition() + " " + each.get().offset());
+            }
+            return written;
+        }
+
+        @Override
+        public void close() {
+            thread.shutdown();
+            Awaitility.await().until(thread::isTerminated);
+            producer.close();
+        }
+    }
+
+    /** A poll loop that takes a fixed time for each record. */
+    private static final class JavaMember implements AutoCloseable {
+        private final CompletableFuture<Void> loop;
+        private volatile boolean closed;
+
+        JavaMember(String group, String clientId, Duration work, Queue<String> read) {
+            Map<String, Object> settings = new HashMap<>(settings(group, clientId));
+            settings.put("max.poll.records", 5);
+            Runnable poll = () -> {
+                try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+                    consumer.subscribe(List.of(group));
+                    while (!closed) {
+                        for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(100))) {
+                            LockSupport.parkNanos(work.toNanos());
+                            read.add(record.partition() + " " + record.offset());
+                        }
+                    }
+                }
+            };
+            loop = CompletableFuture.runAsync(poll, task -> new Thread(task, clientId).start());
+        }
+
+        @Override
+        public void close() {
+            closed = true;
+            loop.join();
+        }
+    }
+}
