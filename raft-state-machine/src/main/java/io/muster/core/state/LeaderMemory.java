@@ -596,11 +596,19 @@ public record LeaderMemory(
      *
      * @param reports the members' task offsets at that time
      * @param unobservable by member id, the copies that the next target does not wait for
+     * @param givenUp by member id, the tasks that are not moved there for load again, because their warm-ups showed no progress
      */
     public record CopyProgress(
             PersistentMap<String, StreamsGroupRecord.TaskOffsetsSet> reports,
-            PersistentMap<String, Partitions<String>> unobservable) {
-        public static final CopyProgress NONE = new CopyProgress(PersistentMap.empty(), PersistentMap.empty());
+            PersistentMap<String, Partitions<String>> unobservable,
+            PersistentMap<String, Partitions<String>> givenUp) {
+        public static final CopyProgress NONE =
+                new CopyProgress(PersistentMap.empty(), PersistentMap.empty(), PersistentMap.empty());
+
+        /** Starts anew from these reports. */
+        public CopyProgress observedFrom(PersistentMap<String, StreamsGroupRecord.TaskOffsetsSet> next) {
+            return new CopyProgress(next, PersistentMap.empty(), givenUp);
+        }
     }
 
     /**

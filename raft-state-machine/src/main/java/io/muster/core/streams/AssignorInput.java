@@ -2,11 +2,15 @@ package io.muster.core.streams;
 
 import io.muster.core.assignor.task.DrainingTaskAssignor;
 import io.muster.core.assignor.task.TaskAssignor;
+import io.muster.core.assignor.task.WeightedTaskAssignor;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.topology.ConfiguredTopology;
 import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.assignment.TaskOffset;
+import io.muster.core.value.load.LoadMove;
+import io.muster.core.value.load.LoadPlan;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,15 +23,20 @@ import java.util.stream.Stream;
  *
  * @param group with whole targets: the assignor knows nothing of pauses
  * @param topologies the ready topologies that tasks are assigned from; not empty
+ * @param plan empty unless the group is assigned by load
  */
 record AssignorInput(
         StreamsGroup group,
         List<ConfiguredTopology> topologies,
         LocalStates states,
         TaskAssignor.Replicas copies,
-        Set<String> draining) {
+        Set<String> draining,
+        LoadPlan plan) {
+    /** @param movesLeft the moves by load that wait for a warm-up */
+    record Assigned(SortedMap<String, TaskAssignment> byMember, List<LoadMove> movesLeft) {}
+
     /** Empty if no tasks can be assigned. */
-    static Optional<AssignorInput> of(GroupDraft draft, ConfiguredTopology inForce) {
+    static Optional<AssignorInput> of(GroupDraft draft, ConfiguredTopology inForce, LoadPlan plan) {
         StreamsGroup group = StreamsParking.withWholeTargets(draft.group());
         List<ConfiguredTopology> topologies = readyTopologies(draft, inForce);
         if (topologies.isEmpty()) {
@@ -42,7 +51,8 @@ record AssignorInput(
                 topologies,
                 LocalStates.of(draft),
                 copies,
-                draft.group().constraints().draining()));
+                draft.group().constraints().draining(),
+                plan));
     }
 
     /** Every version that has members gets work. Of the clients' own topology epochs, only the one in force does (KIP-1071). */
@@ -55,7 +65,23 @@ record AssignorInput(
     }
 
     /** A member that is left out gets no tasks. */
-    SortedMap<String, TaskAssignment> assign(TaskAssignor assignor) {
+    Assigned assign(TaskAssignor assignor) {
+        if (plan.isEmpty() || !hasOneTopology()) {
+            return new Assigned(assignWith(assignor), List.of());
+        }
+        List<LoadMove> movesLeft = new ArrayList<>();
+        TaskAssignor byLoad = new WeightedTaskAssignor(
+                plan, id -> StreamsLayout.stableId(group.members().get(id)), movesLeft::add);
+        return new Assigned(assignWith(byLoad), movesLeft);
+    }
+
+    /** Whether all members run the topology that tasks are assigned from. */
+    boolean hasOneTopology() {
+        return group.topologyEpochs().size() == 1
+                && group.topologyEpochs().contains(topologies.get(0).topology().epoch());
+    }
+
+    private SortedMap<String, TaskAssignment> assignWith(TaskAssignor assignor) {
         TaskAssignor constrained = draining.isEmpty() ? assignor : new DrainingTaskAssignor(assignor, draining);
         return group.runsSeveralVersions()
                 ? new MixedVersionTarget(this).assign(constrained)

@@ -3,6 +3,7 @@ package io.muster.core.streams;
 import io.muster.core.assignor.task.TaskAssignor.LocalState;
 import io.muster.core.collection.Partitions;
 import io.muster.core.collection.PersistentMap;
+import io.muster.core.message.StreamsGroupRecord.TaskOffsetsSet;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.value.assignment.TaskOffset;
@@ -70,9 +71,10 @@ record LocalStates(
      * while it restores an active task, so there are none if such a task has advanced.
      *
      * @param earlier an earlier report of the member
+     * @param mustGain whether a copy counts as advanced only if its lag has shrunk
      */
-    Partitions<String> withoutProgress(StreamsMember member, List<TaskOffset> earlier) {
-        Map<TaskId, Long> before = byTask(earlier);
+    Partitions<String> withoutProgress(StreamsMember member, TaskOffsetsSet earlier, boolean mustGain) {
+        Map<TaskId, Long> before = byTask(earlier.offsets());
         Map<TaskId, Long> now = byTask(member.offsets().offsets());
         if (TaskId.of(member.held().active()).stream()
                 .anyMatch(task -> !Objects.equals(now.get(task), before.get(task)))) {
@@ -80,11 +82,14 @@ record LocalStates(
         }
         Partitions<String> copies =
                 member.target().standby().plus(member.target().warmup());
+        Map<TaskId, Long> lagsBefore = mustGain ? lags(earlier) : Map.of();
+        Map<TaskId, Long> lagsNow = lags(member.offsets());
         return copies.minus(caughtUp(member)).filter((id, partition) -> {
             TaskId task = new TaskId(id, partition);
             Long offset = now.get(task);
             return offset == null
                     || offset.equals(before.get(task))
+                    || lagsNow.getOrDefault(task, 0L) >= lagsBefore.getOrDefault(task, Long.MAX_VALUE)
                     || endOf(member.profile().topologyEpoch(), task) == null;
         });
     }
@@ -127,6 +132,13 @@ record LocalStates(
     /** An offset beyond an end that was read belongs to a different changelog, so its lag is unknown. */
     private boolean isCaughtUp(long offset, @Nullable End end) {
         return end != null && (end.isReported() || end.offset() >= offset) && end.offset() - offset <= acceptableLag;
+    }
+
+    private static Map<TaskId, Long> lags(TaskOffsetsSet report) {
+        Map<TaskId, Long> lags = byTask(report.endOffsets());
+        Map<TaskId, Long> offsets = byTask(report.offsets());
+        lags.replaceAll((task, end) -> end - offsets.getOrDefault(task, 0L));
+        return lags;
     }
 
     private static Map<TaskId, Long> byTask(List<TaskOffset> offsets) {

@@ -2,19 +2,22 @@ package io.muster.core.streams;
 
 import io.muster.core.collection.Partitions;
 import io.muster.core.collection.PersistentMap;
+import io.muster.core.message.CommonRecord;
 import io.muster.core.message.StreamsGroupRecord.TaskOffsetsSet;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.state.LeaderMemory.CopyProgress;
 import io.muster.core.value.TimerKey;
-import io.muster.core.value.assignment.TaskOffset;
 import io.muster.core.value.history.HistoryEntry.Reason;
+import io.muster.core.value.load.LoadMove;
+import io.muster.core.value.load.LoadPlan;
 import io.muster.core.value.topology.Topology.TaskId;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Makes sure that a target which leaves tasks to be moved later is followed by another. Usually the report of a caught-up copy sees to
@@ -29,11 +32,12 @@ final class PendingMoves {
     /** Starts a period of observation if the target is not final. An earlier timer finds another assignment epoch, and does nothing. */
     static void watch(GroupDraft draft) {
         StreamsGroup group = StreamsGroup.of(draft);
+        CopyProgress progress = draft.memory().streams().progress();
         if (isFinal(draft)) {
-            remember(draft, CopyProgress.NONE);
+            remember(draft, progress.observedFrom(PersistentMap.empty()));
             return;
         }
-        remember(draft, new CopyProgress(group.members().offsets(), PersistentMap.empty()));
+        remember(draft, progress.observedFrom(group.members().offsets()));
         // Two reports, and the reading of the end offsets for the second.
         draft.arm(
                 TIMER, 2 * EndOffsets.intervalMillis(draft) + EndOffsets.READ_TIMEOUT_MILLIS, group.assignmentEpoch());
@@ -46,8 +50,20 @@ final class PendingMoves {
         }
     }
 
-    /** Members of several topology epochs can have uneven shares for good. */
-    private static boolean isFinal(GroupDraft draft) {
+    /** A static member's successor inherits its moves by load, as it does its warm-ups. */
+    static void onReplaced(GroupDraft draft, String predecessorId, String successorId) {
+        LoadPlan plan = draft.group().loadPlan();
+        UnaryOperator<String> renamed = id -> id.equals(predecessorId) ? successorId : id;
+        List<LoadMove> moves = plan.moves().stream()
+                .map(move -> new LoadMove(move.unit(), renamed.apply(move.from()), renamed.apply(move.to())))
+                .toList();
+        if (!moves.equals(plan.moves())) {
+            draft.emit(new CommonRecord.LoadPlanSet(new LoadPlan(plan.weights(), moves)));
+        }
+    }
+
+    /** Members of several topology epochs can have uneven shares for good, and so can those that are assigned by load. */
+    static boolean isFinal(GroupDraft draft) {
         StreamsGroup group = StreamsParking.withWholeTargets(draft.group());
         Set<String> draining = draft.group().constraints().draining();
         List<StreamsMember> members = group.members().all().stream()
@@ -56,6 +72,10 @@ final class PendingMoves {
         if (group.members().all().stream()
                 .anyMatch(member -> !member.target().warmup().isEmpty())) {
             return false;
+        }
+        LoadPlan plan = StreamsTargetAssignments.plan(draft);
+        if (!plan.isEmpty() && !group.isEmpty()) {
+            return plan.moves().isEmpty();
         }
         boolean isMixed = group.isVersioned()
                 ? group.runsSeveralVersions()
@@ -82,7 +102,7 @@ final class PendingMoves {
             return;
         }
         PersistentMap<String, Partitions<String>> unobservable = withoutProgress(draft);
-        remember(draft, new CopyProgress(group.members().offsets(), unobservable));
+        remember(draft, new CopyProgress(group.members().offsets(), unobservable, givenUp(draft, unobservable)));
         if (!StreamsTargetAssignments.wouldChange(draft, Function.identity())) {
             watch(draft);
             return;
@@ -92,23 +112,50 @@ final class PendingMoves {
                 .sorted()
                 .distinct()
                 .toList();
+        String outcome = StreamsTargetAssignments.plan(draft).moves().isEmpty()
+                ? "tasks move there cold"
+                : "the moves by load that waited for them are given up";
         String detail = tasks.isEmpty()
                 ? "tasks were still waiting to be moved"
                 : "copies of tasks " + HistoryMessages.abbreviated(tasks)
-                        + " could not be seen to catch up, so tasks move there cold";
+                        + " could not be seen to catch up, so " + outcome;
         StreamsGroupEpoch.raise(draft, Reason.TASKS_CAUGHT_UP, "", detail);
     }
 
-    /** A static member that is away gets more time: it could not run the tasks anyway. */
+    /** Adds the copies that moves by load were waiting for, and forgets the members that have left. */
+    private static PersistentMap<String, Partitions<String>> givenUp(
+            GroupDraft draft, PersistentMap<String, Partitions<String>> unobservable) {
+        PersistentMap<String, Partitions<String>> earlier =
+                draft.memory().streams().progress().givenUp();
+        PersistentMap<String, Partitions<String>> byMember = PersistentMap.empty();
+        if (StreamsTargetAssignments.plan(draft).isEmpty()) {
+            return byMember;
+        }
+        for (StreamsMember member : StreamsGroup.of(draft).members().all()) {
+            Partitions<String> tasks = unobservable
+                    .find(member.id())
+                    .orElse(Partitions.none())
+                    .intersect(member.target().warmup())
+                    .plus(earlier.find(member.id()).orElse(Partitions.none()));
+            byMember = tasks.isEmpty() ? byMember : byMember.with(member.id(), tasks);
+        }
+        return byMember;
+    }
+
+    /**
+     * A static member that is away gets more time: it could not run the tasks anyway. No new plan is made while a move by load waits, so its
+     * copy must also get closer to the end.
+     */
     private static PersistentMap<String, Partitions<String>> withoutProgress(GroupDraft draft) {
         PersistentMap<String, TaskOffsetsSet> earlier =
                 draft.memory().streams().progress().reports();
         LocalStates states = LocalStates.of(draft);
+        boolean mustGain = !StreamsTargetAssignments.plan(draft).moves().isEmpty()
+                && !draft.group().constraints().hasDrains();
         PersistentMap<String, Partitions<String>> byMember = PersistentMap.empty();
         for (StreamsMember member : StreamsGroup.of(draft).members().all()) {
-            List<TaskOffset> offsets =
-                    earlier.find(member.id()).map(TaskOffsetsSet::offsets).orElse(List.of());
-            Partitions<String> tasks = states.withoutProgress(member, offsets);
+            TaskOffsetsSet report = earlier.find(member.id()).orElse(TaskOffsetsSet.none(member.id()));
+            Partitions<String> tasks = states.withoutProgress(member, report, mustGain);
             if (!tasks.isEmpty() && member.epoch() != StreamsHeartbeat.TEMPORARY_LEAVE_EPOCH) {
                 byMember = byMember.with(member.id(), tasks);
             }

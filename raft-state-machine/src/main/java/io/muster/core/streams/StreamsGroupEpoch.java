@@ -3,6 +3,7 @@ package io.muster.core.streams;
 import io.muster.core.group.EpochRecords;
 import io.muster.core.group.MemberRemoval;
 import io.muster.core.group.Steering;
+import io.muster.core.message.CommonRecord;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.StreamsGroupRecord.GroupSet;
 import io.muster.core.state.CachedDerivation;
@@ -16,6 +17,7 @@ import io.muster.core.topology.IndexedTopology;
 import io.muster.core.topology.Topologies;
 import io.muster.core.value.history.HistoryDetail;
 import io.muster.core.value.history.HistoryEntry.Reason;
+import io.muster.core.value.load.LoadPlan;
 import io.muster.core.value.topic.TopicInfo;
 import io.muster.core.value.topology.Topology;
 import java.util.List;
@@ -88,6 +90,11 @@ public final class StreamsGroupEpoch {
         ConfiguredTopology inForce = TopologyReadiness.of(draft).inForce();
         EpochRecords.updateBasis(draft, group.topologies().requiredTopics());
         GroupSet status = group.status();
+        boolean renumbersTasks = inForce.topology().epoch() != status.topologyInForce() || group.runsSeveralVersions();
+        if (renumbersTasks && !draft.group().loadPlan().isEmpty()) {
+            // The weights are by subtopology id.
+            draft.emit(new CommonRecord.LoadPlanSet(LoadPlan.NONE));
+        }
         boolean empty = group.isEmpty();
         int epoch = status.groupEpoch() + 1;
         draft.emit(new GroupSet(

@@ -253,6 +253,7 @@ record StreamsMembership(ClaimRules claims) {
         draft.emit(TaskEpochs.afterJoin(draft, heartbeat, predecessor, current));
         change(draft, heartbeat, renamed, StreamsMemberProfiles.updated(renamed, heartbeat));
         StreamsParking.inherit(draft, heartbeat, predecessor, constraints);
+        PendingMoves.onReplaced(draft, predecessor.id(), heartbeat.memberId());
         StreamsGroupEpoch.STEERING.onReplaced(draft, constraints, predecessor.id(), heartbeat.memberId());
         if (updates) {
             rules.note(draft, heartbeat.memberId());

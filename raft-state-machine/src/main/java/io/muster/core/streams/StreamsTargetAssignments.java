@@ -4,6 +4,7 @@ import io.muster.core.assignor.task.TaskAssignor;
 import io.muster.core.assignor.task.TaskAssignors;
 import io.muster.core.collection.Partitions;
 import io.muster.core.group.LargeTargets;
+import io.muster.core.group.LoadPlans;
 import io.muster.core.group.TargetAssignment;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.InternalCommand;
@@ -17,6 +18,7 @@ import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.assignment.AssignorChoice;
 import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.history.HistoryEntry.Reason;
+import io.muster.core.value.load.LoadPlan;
 import io.muster.core.value.steering.HypotheticalChange;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +43,11 @@ final class StreamsTargetAssignments {
 
     static TaskAssignor assignor(GroupDraft draft) {
         return assignor(draft.group(), draft.context().config());
+    }
+
+    /** Empty unless the group is assigned by load. */
+    static LoadPlan plan(GroupDraft draft) {
+        return LoadPlans.inForce(draft.group(), draft.context(), assignor(draft));
     }
 
     /** Records a change of assignor in the history. As in Kafka, it does not trigger a rebalance. */
@@ -70,7 +77,7 @@ final class StreamsTargetAssignments {
     /** Computes and records the target, in the background if it is large or the assignor is custom. A group that is not ready gets an empty target. */
     static void compute(GroupDraft draft, ConfiguredTopology configured) {
         TaskAssignor assignor = assignor(draft);
-        Supplier<StreamsTargetComputation> computation = () -> computation(draft, configured, assignor);
+        Supplier<StreamsTargetComputation> computation = () -> computation(draft, configured, assignor, plan(draft));
         if (!LargeTargets.offloadIfNeeded(draft, assignor, shares(draft, configured), computation)) {
             adopt(draft, computation.get().compute(), configured);
         }
@@ -94,11 +101,11 @@ final class StreamsTargetAssignments {
     }
 
     private static StreamsTargetComputation computation(
-            GroupDraft draft, ConfiguredTopology configured, TaskAssignor assignor) {
+            GroupDraft draft, ConfiguredTopology configured, TaskAssignor assignor, LoadPlan plan) {
         return new StreamsTargetComputation(
                 StreamsGroup.of(draft),
                 assignor,
-                AssignorInput.of(draft, configured),
+                AssignorInput.of(draft, configured, plan),
                 draft.group().freeze());
     }
 
@@ -118,12 +125,10 @@ final class StreamsTargetAssignments {
         }
         hypothesis.removed().forEach(id -> draft.emit(new StreamsGroupRecord.MemberRemoved(id)));
         hypothesis.removed().forEach(id -> draft.emit(new CommonRecord.ParkedSet(id, Partitions.none())));
-        SortedMap<String, TaskAssignment> target = computation(
-                        draft,
-                        configured,
-                        TaskAssignors.of(draft.context().config()).chosen(hypothesis.assignor()))
-                .byAssignor()
-                .byMember();
+        TaskAssignor assignor = TaskAssignors.of(draft.context().config()).chosen(hypothesis.assignor());
+        LoadPlan plan = hypothesis.plan().orElseGet(() -> LoadPlans.inForce(draft.group(), draft.context(), assignor));
+        SortedMap<String, TaskAssignment> target =
+                computation(draft, configured, assignor, plan).byAssignor().byMember();
         StreamsParking parking = new StreamsParking(draft.group());
         target.replaceAll((id, whole) ->
                 parking.split(draft.findMember(id).orElseThrow(), whole).target());
@@ -163,18 +168,20 @@ final class StreamsTargetAssignments {
                                 .isEmpty());
     }
 
-    /** Whether the target depends on lag: by the group's assignor, or because a drain waits for warm-ups. */
+    /** Whether the target depends on lag: by the group's assignor, or because a drain or a move by load waits for warm-ups. */
     static boolean followsLag(GroupDraft draft) {
-        return assignor(draft).followsLag() || draft.group().constraints().hasDrains();
+        return assignor(draft).followsLag()
+                || draft.group().constraints().hasDrains()
+                || !plan(draft).moves().isEmpty();
     }
 
     /**
-     * Whether a new target would differ in this aspect. Assumed to be true for custom assignors and large groups, and once a decision may have tried as much
-     * as one large target: each earlier try followed a record.
+     * Whether a new target would differ in this aspect, or leave other moves by load. Assumed to be true for custom assignors and large
+     * groups, and once a decision may have tried as much as one large target: each earlier try followed a record.
      */
     static boolean wouldChange(GroupDraft draft, Function<TaskAssignment, ?> aspect) {
         ConfiguredTopology configured = TopologyReadiness.of(draft).inForce();
-        Optional<AssignorInput> input = AssignorInput.of(draft, configured);
+        Optional<AssignorInput> input = AssignorInput.of(draft, configured, plan(draft));
         if (input.isEmpty() || draft.group().freeze().isFrozen()) {
             return false;
         }
@@ -182,7 +189,11 @@ final class StreamsTargetAssignments {
                 || LargeTargets.isLarge(draft, shares(draft, configured) * Math.max(1, draft.recordCount()))) {
             return true;
         }
-        SortedMap<String, TaskAssignment> target = input.get().assign(assignor(draft));
+        AssignorInput.Assigned assigned = input.get().assign(assignor(draft));
+        if (!assigned.movesLeft().equals(input.get().plan().moves())) {
+            return true;
+        }
+        SortedMap<String, TaskAssignment> target = assigned.byMember();
         return input.get().group().members().all().stream()
                 .anyMatch(member -> !aspect.apply(target.getOrDefault(member.id(), TaskAssignment.EMPTY))
                         .equals(aspect.apply(member.target())));

@@ -61,11 +61,13 @@ record StreamsTargetComputation(
 
     /** The assignor's target, whether or not the group is frozen. */
     TargetAssignment<TaskAssignment> byAssignor() {
-        TreeMap<String, TaskAssignment> target = new TreeMap<>();
-        input.ifPresent(some -> target.putAll(some.assign(assignor)));
+        AssignorInput.Assigned assigned = input.map(some -> some.assign(assignor))
+                .orElseGet(() -> new AssignorInput.Assigned(new TreeMap<>(), List.of()));
+        TreeMap<String, TaskAssignment> target = new TreeMap<>(assigned.byMember());
         if (target.size() < group.members().size()) {
             group.members().all().forEach(member -> target.putIfAbsent(member.id(), TaskAssignment.EMPTY));
         }
-        return new TargetAssignment<>(group, target, FrozenTarget.Filled.all(freeze), StreamsParking::new);
+        return new TargetAssignment<>(
+                group, target, FrozenTarget.Filled.all(freeze), StreamsParking::new, assigned.movesLeft());
     }
 }

@@ -14,6 +14,10 @@ import io.muster.core.message.StreamsHeartbeat.OwnedTasks;
 import io.muster.core.value.Bytes;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.assignment.TaskOffset;
+import io.muster.core.value.load.LoadMove;
+import io.muster.core.value.load.LoadPlan;
+import io.muster.core.value.load.LoadWeights;
+import io.muster.core.value.load.UnitId;
 import io.muster.core.value.member.ClientInfo;
 import io.muster.core.value.member.Endpoint;
 import io.muster.core.value.topology.TopicFacts;
@@ -27,6 +31,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,6 +88,7 @@ public final class StreamsStoryScript extends StoryScript {
                 new OperatorCommand.RollBackTopology(
                         GroupStory.GROUP,
                         words.stream().skip(1).mapToInt(Integer::parseInt).findFirst());
+            case "plan-tasks" -> plan(words);
             case "counted" -> counted(words);
             case "abandoned" ->
                 new StreamsCommand.AbandonedTopicsCounted(
@@ -98,6 +104,22 @@ public final class StreamsStoryScript extends StoryScript {
             case "matches" -> matches(words);
             default -> throw new IllegalArgumentException("no such step: " + words);
         };
+    }
+
+    /** {@code plan-tasks 300,100 0:m1:m2} are the weights of subtopology 0, and a move of its task 0. */
+    private Command plan(List<String> words) {
+        List<Integer> weights =
+                Stream.of(words.get(1).split(",", -1)).map(Integer::valueOf).toList();
+        List<LoadMove> moves = words.stream()
+                .skip(2)
+                .map(word -> word.split(":", -1))
+                .map(move -> new LoadMove(new UnitId("0", Integer.parseInt(move[0])), move[1], move[2]))
+                .toList();
+        return new OperatorCommand.BalanceLoad(
+                GroupStory.GROUP,
+                story().group().typed().groupEpoch(),
+                new LoadPlan(new LoadWeights(new TreeMap<>(Map.of("0", weights)), new TreeMap<>()), moves),
+                "a member is overloaded");
     }
 
     /** {@code ends log:0:500,log:1:700} is what a gateway read; {@code ends none} if it could read nothing. */

@@ -1,0 +1,56 @@
+package io.muster.core.assignor.task;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.assignor.task.TaskAssignor.Tasks;
+import io.muster.core.value.assignment.TaskAssignment;
+import io.muster.core.value.load.LoadMove;
+import io.muster.core.value.load.LoadPlan;
+import io.muster.core.value.load.LoadWeights;
+import io.muster.testing.PropertySeeds;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
+
+@AddLifecycleHook(PropertySeeds.class)
+class WeightedTaskAssignorProperties {
+    @Property(tries = 500)
+    void assign_throughAnyLife_keepsCopiesApart_andComesToRest(@ForAll long seed) {
+        Random random = new Random(seed);
+        StatefulLife life = new StatefulLife(random, random.nextBoolean());
+        TreeMap<String, List<Integer>> byKey = new TreeMap<>();
+        life.subtopologies.forEach(each ->
+                byKey.put(each.id(), random.ints(each.taskCount(), 0, 400).boxed().toList()));
+        LoadPlan plan = new LoadPlan(new LoadWeights(byKey, new TreeMap<>()), List.of());
+        for (int round = 0; round < 6; round++) {
+            life.change();
+            SortedMap<String, TaskAssignment> before = new TreeMap<>();
+            for (int step = 0; ; step++) {
+                Tasks tasks = life.tasks();
+                List<LoadMove> left = new ArrayList<>();
+
+                SortedMap<String, TaskAssignment> assigned =
+                        new WeightedTaskAssignor(plan, id -> id, left::add).assign(tasks);
+
+                AssignmentChecks checks =
+                        new AssignmentChecks(tasks, assigned).complete().copiesApart();
+                assertThat(assigned.values().stream().mapToInt(mine -> mine.warmup().size()).sum())
+                        .isEqualTo(Math.min(left.size(), life.copies.warmups()));
+                assertThat(step).isLessThan(50);
+                plan = new LoadPlan(plan.weights(), left);
+                if (left.isEmpty() && assigned.equals(before)) {
+                    checks.zonesApart();
+                    break;
+                }
+                life.follow(assigned);
+                life.restore(true);
+                before = assigned;
+            }
+        }
+    }
+}
