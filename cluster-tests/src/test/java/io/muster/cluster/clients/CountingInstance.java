@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
@@ -47,9 +48,14 @@ final class CountingInstance implements StatefulInstance {
 
     /** @param settings further properties of the application */
     CountingInstance(Application application, String name, Path stateDir, Map<String, String> settings) {
+        this(application, name, stateDir, settings, Duration.ZERO);
+    }
+
+    /** @param work how long it takes over each record */
+    CountingInstance(Application application, String name, Path stateDir, Map<String, String> settings, Duration work) {
         Properties config = config(application, name, stateDir);
         config.putAll(settings);
-        this.streams = new KafkaStreams(topology(application), config);
+        this.streams = new KafkaStreams(topology(application, work), config);
         streams.setGlobalStateRestoreListener(new Restores());
         streams.setUncaughtExceptionHandler(thrown -> {
             failure.set(thrown);
@@ -71,9 +77,10 @@ final class CountingInstance implements StatefulInstance {
         public void onRestoreEnd(TopicPartition partition, String store, long total) {}
     }
 
-    private static Topology topology(Application application) {
+    private static Topology topology(Application application, Duration work) {
         StreamsBuilder builder = new StreamsBuilder();
         builder.<String, String>stream(application.from())
+                .peek((key, value) -> LockSupport.parkNanos(work.toNanos()))
                 .groupByKey()
                 .count(Materialized.as("counts"))
                 .toStream()
