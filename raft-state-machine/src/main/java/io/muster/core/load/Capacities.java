@@ -14,8 +14,11 @@ final class Capacities {
 
     private static final double STEADILY_UNEVEN = 1.15;
 
-    /** Members that keep up where slower ones do not are taken to be 70% busy, until a move shows otherwise. */
-    private static final double HEADROOM = 1 / 0.7;
+    /**
+     * How busy members that keep up beside slower ones are taken to be, until a move shows otherwise. With few units per member, only the
+     * later guesses leave room for one more.
+     */
+    private static final List<Double> GUESSED_BUSY = List.of(0.7, 0.58, 0.43);
 
     /** How busy the members that a group needs may be. */
     private static final double TARGET_BUSY = 0.8;
@@ -44,25 +47,32 @@ final class Capacities {
         return others <= Math.max(1, members.size() / 4) && members.stream().anyMatch(OfMember::isGrowing);
     }
 
-    /** The capacities to plan with, each above 0. Some member must be overloaded. */
-    static double[] assumed(List<OfMember> members) {
+    /** The capacities to plan with, each above 0; the most careful guess first. Some member must be overloaded. */
+    static List<double[]> guesses(List<OfMember> members) {
+        double proven = members.stream().mapToDouble(OfMember::proven).max().orElse(0);
+        boolean onlySlowAreMeasured = members.stream()
+                .filter(member -> member.capacity() > 0)
+                .allMatch(member -> member.isSlowerThan(proven));
+        return GUESSED_BUSY.stream()
+                .limit(onlySlowAreMeasured ? GUESSED_BUSY.size() : 1)
+                .map(busy -> assumed(members, proven, busy))
+                .toList();
+    }
+
+    private static double[] assumed(List<OfMember> members, double proven, double guessedBusy) {
         double ofBehind = members.stream()
                 .filter(OfMember::isMeasuredNow)
                 .mapToDouble(OfMember::capacity)
                 .max()
                 .orElseThrow();
-        List<OfMember> keepingUp = members.stream()
-                .filter(member -> member.state() == State.KEEPS_UP)
-                .toList();
-        double proven = keepingUp.stream().mapToDouble(OfMember::proven).max().orElse(0);
         // What has slowed those with a backlog may have slowed the others too, whatever was measured earlier.
         boolean mayBeShared = !fewFallBehind(members) && !members.stream().filter(OfMember::isMeasuredNow).allMatch(member -> member.isSlowerThan(proven));
-        double handled = median(keepingUp.stream().mapToDouble(OfMember::handled).toArray());
+        double handled = median(members.stream().filter(member -> member.state() == State.KEEPS_UP).mapToDouble(OfMember::handled).toArray());
         double[] measured = members.stream()
                 .mapToDouble(OfMember::capacity)
                 .filter(capacity -> capacity > 0)
                 .toArray();
-        double unmeasured = mayBeShared ? ofBehind : Math.max(median(measured), HEADROOM * handled);
+        double unmeasured = mayBeShared ? ofBehind : Math.max(median(measured), handled / guessedBusy);
         return members.stream()
                 .mapToDouble(member -> {
                     double capacity = member.capacity() > 0

@@ -41,7 +41,8 @@ final class GroupMeter {
         boolean hasCommitted;
         long waiting;
         long waitingAfterCommit;
-        double rate;
+        double recentRate;
+        double steadyRate;
     }
 
     Measures onSample(
@@ -70,13 +71,11 @@ final class GroupMeter {
             trustsStored &= now < MemberPace.CAPACITY_LIFE;
         }
         updateTypicalCapacity();
+        boolean isRecent = trustsRecentRates();
         List<Measures.OfMember> members = IntStream.range(0, shares.size())
-                .mapToObj(member -> measure(now, layout, member, stored))
+                .mapToObj(member -> measure(
+                        now, layout, member, isRecent ? shares.get(member).recentRate : shares.get(member).steadyRate, stored))
                 .toList();
-        double recent = rates.values().stream().mapToDouble(rate -> rate.rate(true)).sum();
-        double steady = rates.values().stream().mapToDouble(rate -> rate.rate(false)).sum();
-        boolean isRecent = Math.abs(recent - steady) <= MAX_SWING * steady
-                || paces.values().stream().anyMatch(pace -> pace.shows(Overload.SHARP));
         List<Measures.OfUnit> units = new ArrayList<>();
         for (int index = 0; index < waiting.length; index++) {
             Layout.Unit unit = layout.units().get(index);
@@ -93,6 +92,13 @@ final class GroupMeter {
                     isWorked && rate.isCommitted()));
         }
         return new Measures(layout, units, members);
+    }
+
+    private boolean trustsRecentRates() {
+        double recent = rates.values().stream().mapToDouble(rate -> rate.rate(true)).sum();
+        double steady = rates.values().stream().mapToDouble(rate -> rate.rate(false)).sum();
+        return Math.abs(recent - steady) <= MAX_SWING * steady
+                || paces.values().stream().anyMatch(pace -> pace.shows(Overload.SHARP));
     }
 
     /** Adds the unit's step to its reader's share, and returns what waits in it. */
@@ -121,7 +127,8 @@ final class GroupMeter {
             share.waiting += step.waiting();
             // A partition that stands still while the others are read to their end says nothing of the member's pace.
             share.waitingAfterCommit += step.processed() > 0 ? step.waiting() : 0;
-            share.rate += rate.rate(true);
+            share.recentRate += rate.rate(true);
+ share.steadyRate += rate.rate(false);
             paceOf(layout, unit.owner()).add(step);
         }
         return step.waiting();
@@ -131,7 +138,7 @@ final class GroupMeter {
         if (share.isBroken) {
             pace.restart();
         } else if (share.hasCommitted || share.waiting == 0) {
-            boolean isBehind = share.waitingAfterCommit >= Math.max(MIN_BACKLOG, MIN_BACKLOG_TIME * share.rate);
+            boolean isBehind = share.waitingAfterCommit >= Math.max(MIN_BACKLOG, MIN_BACKLOG_TIME * share.recentRate);
             pace.onCommit(now, isBehind ? share.waiting : 0);
         }
     }
@@ -150,10 +157,10 @@ final class GroupMeter {
         }
     }
 
-    private Measures.OfMember measure(double now, Layout layout, int member, LoadWeights stored) {
+    private Measures.OfMember measure(double now, Layout layout, int member, double rate, LoadWeights stored) {
         MemberPace pace = paceOf(layout, member);
         return new Measures.OfMember(
-                pace.state(now),
+                pace.state(now, rate),
                 pace.capacity(),
                 pace.isMeasuredNow(),
  pace.shows(Overload.GROWING),

@@ -1,5 +1,6 @@
 package io.muster.core.load;
 
+
 import java.util.Set;
 import static io.muster.core.load.Layout.NOBODY;
 
@@ -81,16 +82,36 @@ public final class LoadTracker {
         if (measures.members().stream().noneMatch(OfMember::isOverloaded)) {
             return advice(measures, withoutOverload(measures, offsets), steadyWeights);
         }
-        double[] capacities = Capacities.assumed(measures.members());
+        List<LoadAdvice> options = new ArrayList<>();
+        for (double[] capacities : Capacities.guesses(measures.members())) {
+            LoadAdvice option = advice(measures, capacities, steady);
+            if (!option.plan().moves().isEmpty() && option.members().stream().noneMatch(LoadTracker::staysOverloaded)) {
+                return option;
+            }
+            options.add(option);
+        }
+        return options.stream()
+                .filter(option -> !option.plan().moves().isEmpty())
+                .findFirst()
+                .orElse(options.get(0));
+    }
+
+    private static boolean staysOverloaded(MemberLoad member) {
+        return member.state() == State.OVERLOADED
+                && member.rateAfter() >= MemberPace.FULL * member.capacity().orElseThrow();
+    }
+
+    private LoadAdvice advice(Measures measures, double[] capacities, double[] steady) {
+        Outcome outcome = decide(measures, capacities);
+        if (outcome.verdict() != Verdict.MOVE && outcome.verdict() != Verdict.UNDO) {
+            return advice(measures, outcome, steadyWeights);
+        }
         double[] rates = IntStream.range(0, steady.length)
                 .mapToDouble(unit -> measures.units().get(unit).isMovable()
                         ? measures.units().get(unit).rate()
                         : steady[unit])
                 .toArray();
-        Outcome outcome = decide(measures, capacities);
-        boolean moves = outcome.verdict() == Verdict.MOVE || outcome.verdict() == Verdict.UNDO;
-        return advice(
-                measures, outcome, moves ? weights(layout, rates, capacities(measures, Optional.of(capacities))) : steadyWeights);
+        return advice(measures, outcome, weights(measures.layout(), rates, capacities(measures, Optional.of(capacities))));
     }
 
     /** Whether the advice's plan should go to a group that is assigned by load: it has moves, or its weights are worth storing. */

@@ -34,7 +34,7 @@ record Measures(Layout layout, List<OfUnit> units, List<OfMember> members) {
             return state == State.KEEPS_UP ? handled / (1 + timingError) : 0;
         }
 
-        /** Whether a member that has proven this much is faster for certain. This one must be measured now. */
+        /** Whether a member that has proven this much is faster for certain. This one must be measured. */
         boolean isSlowerThan(double proven) {
             return capacity / (1 - timingError) < proven;
         }

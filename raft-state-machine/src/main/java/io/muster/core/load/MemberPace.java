@@ -13,6 +13,9 @@ final class MemberPace {
     /** How long a measured capacity is trusted. */
     static final double CAPACITY_LIFE = 360;
 
+    /** A member that gets this share of its capacity works a backlog off too slowly. */
+    static final double FULL = 0.9;
+
     /** Samples are not exactly one interval apart. */
     private static final double SLACK = 0.25;
 
@@ -49,11 +52,11 @@ final class MemberPace {
         /** The backlog grows quickly. */
         SHARP(2, 1.1),
         /** The backlog grows, or shrinks too slowly. */
-        LASTING(4, 0.9),
+        LASTING(4, FULL),
         /** The backlog has grown for minutes, however slowly. */
         GROWING(9, 1),
         /** As {@link #LASTING}, with producers that write in batches, which leave short spans empty. */
-        ON_AVERAGE(15, 0.9);
+        ON_AVERAGE(15, FULL);
 
         private final double span;
         private final double minBusy;
@@ -131,7 +134,8 @@ final class MemberPace {
         return commits.get(commits.size() - 1);
     }
 
-    State state(double now) {
+    /** @param rate what arrives for it now, which may have fallen since its last commit */
+    State state(double now, double rate) {
         if (commits.size() < 2
                 || now - latest().at()
                         > 2 * (latest().at() - commits.get(commits.size() - 2).at()) + 1 + SLACK) {
@@ -140,7 +144,7 @@ final class MemberPace {
         if (behind == 0) {
             return State.KEEPS_UP;
         }
-        return isMeasuredNow && Arrays.stream(Overload.values()).anyMatch(this::shows)
+        return isMeasuredNow && rate >= FULL * capacity && Arrays.stream(Overload.values()).anyMatch(this::shows)
                 ? State.OVERLOADED
                 : State.BEHIND;
     }

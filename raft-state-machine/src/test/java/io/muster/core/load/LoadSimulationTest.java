@@ -1,5 +1,6 @@
 package io.muster.core.load;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.load.LoadAdvice.Verdict;
@@ -111,6 +112,19 @@ class LoadSimulationTest {
         assertThat(group.lastMove()).isBetween(1, 3 * MINUTE);
         assertThat(group.busiest()).as("five partitions on a fast member are the best").isLessThan(1.15 * 0.78);
         assertThat(group.writes).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 2", "6, 3", "9, 3", "12, 6"})
+    void slowMemberAmongFewPartitions_isRelieved(int partitions, int members) {
+        SimulatedLoad group = new SimulatedLoad(1, partitions, members);
+        Arrays.fill(group.rates, 22.0 * members / partitions);
+        group.capacities[0] = 15;
+
+        group.run(10 * MINUTE);
+
+        assertThat(group.lastMove()).isBetween(1, 3 * MINUTE);
+        assertThat(group.delay()).isLessThanOrEqualTo(2);
     }
 
     @ParameterizedTest
