@@ -61,7 +61,7 @@ final class ExplanationText {
         Optional.ofNullable(options.get("remove")).ifPresent(names -> request.addAllRemove(List.of(names.split(","))));
         try {
             AdminWire.WhatIfResponse answer =
-                    WhatIf.of(snapshot, request.build()).orElseThrow();
+                    WhatIf.of(snapshot, request.build(), Optional.empty()).orElseThrow();
             return Stream.concat(
                             answer.getMembersList().stream()
                                     .map(each -> each.getMemberId() + " gains " + each.getGains() + ", loses "

@@ -240,6 +240,7 @@ class LimitedCertificateTest {
                             "groups describe %s",
                             "groups history %s",
                             "groups lag %s",
+                            "groups load %s",
                             "groups explain %s",
                             "groups refusals %s",
                             "groups what-if %s --add 1",

@@ -72,17 +72,15 @@ final class ExplainOutput {
         }
     }
 
-    /** A command in the advice gets a line of its own, so that it can be copied. */
     private static String text(Finding finding) {
         String text = wrap("  %-9s".formatted(severity(finding)), finding.getText());
-        if (finding.getAdvice().isEmpty()) {
-            return text;
-        }
-        String[] adviceAndCommand = Printable.line(finding.getAdvice()).split("(?<=:) (?=muster )", 2);
-        String label = " ".repeat(11) + "Try: ";
-        return text
-                + NL
-                + wrap(label, adviceAndCommand[0])
+        return finding.getAdvice().isEmpty() ? text : text + NL + advice(" ".repeat(11) + "Try: ", finding.getAdvice());
+    }
+
+    /** A command in the advice gets a line of its own, so that it can be copied. */
+    static String advice(String label, String advice) {
+        String[] adviceAndCommand = Printable.line(advice).split("(?<=:) (?=muster |kafka-configs\\.sh )", 2);
+        return wrap(label, adviceAndCommand[0])
                 + (adviceAndCommand.length == 1 ? "" : NL + " ".repeat(label.length() + 2) + adviceAndCommand[1]);
     }
 

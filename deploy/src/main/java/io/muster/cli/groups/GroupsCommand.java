@@ -97,6 +97,22 @@ public final class GroupsCommand {
     }
 
     @Command(
+            name = "load",
+            footer = {
+                "%nExamples:",
+                "  muster groups load orders --admin muster1:7070",
+                "  muster groups load orders --watch"
+            },
+            description = "Each member's load against its capacity, the moves that would help, and the members needed.")
+    int load(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId, @Mixin WatchOption watch) {
+        GroupRequest group = orClassic(groupId);
+        return options.read(watch, stub -> stub.watchGroup(group), stub -> {
+            AdminWire.GroupLagResponse lag = stub.groupLag(group);
+            return lag.hasLoad() ? LoadOutput.of(groupId, lag.getLoad()) : LoadOutput.unknown(stub.describeGroup(group));
+        });
+    }
+
+    @Command(
             name = "explain",
             description = "In words: what a group is doing, what it waits for, why it rebalanced, and what to try.",
             footer = {
@@ -126,6 +142,7 @@ public final class GroupsCommand {
             footer = {
                 "%nExamples:",
                 "  muster groups what-if orders --add 2",
+                "  muster groups what-if orders --by-load",
                 "  muster groups what-if orders --remove billing-3 --assignor range"
             })
     int whatIf(
@@ -152,15 +169,20 @@ public final class GroupsCommand {
                             paramLabel = "NAME",
                             description =
                                     "uniform or range; for Streams, sticky or highly_available. Default: the group's.")
-                    String assignor) {
+                    String assignor,
+            @Option(
+                            names = "--by-load",
+                            description = "Assigns by the load as last measured, whether or not the group's config does.")
+                    boolean byLoad) {
         AdminWire.WhatIfRequest request = AdminWire.WhatIfRequest.newBuilder()
                 .setGroupId(groupId)
                 .setAdd(add)
                 .setThreads(threads)
                 .addAllRemove(remove == null ? List.of() : remove)
                 .setAssignor(assignor)
+                .setByLoad(byLoad)
                 .build();
-        return options.read(stub -> WhatIfOutput.of(stub.whatIf(request)));
+        return options.read(stub -> WhatIfOutput.of(request, stub.whatIf(request)));
     }
 
     @Command(

@@ -1,6 +1,7 @@
 package io.muster.cli.groups;
 
 import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.CommandFailure;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.core.value.member.MemberNames;
@@ -14,7 +15,10 @@ final class WhatIfOutput {
 
     private WhatIfOutput() {}
 
-    static Output of(WhatIfResponse answer) {
+    static Output of(AdminWire.WhatIfRequest request, WhatIfResponse answer) {
+        if (request.getByLoad() && !answer.getByLoad()) {
+            throw new CommandFailure("the group's leader runs a version without --by-load; finish the upgrade");
+        }
         Table table = new Table("MEMBER", "CLIENT", "GAINS", "LOSES", "NOW", "THEN");
         answer.getMembersList()
                 .forEach(each -> table.tallRow(
@@ -32,8 +36,12 @@ final class WhatIfOutput {
                 .put("movedBetweenStaying", answer.getMovedBetweenStaying())
                 .put("newCopies", answer.getNewCopies())
                 .putEach("members", answer.getMembersList(), each -> json(each, answer.getType()))
-                .put("notes", answer.getNotesList());
-        return new Output(table + NL + NL + ExplainOutput.wrap("", String.join(" ", answer.getNotesList())), json);
+                .put("notes", answer.getNotesList())
+                .put("byLoad", answer.getByLoad())
+                .put("load", answer.hasLoad() ? LoadOutput.json(new Json(), answer.getLoad()) : null);
+        String notes = ExplainOutput.wrap("", String.join(" ", answer.getNotesList()));
+        String advice = request.getByLoad() ? LoadOutput.advice(answer.getLoad()) : "";
+        return new Output(table + NL + NL + LoadOutput.tables(answer.getLoad()) + notes + advice, json);
     }
 
     private static Json json(WhatIfResponse.Member member, AdminWire.GroupType type) {

@@ -28,7 +28,13 @@ class ClientTextInOutputTest {
                 Named.of("explain", ExplainOutput.of(filled(AdminWire.GroupExplanation.getDefaultInstance()))),
                 Named.of("list", new Output(GroupTable.of(List.of(listing)), GroupJson.listing(listing))),
                 Named.of("lag", LagOutput.of(TEXT, filled(AdminWire.GroupLagResponse.getDefaultInstance()))),
-                Named.of("what-if", WhatIfOutput.of(filled(AdminWire.WhatIfResponse.getDefaultInstance()))),
+                Named.of("load", LoadOutput.of(TEXT, filled(AdminWire.GroupLoad.getDefaultInstance()))),
+                Named.of("unknown load", LoadOutput.unknown(group)),
+                Named.of(
+                        "what-if",
+                        WhatIfOutput.of(
+                                AdminWire.WhatIfRequest.getDefaultInstance(),
+                                filled(AdminWire.WhatIfResponse.getDefaultInstance()))),
                 Named.of("refusals", RefusalOutput.of(TEXT, List.of(filled(AdminWire.Refusal.getDefaultInstance())))),
                 Named.of("doctor", DoctorCommand.show(filled(AdminWire.DiagnoseResponse.getDefaultInstance()))));
     }

@@ -4,13 +4,18 @@ import static io.muster.admin.explain.Phrases.count;
 
 import io.muster.admin.explain.GroupFacts.MemberFacts;
 import io.muster.core.collection.Partitions;
+import io.muster.core.group.LoadPlans;
 import io.muster.core.group.MemberSelection;
+import io.muster.core.load.Layout;
+import io.muster.core.load.LoadAdvice;
+import io.muster.core.state.GroupConfigs;
 import io.muster.core.streams.TaskFootprints;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.assignment.Assignor;
 import io.muster.core.value.assignment.AssignorException;
 import io.muster.core.value.assignment.TaskAssignment;
+import io.muster.core.value.load.LoadPlan;
 import io.muster.core.value.member.MemberNames;
 import io.muster.core.value.member.MemberOrigin;
 import io.muster.core.value.member.MemberSelector;
@@ -45,6 +50,9 @@ public final class WhatIf {
     private final GroupFacts facts;
     private final WhatIfRequest request;
 
+    /** Empty until a sample has seen records arrive. */
+    private final Optional<LoadAdvice> measured;
+
     /** The request does not fit the group. */
     public static final class InvalidWhatIfException extends Exception {
 
@@ -61,16 +69,21 @@ public final class WhatIf {
         }
     }
 
-    private WhatIf(GroupFacts facts, WhatIfRequest request) {
+    private WhatIf(GroupFacts facts, WhatIfRequest request, Optional<LoadAdvice> advice) {
         this.facts = facts;
         this.request = request;
+        this.measured = advice.filter(last -> !last.plan().weights().byKey().isEmpty());
     }
 
-    /** Empty if the group does not exist. Takes as long as the assignor does. */
-    public static Optional<WhatIfResponse> of(LeaderSnapshot leader, WhatIfRequest request)
+    /**
+     * Empty if the group does not exist. Takes as long as the assignor does.
+     *
+     * @param advice of the group's last sample
+     */
+    public static Optional<WhatIfResponse> of(LeaderSnapshot leader, WhatIfRequest request, Optional<LoadAdvice> advice)
             throws InvalidWhatIfException {
         Optional<GroupFacts> facts = GroupFacts.of(leader);
-        return facts.isEmpty() ? Optional.empty() : Optional.of(new WhatIf(facts.get(), request).answer());
+        return facts.isEmpty() ? Optional.empty() : Optional.of(new WhatIf(facts.get(), request, advice).answer());
     }
 
     private WhatIfResponse answer() throws InvalidWhatIfException {
@@ -81,7 +94,11 @@ public final class WhatIf {
                             ? "the group has no members, so there is no assignment to start from"
                             : "the group's topics are not ready, so it has no tasks to assign");
         }
-        HypotheticalChange hypothesis = new HypotheticalChange(added(), removed(), assignor());
+        String assignor = assignor();
+        LoadPlan plan = request.getByLoad()
+                ? measuredPlan(assignor)
+                : LoadPlans.inForce(facts.group(), facts.snapshot().context(), assignorNamed(assignor));
+        HypotheticalChange hypothesis = new HypotheticalChange(added(), removed(), assignor, Optional.of(plan));
         if (hypothesis.added().isEmpty()
                 && hypothesis.removed().size() == facts.members().size()) {
             throw new InvalidWhatIfException("remove", "no member would be left");
@@ -102,15 +119,52 @@ public final class WhatIf {
                         row(id, TaskAssignment.EMPTY, target).setAdded(true)));
         countMoves(response, target);
         response.setNewCopies(newCopies(hypothesis, target));
+        if (!plan.isEmpty()) {
+            Layout layout = facts.snapshot().layout();
+            response.setByLoad(followsPlan(layout, hypothesis, target));
+            measured.filter(advice -> response.getByLoad() && isOwn(assignor))
+                    .ifPresent(advice -> response.setLoad(new LoadPreview(facts, layout, advice).of(target, plan)));
+        }
         return response.addNotes(result(response))
+                .addAllNotes(aboutLoad(response))
                 .addAllNotes(assumptions(hypothesis, target))
                 .build();
+    }
+
+    private LoadPlan measuredPlan(String assignor) throws InvalidWhatIfException {
+        if (!isOwn(assignor)) {
+            throw new InvalidWhatIfException("assignor", "the load is measured only for the group's own assignor");
+        }
+        String obstacle = facts.snapshot().layout().obstacle();
+        if (!obstacle.isEmpty()) {
+            throw new InvalidWhatIfException("by_load", "nothing can be moved by load while " + obstacle);
+        }
+        return measured.map(LoadAdvice::plan)
+                .orElseThrow(() -> new InvalidWhatIfException(
+                        "by_load",
+                        "the group's load has not been measured yet; that takes a few samples in which records arrive"));
+    }
+
+    /** Some obstacles leave the target to the assignor, and others only delay the plan's moves. */
+    private boolean followsPlan(Layout layout, HypotheticalChange hypothesis, Map<String, TaskAssignment> target)
+            throws InvalidWhatIfException {
+        return (layout.obstacle().isEmpty() && isOwn(hypothesis.assignor()))
+                || !target.equals(target(new HypotheticalChange(
+                        hypothesis.added(), hypothesis.removed(), hypothesis.assignor(), Optional.of(LoadPlan.NONE))));
+    }
+
+    private boolean isOwn(String assignor) {
+        return assignorNamed(assignor).name().equals(new AssignorFindings(facts).name());
+    }
+
+    private Assignor assignorNamed(String name) {
+        return new AssignorFindings(facts).choice().chosen(name);
     }
 
     private SortedMap<String, TaskAssignment> target(HypotheticalChange hypothesis) throws InvalidWhatIfException {
         Supplier<SortedMap<String, TaskAssignment>> work =
                 () -> facts.snapshot().targetIf(hypothesis);
-        Assignor assignor = new AssignorFindings(facts).choice().chosen(hypothesis.assignor());
+        Assignor assignor = assignorNamed(hypothesis.assignor());
         try {
             return assignor instanceof CustomAssignor custom ? custom.preview(work) : work.get();
         } catch (AssignorException e) {
@@ -247,12 +301,31 @@ public final class WhatIf {
         String between = response.getMovedBetweenStaying() == 0
                 ? ""
                 : ", " + response.getMovedBetweenStaying() + " of them between members that stay";
-        return "With " + response.getAssignor() + ", " + (response.getMoved() == 0 ? "none" : response.getMoved())
+        return (response.getByLoad() ? "By load, " : "With " + response.getAssignor() + ", ")
+                + (response.getMoved() == 0 ? "none" : response.getMoved())
                 + " of " + all + " would move" + between + "."
                 + (response.getNewCopies() == 0
                         ? ""
                         : " " + count(response.getNewCopies(), "standby or warm-up task")
                                 + " would have to be restored.");
+    }
+
+    private List<String> aboutLoad(WhatIfResponse.Builder response) {
+        List<String> notes = new ArrayList<>();
+        if (request.getByLoad()) {
+            boolean isSameGroup = request.getAdd() == 0 && request.getRemoveCount() == 0;
+            notes.add((isSameGroup ? "" : "Before the change: ") + response.getLoad().getText());
+        } else if (response.getByLoad()) {
+            notes.add("The group is assigned by load, so more may move later if a member stays behind.");
+        } else if (GroupConfigs.balancesLoad(facts.group(), facts.snapshot().context())
+                && facts.group().loadPlan().isEmpty()) {
+            notes.add("Assignment by load is on, but the group has no weights yet, so " + response.getAssignor()
+                    + " decides.");
+        }
+        if (response.getByLoad() && request.getAdd() > 0) {
+            notes.add("An added member counts as having a typical capacity.");
+        }
+        return notes;
     }
 
     private List<String> assumptions(HypotheticalChange hypothesis, Map<String, TaskAssignment> target) {

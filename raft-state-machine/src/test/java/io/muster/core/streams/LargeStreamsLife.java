@@ -190,7 +190,7 @@ final class LargeStreamsLife {
 
     private static Optional<?> whatIf(LeaderSnapshot snapshot) {
         try {
-            return WhatIf.of(snapshot, WhatIfRequest.newBuilder().setAdd(2).build());
+            return WhatIf.of(snapshot, WhatIfRequest.newBuilder().setAdd(2).build(), Optional.empty());
         } catch (WhatIf.InvalidWhatIfException e) {
             throw new AssertionError(e);
         }
