@@ -161,6 +161,13 @@ final class Browser implements AutoCloseable {
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
     }
 
+    /** Acts as a screen that is this many pixels wide; 0 for the window's own width. */
+    void resize(int width) {
+        devTools(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", 0, "deviceScaleFactor", 0, "mobile", false));
+    }
+
     /** Script errors and violations of the content security policy since the last call; not failed requests. */
     List<String> errors() {
         List<String> errors = new ArrayList<>();

@@ -29,15 +29,22 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
@@ -226,6 +233,81 @@ class ConsoleTest {
     }
 
     @Test
+    void overloadedMember_isShownOnThePage_byTheCommand_andInThePreview() throws Exception {
+        NumberedTopic.create(KAFKA.brokers().bootstrap(), "console-skewed", 8, 1);
+        SteppedMember idle = new SteppedMember(gateway, "skewed", "a-idle", "console-skewed");
+        SteppedMember busy = new SteppedMember(gateway, "skewed", "b-busy", "console-skewed");
+        await(() -> assertThat(heartbeats(List.of(idle, busy))).containsOnly(4));
+        openGroup("skewed");
+        awaitText("#load", "The number of members needed is not known yet");
+        assertThat(shown.run("groups what-if skewed --by-load").output()).contains("has not been measured yet");
+
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", KAFKA.brokers().bootstrap(), "enable.idempotence", false),
+                new StringSerializer(),
+                new StringSerializer())) {
+            // When one member gets ten times the other's records, and handles seven in ten
+            AtomicLong rounds = new AtomicLong();
+            Runnable round = () -> {
+                for (int n = 0; n < 11; n++) {
+                    for (int partition : (n == 0 ? idle : busy).partitions()) {
+                        var unused = producer.send(new ProducerRecord<>("console-skewed", partition, "", ""));
+                    }
+                }
+                producer.flush();
+                heartbeats(List.of(idle, busy));
+                idle.commit(rounds.incrementAndGet());
+                busy.commit(7 * rounds.get());
+            };
+
+            // Then
+            await(() -> {
+                round.run();
+                assertThat(browser.text("[aria-label='Next moves'] tbody")).contains("console-skewed-", "b-busy a-idle");
+                assertThat(browser.texts("[aria-label='Load by member'] tbody tr"))
+                        .satisfiesExactly(
+                                row -> assertThat(row).matches("b-busy Overloaded [^≥]* \\d+% .*"),
+                                row -> assertThat(row).matches("a-idle Keeps up \\S+ ≥ .*"));
+                assertThat(browser.text("#load")).contains("Advice only", "the group needs");
+                assertThat(command("groups load skewed")).contains("overloaded", ">=", "Assigned by load: no");
+                assertThat(shown.run("groups what-if skewed --by-load -o json").output())
+                        .contains("\"byLoad\" : true", "\"name\" : \"console-skewed-", "\"rateAfter\"");
+            });
+            browser.screenshot("load");
+            browser.resize(375);
+            try {
+                await(() -> assertThat(browser.run(
+                                        "return document.querySelector('#load td .gauge').getBoundingClientRect().right")
+                                .asDouble())
+                        .as("the bar's end on a phone")
+                        .isLessThan(375));
+                browser.screenshot("load-narrow");
+            } finally {
+                browser.resize(0);
+            }
+
+            // When the config is turned on
+            try (Admin admin = Admin.create(Map.of("bootstrap.servers", muster.bootstrap()))) {
+                AlterConfigOp on = new AlterConfigOp(
+                        new ConfigEntry("consumer.load.balancing.enable", "true"), AlterConfigOp.OpType.SET);
+                admin.incrementalAlterConfigs(
+                                Map.of(new ConfigResource(ConfigResource.Type.GROUP, "skewed"), List.of(on)))
+                        .all()
+                        .get();
+            }
+
+            // Then
+            await(() -> {
+                round.run();
+                assertThat(browser.text("#timeline")).contains("load was moved");
+            });
+            awaitText("#load .badge.info", "Assigned by load");
+            assertThat(command("groups history skewed")).contains("load moved");
+            assertThat(command("groups what-if skewed --add 1")).contains("By load, ");
+        }
+    }
+
+    @Test
     void groupList_hasIllGroupsFirst_andClassicOnes() throws Exception {
         try (NumberedTopic topic = new NumberedTopic(KAFKA.brokers().bootstrap(), "console-mail", 1);
                 KafkaConsumer<String, String> classic = classicConsumer("list-a-classic")) {
@@ -264,6 +346,8 @@ class ConsoleTest {
             awaitText("#migration", "Can migrate");
             awaitText("#partitions", "1 partition on 1 member");
             awaitText(".tiles", "Lag 0 records in 1 partition");
+            assertThat(browser.texts("#load")).isEmpty();
+            assertThat(command("groups load list-a-classic")).contains("it uses the classic protocol");
             browser.screenshot("classic");
 
             open("#/");
@@ -389,6 +473,7 @@ class ConsoleTest {
                 (connection, n) -> new SteppedMember(connection, "crowd", "worker-" + n, "console-wide").heartbeat());
 
         awaitText("#members", "1–12 of 1,000 members");
+        awaitText("#load", "1–10 of 1,000 bars");
         assertThat(browser.texts("main *")).hasSizeLessThan(3_000);
         browser.screenshot("crowd");
         browser.focus("[aria-label='Find members']");

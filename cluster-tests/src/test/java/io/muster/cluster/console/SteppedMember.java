@@ -6,6 +6,8 @@ import java.util.List;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData.TopicPartitions;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.awaitility.Awaitility;
@@ -40,6 +42,29 @@ final class SteppedMember {
         return request.topicPartitions().stream()
                 .mapToInt(topic -> topic.partitions().size())
                 .sum();
+    }
+
+    /** The numbers of the partitions that it has. */
+    List<Integer> partitions() {
+        return request.topicPartitions().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .toList();
+    }
+
+    /** Commits this offset on all its partitions. A refusal is ignored, as with automatic commits. */
+    void commit(long offset) {
+        OffsetCommitRequestData commit = new OffsetCommitRequestData()
+                .setGroupId(request.groupId())
+                .setMemberId(request.memberId())
+                .setGenerationIdOrMemberEpoch(request.memberEpoch())
+                .setTopics(List.of(new OffsetCommitRequestData.OffsetCommitRequestTopic()
+                        .setName(request.subscribedTopicNames().get(0))
+                        .setPartitions(partitions().stream()
+                                .map(number -> new OffsetCommitRequestData.OffsetCommitRequestPartition()
+                                        .setPartitionIndex(number)
+                                        .setCommittedOffset(offset))
+                                .toList())));
+        gateway.named(clientId).call(ApiKeys.OFFSET_COMMIT, 9, commit, OffsetCommitResponseData.class);
     }
 
     /** Claims an epoch without having joined, which is refused. */

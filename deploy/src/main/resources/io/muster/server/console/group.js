@@ -1,4 +1,4 @@
-// One group: what it is doing, what operators have set, its partitions, rebalances, lag, topology, members and configs.
+// One group: what it is doing, what operators have set, its partitions, rebalances, load, lag, topology, members and configs.
 import {html, nothing} from './lib/lit-html/lit-html.js';
 import {configs} from './configs.js';
 import {Constraints, constraintBadges, pauses} from './constraints.js';
@@ -6,6 +6,7 @@ import {NONE, ago, duration, groupType, name, number, printable, words} from './
 import {explanation, refusals, worstSeverity} from './explanation.js';
 import {Lag} from './lag.js';
 import {Query} from './live.js';
+import {Load} from './load.js';
 import {Members} from './members.js';
 import {PartitionMap} from './partitions.js';
 import {badge, migrationBadge, note, severityBadge, stateBadge, tile, warning} from './parts.js';
@@ -27,6 +28,7 @@ export class GroupPage {
   #members;
   #map;
   #lag;
+  #load;
   #topology;
 
   constructor(groupId, draw) {
@@ -43,6 +45,7 @@ export class GroupPage {
     this.#members = new Members(draw);
     this.#map = new PartitionMap(draw);
     this.#lag = new Lag(groupId, draw);
+    this.#load = new Load(draw);
     this.#topology = new Topology(groupId, draw);
     this.queries = [this.#classic, this.#explanation, this.#lag.query, this.#configs, this.#topology.query, this.#topology.difference];
   }
@@ -81,6 +84,7 @@ export class GroupPage {
     const group = this.#group;
     const explained = this.#explanation.value;
     const own = !isClassic(group);
+    const lag = this.#lag.query.error ? undefined : this.#lag.query.value;
     return html`
       ${this.#heading(group, explained)}
       ${this.#unavailable ? warning(`The group cannot be read at the moment: ${this.#unavailable}`) : nothing}
@@ -90,6 +94,7 @@ export class GroupPage {
       ${group || explained ? explanation(this.#explanation, group) : nothing}
       ${group ? this.#map.template(group, this.#members, this.#lag.partitions(), pauses(group)) : nothing}
       ${explained && own ? this.#timeline.template(explained) : nothing}
+      ${own && group?.members.length && lag ? this.#load.template(lag.load, group, this.#members) : nothing}
       ${group ? this.#lag.template(this.#members) : nothing}
       ${group ? this.#topology.template(group, this.#members, this.#lag.byTopic()) : nothing}
       ${group ? this.#members.template() : nothing}
