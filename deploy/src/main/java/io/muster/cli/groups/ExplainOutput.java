@@ -143,6 +143,7 @@ final class ExplainOutput {
                 .put("refusals", RefusalOutput.json(explanation.getRefusalsList()))
                 .put("freeze", explanation.hasFreeze() ? json(explanation.getFreeze()) : null)
                 .putEach("constraints", explanation.getConstraintsList(), ConstraintOutput::json)
+                .put("load", explanation.hasLoad() ? LoadOutput.json(new Json(), explanation.getLoad()) : null)
                 .put("gaps", explanation.getGapsList());
     }
 

@@ -53,6 +53,17 @@ final class ExplainCommandsTest {
     }
 
     @Test
+    void explanation_hasTheLoadInItsJson_ifItIsKnown() {
+        AdminWire.GroupExplanation.Builder explanation =
+                AdminWire.GroupExplanation.newBuilder().setState("STABLE");
+        assertThat(ExplainOutput.of(explanation.build()).json()).contains("\"load\" : null");
+
+        explanation.getLoadBuilder().setCapacityKnown(true).setMembersNeeded(3);
+
+        assertThat(ExplainOutput.of(explanation.build()).json()).contains("\"membersNeeded\" : 3");
+    }
+
+    @Test
     void list_showsPauses() {
         AdminWire.GroupListing.Builder group =
                 AdminWire.GroupListing.newBuilder().setState("STABLE");
