@@ -33,7 +33,7 @@ final class LoadOutput {
                 ? "it uses the classic protocol"
                 : group.getMembersCount() == 0
                         ? "it has no members"
-                        : "it has not been sampled yet, or its leader " + group.getLeaderId() + " runs an older release";
+                        : "it has not been sampled yet, or its leader " + group.getLeaderId() + " does not measure it: it runs an older release, has health.enabled off, or lacks the heap";
         String text = "The load of group " + group.getGroupId() + " is not known, because " + reason + ".";
         GroupLoad none = GroupLoad.newBuilder().setText(text).build();
         return new Output(

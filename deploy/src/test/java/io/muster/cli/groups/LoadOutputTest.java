@@ -56,7 +56,7 @@ final class LoadOutputTest {
         group.addMembersBuilder();
         Output shown = LoadOutput.unknown(group.build());
 
-        assertThat(json(shown).get("text").asText()).contains("not been sampled yet", "n1 runs an older release");
+        assertThat(json(shown).get("text").asText()).contains("not been sampled yet", "n1 does not measure it");
         assertThat(json(shown).fieldNames())
                 .toIterable()
                 .containsExactlyElementsOf(json(LoadOutput.of("g", skewed().build()))::fieldNames);

@@ -49,6 +49,7 @@ record HistoryFindings(GroupFacts facts, KnownMembers members, List<HistoryEntry
         if (found.stream().allMatch(finding -> finding.getSeverity() == Finding.Severity.SEVERITY_INFO)) {
             frequent(rebalances.stream()
                             .filter(each -> each.getStartedAtMillis() >= facts.nowMillis() - Episode.HOUR_MILLIS)
+                            .filter(each -> !each.getReason().equals(Reason.LOAD_MOVED.name()))
                             .toList())
                     .ifPresent(found::add);
         }

@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
 
 /** Finds members that fall behind, or are further behind than the others. Those that have stopped are left to {@link StallFindings}. */
 final class LagFindings {
+    static final String NOBODY_STANDS_OUT = ", and no member stands out.";
+
     private static final long NOTABLE_RECORDS = 1_000;
     private static final int TIMES_THE_MEDIAN = 5;
 
@@ -76,7 +78,7 @@ final class LagFindings {
         String excuse = members.isEmpty() ? "" : "A busy group is always behind by what it reads between two commits. ";
         return List.of(FindingKind.GROUP_LAG
                 .info("The group's commits are " + count(lag.getTotalLag(), "record") + " behind"
-                        + (members.size() > 1 ? ", and no member stands out." : "."))
+                        + (members.size() > 1 ? NOBODY_STANDS_OUT : "."))
                 .setAdvice(excuse + "To see whether the lag grows: muster groups lag " + ClientText.shellWord(groupId)
                         + " --watch"));
     }

@@ -29,8 +29,10 @@ final class LoadFindings {
     /** Lag alone suggests more members where they would not help, and may say that no member stands out. */
     private static Stream<Finding.Builder> withoutGuesses(List<Finding.Builder> ofLag) {
         return ofLag.stream()
-                .filter(finding -> !FindingKind.GROUP_LAG.is(finding))
-                .map(finding -> FindingKind.FALLING_BEHIND.is(finding)
+                .map(finding -> FindingKind.GROUP_LAG.is(finding)
+ ? finding.setText(finding.getText().replace(LagFindings.NOBODY_STANDS_OUT, "."))
+ : finding)
+ .map(finding -> FindingKind.FALLING_BEHIND.is(finding) || FindingKind.GROUP_LAG.is(finding)
                         ? finding.setAdvice("The finding on the members' load says what would help.")
                         : finding);
     }

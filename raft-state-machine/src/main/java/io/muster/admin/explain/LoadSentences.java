@@ -76,7 +76,7 @@ final class LoadSentences {
                         howToMove(obstacle));
             case STUCK ->
                 new Said(
-                        "Moving cannot help: " + culprit + " makes no progress, and would make none on another member.",
+                        "Moving cannot help: " + culprit + " makes no progress at all, which is not a matter of load.",
                         "Find out what its owner waits for, or which record it fails on.");
             case TOO_HOT ->
                 new Said(
@@ -92,12 +92,12 @@ final class LoadSentences {
             case NO_GAIN ->
                 new Said(
                         overloaded(advice) + "No move that is allowed would gain 10%." + needed(advice),
-                        "A " + unit + " stays if its zone or the subscriptions tie it to its owner, if it has just moved or has no"
+                        "A " + unit + " stays if its zone or the subscriptions tie it to its owner, if it has moved already or has no"
                                 + " committed offset, or if it is too large for the others' room. Add a member that may take it,"
                                 + " or speed up the processing.");
             case DID_NOT_HELP ->
                 new Said(
-                        overloaded(advice) + "Earlier moves did not help, so nothing moves for a while.",
+                        overloaded(advice) + "Earlier moves did not help, so nothing moves until the load or the members change.",
                         "Look for records that cost more than others, or for something that the members share, such as a database.");
         };
     }
@@ -131,7 +131,7 @@ final class LoadSentences {
                 .filter(member -> member.state() == State.OVERLOADED || member.state() == State.BEHIND)
                 .map(member -> " got " + rate(member.rate()) + " records a second and handled "
                         + rate(capacity(member)) + ", so it gives")
-                .orElse(" makes room, and gives");
+                .orElse(" has more than its share, and gives");
     }
 
     /** As in {@code orders-3} or {@code 0_3}. */

@@ -139,7 +139,9 @@ public final class WhatIf {
         if (!obstacle.isEmpty()) {
             throw new InvalidWhatIfException("by_load", "nothing can be moved by load while " + obstacle);
         }
-        return measured.map(LoadAdvice::plan)
+        // The moves are for the present members. A join or a leave is placed by the weights alone.
+        boolean isSameGroup = request.getAdd() == 0 && request.getRemoveCount() == 0;
+        return measured.map(last -> isSameGroup ? last.plan() : new LoadPlan(last.plan().weights(), List.of()))
                 .orElseThrow(() -> new InvalidWhatIfException(
                         "by_load",
                         "the group's load has not been measured yet; that takes a few samples in which records arrive"));

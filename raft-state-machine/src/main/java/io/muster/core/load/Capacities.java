@@ -23,6 +23,8 @@ final class Capacities {
     /** How busy the members that a group needs may be. */
     private static final double TARGET_BUSY = 0.8;
 
+    private static final double FASTER = 1.1;
+
     private Capacities() {}
 
     /**
@@ -35,16 +37,26 @@ final class Capacities {
         double[] steady = measures.sums(measures.owners(), Measures.OfUnit::steadyRate);
         double mean = Arrays.stream(rates).average().orElse(0);
         double steadyMean = Arrays.stream(steady).average().orElse(0);
-        return fewFallBehind(measures.members()) || IntStream.range(0, rates.length)
+        return isWorthATry(measures.members()) || IntStream.range(0, rates.length)
                 .filter(member -> measures.members().get(member).isOverloaded())
                 .anyMatch(member -> measures.members().get(member).isSlowerThan(proven)
                         || (rates[member] >= UNEVEN * mean && steady[member] >= STEADILY_UNEVEN * steadyMean));
     }
 
-    /** A slowdown of all members that only a few of them feel is unlikely, so this is worth a try. */
-    private static boolean fewFallBehind(List<OfMember> members) {
+    /**
+     * Whether a backlog has grown for minutes, and a slowdown of all members is unlikely: only a few feel it, or another handles more,
+     * if not for certain. That is worth a try.
+     */
+    private static boolean isWorthATry(List<OfMember> members) {
         long others = members.stream().filter(member -> member.state() != State.KEEPS_UP).count();
-        return others <= Math.max(1, members.size() / 4) && members.stream().anyMatch(OfMember::isGrowing);
+        double handled = members.stream()
+                .filter(member -> member.state() == State.KEEPS_UP)
+                .mapToDouble(OfMember::handled)
+                .max()
+                .orElse(0);
+        return members.stream()
+                .filter(OfMember::isGrowing)
+                .anyMatch(member -> others <= Math.max(1, members.size() / 4) || FASTER * member.capacity() < handled);
     }
 
     /** The capacities to plan with, each above 0; the most careful guess first. Some member must be overloaded. */
@@ -66,7 +78,7 @@ final class Capacities {
                 .max()
                 .orElseThrow();
         // What has slowed those with a backlog may have slowed the others too, whatever was measured earlier.
-        boolean mayBeShared = !fewFallBehind(members) && !members.stream().filter(OfMember::isMeasuredNow).allMatch(member -> member.isSlowerThan(proven));
+        boolean mayBeShared = !isWorthATry(members) && !members.stream().filter(OfMember::isMeasuredNow).allMatch(member -> member.isSlowerThan(proven));
         double handled = median(members.stream().filter(member -> member.state() == State.KEEPS_UP).mapToDouble(OfMember::handled).toArray());
         double[] measured = members.stream()
                 .mapToDouble(OfMember::capacity)

@@ -27,11 +27,17 @@ final class GroupMeter {
 
     private static final double MIN_BACKLOG_TIME = 0.1;
 
+    /** By how much added members must raise the throughput to count as having helped. */
+    private static final double MIN_GROWTH = 1.1;
+
     private Map<UnitId, UnitRate> rates = Map.of();
     private Map<String, MemberPace> paces = Map.of();
 
     /** What a typical member was last found to handle; 0 until one has had a backlog. */
     private double typicalCapacity;
+
+    /** How many members the group had then. */
+    private int typicalOfMembers;
 
     private boolean trustsStored = true;
 
@@ -149,6 +155,15 @@ final class GroupMeter {
                 .mapToDouble(pace -> pace.capacity())
                 .filter(capacity -> capacity > 0)
                 .toArray());
+        // Added members that did not raise the throughput wait for something else, or stay behind on purpose. More would not help.
+        boolean isDiluted = paces.size() > typicalOfMembers
+                && measured < typicalCapacity
+                && measured * paces.size() < MIN_GROWTH * typicalCapacity * typicalOfMembers;
+        if (isDiluted) {
+            measured = 0;
+        } else if (paces.values().stream().anyMatch(MemberPace::isMeasuredNow)) {
+            typicalOfMembers = paces.size();
+        }
         if (measured > 0 || typicalCapacity > 0) {
             typicalCapacity = paces.values().stream()
                     .filter(pace -> pace.capacity() == 0)

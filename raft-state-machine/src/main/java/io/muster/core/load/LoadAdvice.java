@@ -33,13 +33,13 @@ public record LoadAdvice(
         MOVE,
         /** Earlier moves made it worse, and should be taken back. */
         UNDO,
-        /** A partition makes no progress, and would make none elsewhere. */
+        /** A partition makes no progress at all. */
         STUCK,
         /** One unit alone is more than any member can handle. */
         TOO_HOT,
         /** No member has room, or all are equally slow. */
         BUSY,
-        /** No move that is allowed gains 10%: zones or subscriptions forbid it, or the units rest, are too large or have no committed offset. */
+        /** No move that is allowed gains 10%: zones or subscriptions forbid it, or the units have moved already, are too large or have no committed offset. */
         NO_GAIN,
         /** Earlier moves did not help, so the planner holds still until the load or the members change. */
         DID_NOT_HELP

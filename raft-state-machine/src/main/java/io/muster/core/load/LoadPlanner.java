@@ -104,7 +104,8 @@ final class LoadPlanner {
             return new Outcome(Verdict.MOVE, bins.owners, NOBODY);
         }
         int hottest = IntStream.range(0, before.length)
-                .boxed()
+ .filter(unit -> before[unit] != NOBODY && measures.members().get(before[unit]).isOverloaded())
+ .boxed()
                 .max(Comparator.comparingDouble(
                         unit -> measures.units().get(unit).rate()))
                 .orElseThrow();

@@ -210,9 +210,12 @@ public final class LoadTracker {
         return members;
     }
 
-    /** Rises with the recent rates, and falls only with the steady ones. A backlog adds at most a quarter. */
+    /** Rises with the recent rates, and falls only with the steady ones. A backlog adds at most a quarter, and keeps the members that work on it. */
     private OptionalInt membersNeeded(Measures measures) {
-        if (meter.typicalCapacity() == 0) {
+        List<Layout.Unit> units = measures.layout().units();
+        if (meter.typicalCapacity() == 0
+                || units.isEmpty()
+                || !units.stream().allMatch(unit -> meter.rateOf(unit.id()).hasRate())) {
             return OptionalInt.empty();
         }
         double[] recent = rates(measures.layout(), true);
@@ -222,7 +225,8 @@ public final class LoadTracker {
                 .mapToDouble(unit -> rates[unit]
                         + Math.min((double) measures.units().get(unit).backlog() / Measures.CATCH_UP, rates[unit] / 4))
                 .toArray();
-        return OptionalInt.of(Capacities.membersNeeded(weights, meter.typicalCapacity()));
+        int behind = (int) measures.members().stream().filter(OfMember::isMeasuredNow).count();
+        return OptionalInt.of(Math.max(behind, Capacities.membersNeeded(weights, meter.typicalCapacity())));
     }
 
     private double[] rates(Layout layout, boolean isRecent) {

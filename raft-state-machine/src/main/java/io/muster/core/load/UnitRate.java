@@ -85,6 +85,11 @@ final class UnitRate {
         return rate + share * ((double) arrived / elapsed - rate);
     }
 
+    /** Whether enough samples have shown its rate. */
+    boolean hasRate() {
+        return lastAt - firstAt >= RECENT;
+    }
+
     /** Offsets per interval. */
     double rate(boolean isRecent) {
         return isRecent ? recent : steady;

@@ -141,6 +141,17 @@ class LoadSimulationTest {
 
     @ParameterizedTest
     @EnumSource
+    void thirdOfTheMembersThatAreALittleTooSlow_areRelieved(Client client) {
+        SimulatedLoad group = client.group().busy(0.6);
+        Arrays.fill(group.capacities, 0, 2, 25);
+
+        group.run(30 * MINUTE);
+
+        assertThat(group.delay()).isLessThanOrEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void evenButNoisyLoad_movesAndWritesNothing(Client client) {
         SimulatedLoad group = client.group().busy(0.8);
         double mean = group.rates[0];
@@ -224,6 +235,16 @@ class LoadSimulationTest {
         assertThat(group.advice.membersNeeded()).hasValue(12);
         group.busy(0.3).run(2 * HOUR);
         assertThat(group.advice.membersNeeded()).hasValue(3);
+    }
+
+    @Test
+    void backlogWithoutArrivals_keepsTheMembersThatWorkOnIt() {
+        SimulatedLoad group = Client.LIBRDKAFKA.group().busy(0.01).run(MINUTE);
+
+        IntStream.range(0, 24).forEach(each -> group.burst(each, 100_000));
+        group.run(HOUR);
+
+        assertThat(group.advice.membersNeeded()).hasValue(6);
     }
 
     @Test
