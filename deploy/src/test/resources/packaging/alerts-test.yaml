@@ -285,3 +285,15 @@ tests:
         exp_samples: [{labels: '{}', value: 5000}]
       - {expr: *keda, eval_time: 2m45s, exp_samples: [{labels: '{}', value: 6000}]}
       - {expr: *keda, eval_time: 6m, exp_samples: []}
+
+  # That of keda-load.yaml has none while a new leader does not know the capacity.
+  - interval: 15s
+    input_series:
+      - {series: 'muster_group_members_needed{job="muster",instance="a",group="orders"}', values: 6x8 stale}
+      - {series: 'muster_group_members_needed{job="muster",instance="b",group="orders"}', values: _x20 7x8}
+    promql_expr_test:
+      - expr: &needed 'max(last_over_time(muster_group_members_needed{job="muster", group="orders"}[1m]))'
+        eval_time: 2m30s
+        exp_samples: [{labels: '{}', value: 6}]
+      - {expr: *needed, eval_time: 4m, exp_samples: []}
+      - {expr: *needed, eval_time: 6m, exp_samples: [{labels: '{}', value: 7}]}

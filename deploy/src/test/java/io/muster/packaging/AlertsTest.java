@@ -26,7 +26,7 @@ class AlertsTest {
     void everyAlert_firesInItsStory_andNotBefore() throws Exception {
         assertThat(Matches.of("alertname=\"(\\w+)", Files.readString(STORIES)))
                 .hasSameElementsAs(Matches.of("- alert: (\\w+)", Files.readString(MonitoringFiles.ALERTS)));
-        assertThat(Files.readString(STORIES)).contains(MonitoringFiles.kedaQuery());
+        assertThat(Files.readString(STORIES)).contains(MonitoringFiles.kedaQueries());
 
         Programs.run("promtool", "test", "rules", STORIES).assertSucceeded();
     }

@@ -12,21 +12,24 @@ import java.util.stream.Stream;
 final class MonitoringFiles {
     static final Path ALERTS = Path.of("monitoring/alerts.yaml");
     private static final Path DASHBOARD = Path.of("monitoring/dashboard.json");
-    private static final Path KEDA = Path.of("monitoring/keda.yaml");
-
+    
     private MonitoringFiles() {}
 
-    static String kedaQuery() throws IOException {
-        return new YAMLMapper().readTree(KEDA.toFile()).findValue("query").asText();
+    static List<String> kedaQueries() throws IOException {
+        return List.of(queryOf("monitoring/keda.yaml"), queryOf("monitoring/keda-load.yaml"));
     }
 
-    /** The PromQL of all alerts, panels and dashboard variables, and of the KEDA example. */
+    private static String queryOf(String file) throws IOException {
+        return new YAMLMapper().readTree(Path.of(file).toFile()).findValue("query").asText();
+    }
+
+    /** The PromQL of all alerts, panels and dashboard variables, and of the KEDA examples. */
     static List<String> queries() throws IOException {
         JsonNode dashboard = new ObjectMapper().readTree(DASHBOARD.toFile());
         return Stream.of(
                         new YAMLMapper().readTree(ALERTS.toFile()).findValuesAsText("expr"),
                         dashboard.findValuesAsText("expr"),
-                        List.of(kedaQuery()),
+                        kedaQueries(),
                         Matches.of("label_values\\((.*),", String.join("\n", dashboard.findValuesAsText("query"))))
                 .flatMap(List::stream)
                 .map(query -> query.replace("$__rate_interval", "1m").replace("$group", ".*"))
