@@ -3,6 +3,8 @@ package io.muster.core.streams;
 import io.muster.core.assignor.task.DrainingTaskAssignor;
 import io.muster.core.assignor.task.TaskAssignor;
 import io.muster.core.assignor.task.WeightedTaskAssignor;
+import io.muster.core.collection.Partitions;
+import io.muster.core.collection.PersistentMap;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.topology.ConfiguredTopology;
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
  * @param group with whole targets: the assignor knows nothing of pauses
  * @param topologies the ready topologies that tasks are assigned from; not empty
  * @param plan empty unless the group is assigned by load
+ * @param givenUp by member id, the tasks whose warm-ups for a move by load showed no progress
  */
 record AssignorInput(
         StreamsGroup group,
@@ -31,7 +34,8 @@ record AssignorInput(
         LocalStates states,
         TaskAssignor.Replicas copies,
         Set<String> draining,
-        LoadPlan plan) {
+        LoadPlan plan,
+        PersistentMap<String, Partitions<String>> givenUp) {
     /** @param movesLeft the moves by load that wait for a warm-up */
     record Assigned(SortedMap<String, TaskAssignment> byMember, List<LoadMove> movesLeft) {}
 
@@ -52,7 +56,8 @@ record AssignorInput(
                 LocalStates.of(draft),
                 copies,
                 draft.group().constraints().draining(),
-                plan));
+                plan,
+                draft.memory().streams().progress().givenUp()));
     }
 
     /** Every version that has members gets work. Of the clients' own topology epochs, only the one in force does (KIP-1071). */
@@ -71,7 +76,7 @@ record AssignorInput(
         }
         List<LoadMove> movesLeft = new ArrayList<>();
         TaskAssignor byLoad = new WeightedTaskAssignor(
-                plan, id -> StreamsLayout.stableId(group.members().get(id)), movesLeft::add);
+                plan, id -> StreamsLayout.stableId(group.members().get(id)), givenUp, movesLeft::add);
         return new Assigned(assignWith(byLoad), movesLeft);
     }
 

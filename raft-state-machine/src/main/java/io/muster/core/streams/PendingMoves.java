@@ -1,14 +1,19 @@
 package io.muster.core.streams;
 
+import io.muster.core.assignor.task.WeightedTaskAssignor;
 import io.muster.core.collection.Partitions;
 import io.muster.core.collection.PersistentMap;
+import io.muster.core.group.LoadPlans;
 import io.muster.core.message.CommonRecord;
+import io.muster.core.message.StreamsGroupRecord.TargetSet;
 import io.muster.core.message.StreamsGroupRecord.TaskOffsetsSet;
 import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.state.LeaderMemory.CopyProgress;
 import io.muster.core.value.TimerKey;
+import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.history.HistoryEntry.Reason;
 import io.muster.core.value.load.LoadMove;
 import io.muster.core.value.load.LoadPlan;
@@ -62,6 +67,31 @@ final class PendingMoves {
         }
     }
 
+    /**
+     * Drops the warm-ups of planned moves once assignment by load is off, because their check would assign the whole group by count. A
+     * newcomer needs just that, and so does a target that follows lag for another reason.
+     */
+    static void cancelIfOff(GroupDraft draft) {
+        LoadPlan plan = draft.before().loadPlan();
+        if (plan.moves().isEmpty()
+                || GroupConfigs.balancesLoad(draft.group(), draft.context())
+                || !WeightedTaskAssignor.waitingNewcomers(plan).isEmpty()
+                || StreamsTargetAssignments.followsLag(draft)
+                || StreamsTargetAssignments.isBehind(draft)
+                || isFinal(draft)) {
+            return;
+        }
+        LoadPlans.forgetIfOff(draft);
+        for (StreamsMember member : StreamsGroup.of(draft).members().all()) {
+            TaskAssignment target = member.target();
+            if (!target.warmup().isEmpty()) {
+                draft.emit(new TargetSet(member.id(), new TaskAssignment(target.active(), target.standby(), Partitions.none())));
+            }
+        }
+        StreamsGroupEpoch.advanceBoth(draft);
+        draft.history(Reason.CONFIGURATION_CHANGED, "", "assignment by load is off, so its warm-ups end");
+    }
+
     /** Members of several topology epochs can have uneven shares for good, and so can those that are assigned by load. */
     static boolean isFinal(GroupDraft draft) {
         StreamsGroup group = StreamsParking.withWholeTargets(draft.group());
@@ -97,6 +127,8 @@ final class PendingMoves {
 
     /** Raises the group epoch if the assignor has a better target, now that it need not wait for copies without progress. */
     static void check(GroupDraft draft, int assignmentEpoch) {
+        // The node's default may have been turned off.
+        cancelIfOff(draft);
         StreamsGroup group = StreamsGroup.of(draft);
         if (assignmentEpoch != group.assignmentEpoch() || group.isEmpty() || StreamsTargetAssignments.isBehind(draft)) {
             return;
@@ -112,7 +144,8 @@ final class PendingMoves {
                 .sorted()
                 .distinct()
                 .toList();
-        String outcome = StreamsTargetAssignments.plan(draft).moves().isEmpty()
+        LoadPlan plan = StreamsTargetAssignments.plan(draft);
+        String outcome = plan.moves().isEmpty() || !WeightedTaskAssignor.waitingNewcomers(plan).isEmpty()
                 ? "tasks move there cold"
                 : "the moves by load that waited for them are given up";
         String detail = tasks.isEmpty()

@@ -59,7 +59,7 @@ public final class StreamsGroupEpoch {
     }
 
     /** The check of pending moves belongs to one assignment epoch. */
-    private static void advanceBoth(GroupDraft draft) {
+    static void advanceBoth(GroupDraft draft) {
         draft.emit(StreamsGroup.of(draft).status().withNextEpochs());
         PendingMoves.watch(draft);
     }

@@ -98,6 +98,7 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
     @Override
     public void onConfigsChanged(GroupDraft draft) {
         StreamsTargetAssignments.noteAssignor(draft);
+        PendingMoves.cancelIfOff(draft);
     }
 
     @Override

@@ -89,6 +89,16 @@ final class RestoringApplication {
         return process;
     }
 
+    /** As {@code KafkaStreams.addStreamThread}. */
+    Member addThread(String process) {
+        List<Member> others = threadsOf(process);
+        Member member = new Member(
+                process + "-" + (others.size() + 1), process, isPersistent ? others.get(0).state : new TreeMap<>());
+        members.put(member.id, member);
+        send(heartbeat(member));
+        return member;
+    }
+
     void stop(String process) {
         List<Member> leaving = threadsOf(process);
         leaving.forEach(member -> members.remove(member.id));

@@ -9,6 +9,7 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.streams.RestoringApplication.Member;
+import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.load.LoadMove;
@@ -21,6 +22,7 @@ import io.muster.core.value.steering.HypotheticalChange;
 import io.muster.core.value.steering.PartitionScope;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -170,6 +172,136 @@ class StreamsLoadProperties {
     }
 
     @Example
+    void aNewThread_withStoresInMemory_warmsUpTheTasksOfAnotherInstance() {
+        startWithHeavyState(2);
+
+        Member added = application.addThread("p0");
+        settle();
+
+        assertThat(application.coldStarts).isEmpty();
+        assertThat(stateful(added)).isPositive();
+    }
+
+    @Example
+    void aNewThread_ofTheOnlyInstance_startsItsShareCold() {
+        startWithHeavyState(1);
+
+        Member added = application.addThread("p0");
+        settle();
+
+        assertThat(stateful(added)).isEqualTo(3);
+    }
+
+    @Example
+    void aNewInstance_whoseCopiesStall_getsItsWholeShare() {
+        startWithHeavyState(1);
+        application.stalled.addAll(List.of(0, 1, 2, 3, 4, 5));
+
+        application.start(1);
+        tick();
+        application.story.newLeader();
+        settle();
+
+        assertThat(stateful(application.member("p1-1"))).isEqualTo(3);
+    }
+
+    @Example
+    void aNewInstance_withOneStalledCopy_startsOnlyThatTaskCold() {
+        startWithHeavyState(1);
+        application.start(1);
+        tick();
+        application.member("p1-1").tasks.warmup().forEach((id, task) -> application.stalled.add(task));
+        application.member("p1-1").state.clear();
+
+        settle();
+
+        assertThat(stateful(application.member("p1-1"))).isEqualTo(3);
+        assertThat(application.coldStarts.keySet()).hasSize(1).isEqualTo(application.stalled);
+    }
+
+    @Example
+    void idleThreads_whoseCopiesStall_stopTryingToRelieveSlowOnes() {
+        StreamsStoryScript script = twoInstancesWithState(2);
+        GroupStory story = script.story();
+        TreeMap<String, Integer> slow = new TreeMap<>();
+        story.snapshot().snapshot().layout().members().forEach(member -> slow.put(member.stableId(), 30));
+        LoadWeights even = new LoadWeights(new TreeMap<>(Map.of("0", List.of(100, 100))), slow);
+        story.decide(List.of(new OperatorCommand.BalanceLoad(
+                GROUP, story.group().typed().groupEpoch(), new LoadPlan(even, List.of()), "")));
+        script.play("> join m3 T p3 offsets=none & join m4 T p4 offsets=none");
+        assertThat(story.group().loadPlan().moves()).extracting(LoadMove::from).contains("m1", "m2");
+
+        script.play("> time 30000\n> beat m1 & beat m2 & beat m3 owns=none & beat m4 owns=none\n".repeat(20));
+
+        assertThat(story.group().loadPlan().moves()).isEmpty();
+        assertThat(StreamsGroup.of(story.group()).members().all())
+                .extracting(member -> member.target().all().size())
+                .containsExactly(1, 1, 0, 0);
+    }
+
+    @Example
+    void aTargetByWeight_goesToTheBackground_atASmallerSize() {
+        StreamsStoryScript script = new StreamsStoryScript();
+        script.play("""
+                topology T 0 0(foo)
+                > topics foo=3000
+                > config streams.initial.rebalance.delay.ms=0
+                > config streams.assignment.interval.ms=0
+                > config streams.load.balancing.enable=true
+                > join m1 T p1
+                """);
+        assertThat(script.story().memory().largeTarget().computingEpoch()).isZero();
+
+        script.play("> plan-tasks 200,50\n> join m2 T p2");
+
+        assertThat(script.story().memory().largeTarget().computingEpoch()).isPositive();
+    }
+
+    @Property
+    void turningItOff_duringAWarmUp_dropsTheCopy_andMovesNothing(@ForAll boolean byDefault) {
+        startWithHeavyState(2);
+        List<LoadMove> moves = new ArrayList<>();
+        application.member("p0-1").tasks.active().forEach((id, task) -> {
+            if (id.equals("0")) {
+                moves.add(new LoadMove(new UnitId(id, task), "p0-1", "p1-1"));
+            }
+        });
+        balance(moves.subList(0, 2));
+        settle();
+        Map<String, Partitions<String>> before = application.active();
+        application.stalled.add(moves.get(2).unit().number());
+        balance(moves.subList(2, 3));
+        tick();
+        assertThat(application.member("p1-1").tasks.warmup().size()).isOne();
+
+        if (byDefault) {
+            application.story.loadBalancing(new CoordinatorConfig.LoadBalancing(false, true, true));
+            application.send(new GroupCommand.AlterConfigs(
+                    GROUP, new TreeMap<>(Map.of(GroupConfigs.STREAMS_LOAD_BALANCING, Optional.empty())), false));
+            application.story.loadBalancing(new CoordinatorConfig.LoadBalancing(false, false, true));
+            application.story.newLeader();
+        } else {
+            configure(GroupConfigs.STREAMS_LOAD_BALANCING, "false");
+        }
+        settle();
+
+        assertThat(application.active()).isEqualTo(before);
+        assertThat(application.member("p1-1").tasks.warmup().size()).isZero();
+    }
+
+    @Example
+    void turningItOff_whileANewInstanceWarmsUp_leavesItsShareToTheAssignor() {
+        StreamsStoryScript script = twoInstancesWithState(6);
+        script.play("> plan-tasks 200,50\n> join m3 T p3 offsets=none");
+
+        script.play("> config streams.load.balancing.enable=false");
+        script.play("> time 30000\n> beat m1 & beat m2 & beat m3\n".repeat(2));
+
+        assertThat(StreamsGroup.of(script.story().group()).members().get("m3").target().active().size())
+                .isEqualTo(2);
+    }
+
+    @Example
     void layout_namesThreadsByProcess_andLeavesARestoringTaskUnread() {
         StreamsStoryScript script = new StreamsStoryScript();
 
@@ -211,6 +343,44 @@ class StreamsLoadProperties {
         weights = new LoadWeights(byKey, new TreeMap<>());
         balance(List.of());
         application.coldStarts.clear();
+    }
+
+    /** Instances of one thread, with stores in memory and one warm-up at a time. The tasks without state weigh next to nothing. */
+    private void startWithHeavyState(int instances) {
+        random = new Random(0);
+        warmups = 1;
+        application = new RestoringApplication(random, false, true);
+        configure(GroupConfigs.STREAMS_LOAD_BALANCING, "true");
+        configure(GroupConfigs.STREAMS_ASSIGNOR_NAME, "sticky");
+        configure(GroupConfigs.STREAMS_NUM_WARMUP_REPLICAS, "1");
+        configure(GroupConfigs.STREAMS_TASK_OFFSET_INTERVAL, "15000");
+        for (int process = 0; process < instances; process++) {
+            application.start(1);
+        }
+        settle();
+        weights = new LoadWeights(
+                new TreeMap<>(Map.of("0", Collections.nCopies(6, 200), "1", Collections.nCopies(6, 0))), new TreeMap<>());
+        balance(List.of());
+        application.coldStarts.clear();
+    }
+
+    private static StreamsStoryScript twoInstancesWithState(int tasks) {
+        StreamsStoryScript script = new StreamsStoryScript();
+        script.play("> topics foo=" + tasks + " log=" + tasks);
+        script.play("""
+                topology T 0 0(foo +log)
+                > config streams.initial.rebalance.delay.ms=0
+                > config streams.assignment.interval.ms=0
+                > config streams.task.offset.interval.ms=15000
+                > config streams.num.warmup.replicas=1
+                > config streams.load.balancing.enable=true
+                > join m1 T p1 offsets=none & join m2 T p2 offsets=none
+                """);
+        return script;
+    }
+
+    private static int stateful(Member member) {
+        return member.tasks.active().filter((id, task) -> id.equals("0")).size();
     }
 
     private void configure(String name, String value) {

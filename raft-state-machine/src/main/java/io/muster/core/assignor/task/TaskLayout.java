@@ -25,7 +25,7 @@ public final class TaskLayout {
     final TaskPlan plan;
     final PreviousTarget before;
     final TaskCopies copies;
-    private final int warmups;
+    final int warmups;
 
     /** By member: the tasks for which it reports an offset, and an end offset. */
     private final List<Set<Integer>> reported = new ArrayList<>();

@@ -1,6 +1,9 @@
 package io.muster.core.assignor.task;
 
+import io.muster.core.assignor.task.MemberSlot.ProcessSlot;
 import io.muster.core.assignor.task.TaskCopies.Copy;
+import io.muster.core.collection.Partitions;
+import io.muster.core.collection.PersistentMap;
 import io.muster.core.load.Layout;
 import io.muster.core.load.WeightedPlacement;
 import io.muster.core.value.assignment.TaskAssignment;
@@ -9,23 +12,33 @@ import io.muster.core.value.load.LoadPlan;
 import io.muster.core.value.load.UnitId;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Stands in for the built-in assignors in a group that is assigned by load (ADR 31). A task with state stays where it is until its next
- * owner has caught up. If that could never be seen, a planned move is given up. Only a member without tasks then starts some cold, as it
- * would with the other assignors. All members must take new tasks.
+ * owner has caught up. If that could never be seen, a planned move is given up. Only a newcomer then starts tasks cold, as it would with
+ * the other assignors. A member is a newcomer while it has no tasks, or has not got all of its first share. All members must take new tasks.
  *
  * @param stableIds by member id, the ids that the plan's capacities use
- * @param movesLeft receives the moves that wait for a warm-up, which the next plan must contain
+ * @param givenUp by member id, the tasks that it does not warm up again
+ * @param movesLeft receives the moves that wait for a warm-up, which the next plan must contain. A move from a member to itself precedes
+ *     those of a newcomer, and marks it as one.
  */
-public record WeightedTaskAssignor(LoadPlan loadPlan, UnaryOperator<String> stableIds, Consumer<LoadMove> movesLeft)
+public record WeightedTaskAssignor(
+        LoadPlan loadPlan,
+        UnaryOperator<String> stableIds,
+        PersistentMap<String, Partitions<String>> givenUp,
+        Consumer<LoadMove> movesLeft)
         implements TaskAssignor {
     @Override
     public String name() {
@@ -41,7 +54,8 @@ public record WeightedTaskAssignor(LoadPlan loadPlan, UnaryOperator<String> stab
     public SortedMap<String, TaskAssignment> assign(Tasks tasks) {
         TaskLayout layout = new TaskLayout(tasks);
         TaskPlan plan = layout.plan;
-        List<Integer> waiting = placeActive(layout, owners(layout));
+        Set<String> newcomers = newcomers(layout);
+        List<Integer> waiting = placeActive(layout, owners(layout, newcomers), newcomers);
         waiting.stream()
                 .sorted(Comparator.comparing(task -> layout.before.warmup(task) != plan.owner(task)))
                 .limit(tasks.copies().warmups())
@@ -50,48 +64,70 @@ public record WeightedTaskAssignor(LoadPlan loadPlan, UnaryOperator<String> stab
         return plan.assignment();
     }
 
-    private int[] owners(TaskLayout layout) {
+    /** The ids of the newcomers that wait for tasks of their first share. */
+    public static Set<String> waitingNewcomers(LoadPlan plan) {
+        return plan.moves().stream()
+                .filter(move -> move.from().equals(move.to()))
+                .map(LoadMove::to)
+                .collect(Collectors.toSet());
+    }
+
+    private Set<String> newcomers(TaskLayout layout) {
+        Set<String> newcomers = new HashSet<>();
+        layout.plan.members.forEach(slot -> newcomers.add(slot.memberId));
+        homes(layout, task -> true).forEach(slot -> newcomers.remove(slot.memberId));
+        newcomers.addAll(waitingNewcomers(loadPlan));
+        return newcomers;
+    }
+
+    /** Has a member once for each of these tasks that it has. */
+    private static Stream<MemberSlot> homes(TaskLayout layout, IntPredicate tasks) {
+        return IntStream.range(0, layout.plan.table.size())
+                .filter(tasks)
+                .mapToObj(layout::home)
+                .filter(Objects::nonNull);
+    }
+
+    private int[] owners(TaskLayout layout, Set<String> newcomers) {
         List<Layout.Member> members = layout.plan.members.stream()
                 .map(slot -> new Layout.Member(slot.memberId, stableIds.apply(slot.memberId), true))
                 .toList();
-        Map<String, Integer> indexes = new HashMap<>();
-        layout.plan.members.forEach(slot -> indexes.put(slot.memberId, slot.index));
-        List<LoadMove> possible = loadPlan.moves().stream()
-                .filter(move -> isPossible(layout, move.unit(), indexes.get(move.to())))
-                .toList();
+        Set<MemberSlot> withOne = new HashSet<>();
+        Set<ProcessSlot> donors = homes(layout, layout.plan.table::isStateful)
+                .filter(slot -> !withOne.add(slot))
+                .map(slot -> slot.process)
+                .collect(Collectors.toSet());
         return WeightedPlacement.owners(
-                new Layout(members, layout.units(), new NearState(layout), ""),
-                new LoadPlan(loadPlan.weights(), possible));
+                new Layout(members, layout.units(), new NearState(layout, newcomers, donors), ""), loadPlan);
     }
 
-    private static boolean isPossible(TaskLayout layout, UnitId unit, @Nullable Integer to) {
-        int task = layout.plan.table.find(unit.key(), unit.number());
-        return to != null && task != TaskTable.NONE && layout.allows(task, to);
+    private boolean isGivenUp(MemberSlot slot, UnitId task) {
+        return givenUp.find(slot.memberId).orElse(Partitions.none()).contains(task.key(), task.number());
     }
 
     /** Returns the tasks that wait for their owners to warm up. */
-    private List<Integer> placeActive(TaskLayout layout, int[] owners) {
+    private List<Integer> placeActive(TaskLayout layout, int[] owners, Set<String> newcomers) {
         TaskPlan plan = layout.plan;
         int[] counts = new int[plan.members.size()];
-        for (int task = 0; task < owners.length; task++) {
-            MemberSlot home = layout.home(task);
-            counts[home == null ? owners[task] : home.index]++;
-        }
+        homes(layout, task -> true).forEach(slot -> counts[slot.index]++);
+        Set<String> unmarked = new HashSet<>(newcomers);
         List<Integer> waiting = new ArrayList<>();
         for (int task = 0; task < owners.length; task++) {
             MemberSlot owner = plan.members.get(owners[task]);
             MemberSlot runner = runner(layout, task, owner);
             if (runner == owner) {
                 plan.giveActive(owner, task);
-            } else if (layout.canWarmUp(owner, task, runner)) {
+            } else if (layout.canWarmUp(owner, task, runner) && !isGivenUp(owner, layout.idOf(task))) {
                 plan.giveActive(owner, task);
                 plan.runElsewhere(task, runner);
                 waiting.add(task);
+                if (unmarked.remove(owner.memberId)) {
+                    movesLeft.accept(new LoadMove(layout.idOf(task), owner.memberId, owner.memberId));
+                }
                 movesLeft.accept(new LoadMove(layout.idOf(task), runner.memberId, owner.memberId));
-            } else if (runner == layout.home(task) && counts[runner.index] > counts[owner.index] + 1) {
-                // The plan's own moves are all possible, so this is the share of a member without tasks.
+            } else if (runner == layout.home(task) && newcomers.contains(owner.memberId) && counts[runner.index] > 1) {
+                // Taking a member's last task would only swap which one is idle.
                 counts[runner.index]--;
-                counts[owner.index]++;
                 plan.giveActive(owner, task);
             } else {
                 plan.giveActive(runner, task);
@@ -115,11 +151,27 @@ public record WeightedTaskAssignor(LoadPlan loadPlan, UnaryOperator<String> stab
                         .orElse(owner);
     }
 
-    /** A task with state prefers the processes that have some of it. One that has lost its member prefers those that have most. */
-    private record NearState(TaskLayout layout) implements Layout.Fit {
+    /**
+     * A task with state prefers the processes that have some of it. One that has lost its member prefers those that have most.
+     *
+     * @param donors the processes in which a thread has several tasks with state
+     */
+    private record NearState(TaskLayout layout, Set<String> newcomers, Set<ProcessSlot> donors) implements Layout.Fit {
+        /** A newcomer leaves the tasks in its process's memory alone if it can warm up those of another process. */
         @Override
         public boolean allows(int task, int member) {
-            return true;
+            MemberSlot slot = layout.plan.members.get(member);
+            boolean canWarmUpOthers = layout.warmups > 0 && donors.size() > (donors.contains(slot.process) ? 1 : 0);
+            return layout.allows(task, member)
+                    || (newcomers.contains(slot.memberId) && !(canWarmUpOthers && isInOtherThreadsMemory(task, slot)));
+        }
+
+        private boolean isInOtherThreadsMemory(int task, MemberSlot slot) {
+            MemberSlot home = layout.home(task);
+            return home != null
+                    && home.process == slot.process
+                    && slot.member.state().reports()
+                    && !layout.allows(task, slot.index);
         }
 
         @Override
@@ -130,8 +182,10 @@ public record WeightedTaskAssignor(LoadPlan loadPlan, UnaryOperator<String> stab
         @Override
         public boolean prefers(int task, int member) {
             TaskCopies copies = layout.copies;
-            Copy copy = hasPreference(task) ? copies.find(layout.plan.members.get(member).process, task) : null;
+            MemberSlot slot = layout.plan.members.get(member);
+            Copy copy = hasPreference(task) ? copies.find(slot.process, task) : null;
             return copy != null
+                    && !isInOtherThreadsMemory(task, slot)
                     && (copy.isReady
                             || layout.home(task) != null
                             || copies.of(task).stream()

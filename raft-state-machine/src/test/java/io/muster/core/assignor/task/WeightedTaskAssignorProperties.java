@@ -3,6 +3,7 @@ package io.muster.core.assignor.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.assignor.task.TaskAssignor.Tasks;
+import io.muster.core.collection.PersistentMap;
 import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.load.LoadMove;
 import io.muster.core.value.load.LoadPlan;
@@ -35,12 +36,13 @@ class WeightedTaskAssignorProperties {
                 List<LoadMove> left = new ArrayList<>();
 
                 SortedMap<String, TaskAssignment> assigned =
-                        new WeightedTaskAssignor(plan, id -> id, left::add).assign(tasks);
+                        new WeightedTaskAssignor(plan, id -> id, PersistentMap.empty(), left::add).assign(tasks);
 
                 AssignmentChecks checks =
                         new AssignmentChecks(tasks, assigned).complete().copiesApart();
+                long moves = left.stream().filter(move -> !move.from().equals(move.to())).count();
                 assertThat(assigned.values().stream().mapToInt(mine -> mine.warmup().size()).sum())
-                        .isEqualTo(Math.min(left.size(), life.copies.warmups()));
+                        .isEqualTo(Math.min((int) moves, life.copies.warmups()));
                 assertThat(step).isLessThan(50);
                 plan = new LoadPlan(plan.weights(), left);
                 if (left.isEmpty() && assigned.equals(before)) {
