@@ -1,5 +1,6 @@
 package io.muster.admin.explain;
 
+import java.util.Set;
 import static io.muster.admin.explain.Phrases.capitalize;
 import static io.muster.admin.explain.Phrases.count;
 
@@ -105,7 +106,13 @@ final class LoadSentences {
     /** As in {@code a got 79 records a second and handled 50, so it gives orders-3 to b}. */
     String reason(LoadAdvice advice) {
         Map<String, List<String>> byOwner = new LinkedHashMap<>();
-        List<LoadMove> moves = advice.plan().moves();
+        Set<String> overloaded = advice.members().stream()
+                .filter(member -> member.state() == State.OVERLOADED)
+                .map(MemberLoad::memberId)
+                .collect(Collectors.toSet());
+        List<LoadMove> moves = advice.plan().moves().stream()
+                .sorted(Comparator.comparing(move -> !overloaded.contains(move.from())))
+                .toList();
         int named = 0;
         while (named < Math.min(moves.size(), MAX_NAMED_MOVES)
                 && reason(advice, byOwner).length() < MAX_REASON_LENGTH) {
