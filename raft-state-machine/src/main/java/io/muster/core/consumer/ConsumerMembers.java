@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param topics what they subscribe to
  * @param patternUsers how many members subscribe by each pattern
  * @param votes how many members ask for each assignor
+ * @param racks how many members are in each rack
  * @param patterns the topics of each pattern that is resolved
  * @param holders who has each partition, or has not given it up yet
  */
@@ -33,6 +34,7 @@ record ConsumerMembers(
         SubscribedTopics topics,
         Counts<String> patternUsers,
         Counts<String> votes,
+        Counts<String> racks,
         PersistentMap<String, SortedSet<String>> patterns,
         PersistentMap<HeldPartition, String> holders,
 
@@ -50,6 +52,7 @@ record ConsumerMembers(
     static final ConsumerMembers NONE = new ConsumerMembers(
             MemberIndex.empty(CurrentSet::atJoin, Partitions.<UUID>none()),
             SubscribedTopics.NONE,
+            Counts.none(),
             Counts.none(),
             Counts.none(),
             PersistentMap.empty(),
@@ -84,6 +87,15 @@ record ConsumerMembers(
     /** The topics that any member subscribes to, by name or by pattern. */
     SortedSet<String> subscribedTopics() {
         return topics.all();
+    }
+
+    /** At most this many topics have some members as their subscribers, but not all. Costs O(topics + patterns). */
+    long unsharedTopics() {
+        return topics.namedByFewerThan(size())
+                + patternUsers.byKey().keys().stream()
+                        .filter(pattern -> patternUsers.of(pattern) < size())
+                        .mapToLong(pattern -> matchesOf(pattern).size())
+                        .sum();
     }
 
     /** Whether any member subscribes to the topic, by name or by pattern. */
@@ -165,6 +177,7 @@ record ConsumerMembers(
                 topics.withNames(before.subscribedTopicNames(), after.subscribedTopicNames()),
                 patternUsers.minus(patternOf(before)).plus(patternOf(after)),
                 votes.minus(assignorOf(before)).plus(assignorOf(after)),
+                racks.minus(rackOf(before)).plus(rackOf(after)),
                 patterns,
                 held,
                 classic.minus(before.classic()).plus(after.classic()));
@@ -176,12 +189,12 @@ record ConsumerMembers(
     }
 
     private ConsumerMembers with(SubscribedTopics nextTopics, PersistentMap<String, SortedSet<String>> nextPatterns) {
-        return new ConsumerMembers(index, nextTopics, patternUsers, votes, nextPatterns, holders, classic);
+        return new ConsumerMembers(index, nextTopics, patternUsers, votes, racks, nextPatterns, holders, classic);
     }
 
     private ConsumerMembers with(
             MemberIndex<MemberSet, CurrentSet, Partitions<UUID>> next, PersistentMap<HeldPartition, String> held) {
-        return new ConsumerMembers(next, topics, patternUsers, votes, patterns, held, classic);
+        return new ConsumerMembers(next, topics, patternUsers, votes, racks, patterns, held, classic);
     }
 
     private static ConsumerMember member(Parts<MemberSet, CurrentSet, Partitions<UUID>> parts) {
@@ -208,6 +221,11 @@ record ConsumerMembers(
     private static List<String> patternOf(MemberSet profile) {
         String pattern = profile.subscribedTopicRegex();
         return pattern.isEmpty() ? List.of() : List.of(pattern);
+    }
+
+    private static List<String> rackOf(MemberSet profile) {
+        String rack = profile.rackId();
+        return rack == null ? List.of() : List.of(rack);
     }
 
     private static List<String> assignorOf(MemberSet profile) {

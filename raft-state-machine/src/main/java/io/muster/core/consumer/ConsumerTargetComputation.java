@@ -27,6 +27,12 @@ record ConsumerTargetComputation(Group group, PartitionAssignor assignor, LoadPl
     /** How many partitions one counts as if it is placed by weight. That costs most when many members in several zones join at once. */
     private static final long COST_BY_WEIGHT = 25;
 
+    /** With {@code uniform}, a partition counts once for each of the members' racks, up to this. So it does if subscriptions differ. */
+    private static final long MAX_COST_BY_COUNT = 10;
+
+    /** How many partitions a topic counts as if only some members subscribe to it. {@code uniform} connects it to each of them. */
+    private static final long COST_OF_UNSHARED_TOPIC = 50;
+
     /** What a member subscribes to. Comparable, so that a hash map stays fast when a client chooses names that collide. */
     private record Request(List<String> names, String pattern) implements Comparable<Request> {
         @Override
@@ -128,8 +134,16 @@ record ConsumerTargetComputation(Group group, PartitionAssignor assignor, LoadPl
 
     /** The work for each member at most: the number of partitions to assign, or of topics to look up. */
     long shares() {
-        return Math.max(
-                group.partitionCount() * (plan.isEmpty() ? 1 : COST_BY_WEIGHT),
-                ConsumerGroup.of(group).members().topics().named());
+        ConsumerMembers members = ConsumerGroup.of(group).members();
+        return Math.max(placementCost(members), members.topics().named());
+    }
+
+    private long placementCost(ConsumerMembers members) {
+        if (!plan.isEmpty() || !assignor.name().equals("uniform")) {
+            return group.partitionCount() * (plan.isEmpty() ? 1 : COST_BY_WEIGHT);
+        }
+        long unshared = Math.min(members.unsharedTopics(), group.topicBasis().size());
+        long each = unshared > 0 ? MAX_COST_BY_COUNT : Math.min(1 + members.racks().size(), MAX_COST_BY_COUNT);
+        return group.partitionCount() * each + unshared * COST_OF_UNSHARED_TOPIC;
     }
 }

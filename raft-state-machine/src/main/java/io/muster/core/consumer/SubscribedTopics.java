@@ -61,6 +61,11 @@ final class SubscribedTopics {
         return named.size();
     }
 
+    /** How many topics are named, but by fewer than this many members. Costs O(topics). */
+    long namedByFewerThan(int members) {
+        return named.byKey().values().stream().filter(count -> count < members).count();
+    }
+
     /** How many topics the members would name if one of them changed its names. */
     long namedAfter(List<String> before, List<String> after) {
         Set<String> kept = new HashSet<>(after);

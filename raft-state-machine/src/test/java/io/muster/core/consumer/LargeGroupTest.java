@@ -14,7 +14,12 @@ import io.muster.core.value.GroupState;
 import io.muster.core.value.member.ClientInfo;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LargeGroupTest {
     private static final int MEMBERS = 1_000;
@@ -77,6 +82,36 @@ class LargeGroupTest {
 
         story.newLeader();
         assertThat(story.group().typed().state()).isEqualTo(GroupState.STABLE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // members, topics, partitions of each, subscriptions differ, racks, assignor, in the background
+        "10, 2000, 1, true, 3, uniform, true",
+        "10, 2000, 1, true, 0, uniform, true",
+        "10, 500, 20, true, 3, uniform, true",
+        "30, 20, 1000, false, 30, uniform, true",
+        "10, 2000, 1, false, 0, uniform, false",
+        "30, 20, 1000, false, 30, range, false",
+        "10, 2000, 1, true, 3, range, false",
+        "100, 10, 100, false, 3, uniform, false",
+        "30, 20, 30, true, 3, uniform, false"
+    })
+    void target_goesToTheBackground_soonerIfUniformHasMoreToConsider(
+            int members, int topics, int partitions, boolean differ, int racks, String assignor, boolean isLarge) {
+        ConsumerStoryScript script = new ConsumerStoryScript();
+        Random random = new Random(1);
+        IntStream.range(0, topics).forEach(topic -> script.story().topic("t" + topic, partitions));
+        String joins = IntStream.range(0, members)
+                .mapToObj(member -> "join m" + member + " assignor=" + assignor
+                        + (racks == 0 ? "" : " rack=z" + member % racks) + " topics="
+                        + IntStream.range(0, topics)
+                                .filter(topic -> !differ || random.nextBoolean())
+                                .mapToObj(topic -> "t" + topic)
+                                .collect(Collectors.joining(",")))
+                .collect(Collectors.joining(" & "));
+
+        assertThat(script.play("> " + joins).contains("ComputeTarget")).isEqualTo(isLarge);
     }
 
     private List<GroupRecord> recordsUntilStable(ConsumerHeartbeat change) {
