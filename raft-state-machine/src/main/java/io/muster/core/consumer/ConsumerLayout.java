@@ -8,6 +8,7 @@ import io.muster.core.load.WeightedPlacement;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.state.Group;
 import io.muster.core.value.history.HistoryEntry.Reason;
+import io.muster.core.value.history.HistoryEntry.Start;
 import io.muster.core.value.load.LoadMove;
 import io.muster.core.value.load.LoadPlan;
 import io.muster.core.value.load.UnitId;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +28,10 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A consumer group as assignment by load sees it. With {@code range}, topics of one size are co-partitioned and move together. */
 final class ConsumerLayout implements Layout.Fit {
-    /** After these, a member may read a topic that it could not before. */
-    private static final Set<Reason> WIDENING =
-            EnumSet.of(Reason.SUBSCRIPTION_CHANGED, Reason.TOPICS_CHANGED, Reason.DRAIN_ENDED, Reason.THAWED);
-
     private final Group group;
     private final PartitionAssignor assignor;
     private final String conflict;
@@ -162,11 +159,10 @@ final class ConsumerLayout implements Layout.Fit {
         List<LoadMove> moves = plan.moves().stream()
                 .filter(move -> !away.contains(move.from()) && !away.contains(move.to()))
                 .toList();
-        Layout layout = layout(member -> true, "");
-        LoadPlan feasible = new LoadPlan(plan.weights(), moves);
-        int[] owners = mayHaveWidened()
-                ? WeightedPlacement.ownersAfterWidening(layout, feasible)
-                : WeightedPlacement.owners(layout, feasible);
+        WeightedPlacement placement =
+                WeightedPlacement.of(layout(member -> true, ""), new LoadPlan(plan.weights(), moves));
+        improve(placement, plan);
+        int[] owners = placement.owners();
         List<Map<UUID, List<Integer>>> shares = new ArrayList<>();
         members.forEach(member -> shares.add(new HashMap<>()));
         for (int unit = 0; unit < owners.length; unit++) {
@@ -185,13 +181,45 @@ final class ConsumerLayout implements Layout.Fit {
         return target;
     }
 
-    /** By the first and the last cause of this rebalance. A mere join or leave must not undo what the planner has arranged. */
-    private boolean mayHaveWidened() {
+    /** Makes only the moves that the causes of this rebalance call for, so as not to undo what the planner has arranged. */
+    private void improve(WeightedPlacement placement, LoadPlan plan) {
+        Set<Reason> causes = causes();
+        if (causes.contains(Reason.SUBSCRIPTION_CHANGED)) {
+            placement.shareLackedKeys(Layout.Fit.ANY);
+        }
+        if (causes.contains(Reason.DRAIN_ENDED)) {
+            List<Boolean> wasDrained = inputs.stream().map(this::hasNoCommonTopic).toList();
+            placement.shareLackedKeys((unit, member) -> wasDrained.get(member));
+        }
+        if (causes.contains(Reason.THAWED)) {
+            // No weights are stored during a freeze, so a topic that a deploy has added meanwhile has none.
+            placement.shareLackedKeys((unit, member) -> !plan.weights()
+                    .byKey()
+                    .containsKey(units.get(unit).topics().get(0).name()));
+        }
+        if (causes.contains(Reason.TOPICS_CHANGED) || causes.contains(Reason.THAWED)) {
+            placement.restorePreferences();
+        }
+    }
+
+    /** The first and the last. New matches of a pattern that all members share are only new topics. */
+    private Set<Reason> causes() {
+        boolean areAlike = ConsumerGroup.of(group).members().unsharedTopics() == 0;
         return group.history().last().stream()
-                .anyMatch(last -> WIDENING.contains(last.reason())
-                        || last.start()
-                                .filter(start -> WIDENING.contains(start.reason()))
-                                .isPresent());
+                .flatMap(last -> Stream.concat(
+                        last.start().stream(),
+                        Stream.of(new Start(last.sequence(), last.atMillis(), last.reason(), last.memberId()))))
+                .map(cause -> areAlike && cause.reason() == Reason.SUBSCRIPTION_CHANGED && cause.memberId().isEmpty()
+                        ? Reason.TOPICS_CHANGED
+                        : cause.reason())
+                .collect(Collectors.toSet());
+    }
+
+    /** A drained member keeps no topic that all members subscribe to. */
+    private boolean hasNoCommonTopic(PartitionAssignor.Member member) {
+        return member.before().byKey().keySet().stream()
+                .noneMatch(topic -> inputs.stream()
+                        .allMatch(other -> other.subscription().topics().contains(topic)));
     }
 
     @Override

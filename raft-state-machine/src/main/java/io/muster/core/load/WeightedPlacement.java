@@ -29,6 +29,12 @@ public final class WeightedPlacement {
     /** How far above the average a member may be filled for a unit that prefers it. */
     private static final double PREFERENCE_BAND = 1.15;
 
+    /** The same for a unit that has an owner, unless some member is busier already. */
+    private static final double RESTORE_BAND = 1.1;
+
+    /** How many others a misplaced unit tries in one pass. */
+    private static final int MAX_PARTNERS = 200;
+
     /** A member starves below this share of the others' load. A new one then also takes units that prefer their owner. */
     private static final double MIN_SHARE = 0.7;
 
@@ -67,15 +73,18 @@ public final class WeightedPlacement {
 
     /** The index of each unit's owner; {@link Layout#NOBODY} only if no member may take it. */
     public static int[] owners(Layout layout, LoadPlan plan) {
-        return new WeightedPlacement(layout, plan).place();
+        return of(layout, plan).owners();
     }
 
-    /** As {@link #owners}, after members may have subscribed to more. They take of what they lack, if its owners are much busier. */
-    public static int[] ownersAfterWidening(Layout layout, LoadPlan plan) {
+    public int[] owners() {
+        return bins.owners;
+    }
+
+    /** The placement for any rebalance, which its cause may call to improve. */
+    public static WeightedPlacement of(Layout layout, LoadPlan plan) {
         WeightedPlacement placement = new WeightedPlacement(layout, plan);
-        int[] owners = placement.place();
-        placement.shareLackedKeys();
-        return owners;
+        placement.place();
+        return placement;
     }
 
     private IntStream takers() {
@@ -108,7 +117,7 @@ public final class WeightedPlacement {
         return owners;
     }
 
-    private int[] place() {
+    private void place() {
         boolean[] hadUnits = new boolean[layout.members().size()];
         layout.units().stream().filter(unit -> unit.owner() != NOBODY).forEach(unit -> hadUnits[unit.owner()] = true);
         List<Integer> newcomers = takers().filter(
@@ -123,23 +132,68 @@ public final class WeightedPlacement {
         if (!newcomers.isEmpty()) {
             share(newcomers);
         }
-        return bins.owners;
     }
 
-    private void shareLackedKeys() {
+    /**
+     * Members take units of the keys that they lack, if their owners are much busier.
+     *
+     * @param isNew whether the member may have been unable to take the unit before
+     */
+    public void shareLackedKeys(Layout.Fit isNew) {
         List<Set<String>> keys = IntStream.range(0, layout.members().size())
                 .mapToObj(member -> bins.unitsOf(member).stream()
                         .map(unit -> layout.units().get(unit).id().key())
                         .collect(Collectors.toSet()))
                 .toList();
-        Rule isLacked = (unit, from, to) ->
-                !keys.get(to).contains(layout.units().get(unit).id().key()) && layout.keepsPreference(unit, from, to);
+        Rule isLacked = (unit, from, to) -> isNew.allows(unit, to)
+                && !keys.get(to).contains(layout.units().get(unit).id().key())
+                && layout.keepsPreference(unit, from, to);
         Round round = new Round(isLacked, false);
         round.fill(takers().filter(member -> bins.byBusy.descendingSet().stream()
                         .takeWhile(donor -> bins.busy(member) < MIN_SHARE * bins.busy(donor))
                         .anyMatch(donor -> round.best(donor, member, null) != NOBODY))
                 .boxed()
                 .toList());
+    }
+
+    /** Brings units to members that they prefer. Two passes swap units that are both misplaced, which costs the fewest moves. */
+    public void restorePreferences() {
+        double limit = Math.max(bins.busy(bins.byBusy.last()), RESTORE_BAND * level) + EPSILON;
+        int count = bins.owners.length;
+        int partner = 0;
+        for (int pass = 0; pass < 3; pass++) {
+            for (int unit = 0; unit < count; unit++) {
+                for (int tries = Math.min(count, MAX_PARTNERS); tries > 0 && isMisplaced(unit); tries--) {
+                    partner = (partner + 1) % count;
+                    if (pass == 2 || isMisplaced(partner)) {
+                        tryOwnerOf(partner, unit, limit, pass == 2);
+                    }
+                }
+            }
+        }
+    }
+
+    private boolean isMisplaced(int unit) {
+        int owner = bins.owners[unit];
+        return owner != NOBODY && layout.fit().hasPreference(unit) && !layout.fit().prefers(unit, owner);
+    }
+
+    /** The partner's owner takes the unit, in exchange for the partner unless it has room for both. */
+    private void tryOwnerOf(int partner, int unit, double limit, boolean mayKeepPartner) {
+        int from = bins.owners[unit];
+        int to = bins.owners[partner];
+        if (to == NOBODY || !layout.fit().prefers(unit, to) || !mayTake(unit, to)) {
+            return;
+        }
+        if (mayKeepPartner && bins.busyWith(to, unit) <= limit && bins.busyWithout(from, unit) >= MIN_SHARE * level) {
+            bins.move(unit, to);
+        } else if (bins.busyWith(to, unit) - bins.weights[partner] / bins.capacities[to] <= limit
+                && bins.busyWith(from, partner) - bins.weights[unit] / bins.capacities[from] <= limit
+                && mayTake(partner, from)
+                && layout.keepsPreference(partner, to, from)) {
+            bins.move(unit, to);
+            bins.move(partner, from);
+        }
     }
 
     /** The average says little if subscriptions differ or one unit outweighs it. So a round without it follows each round with it. */

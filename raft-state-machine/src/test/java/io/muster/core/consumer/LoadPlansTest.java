@@ -106,6 +106,84 @@ class LoadPlansTest {
         assertThat(group.owners().values()).containsExactly("m2", "m1", "m1", "m1");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "freeze 60000;thaw",
+                "drain m2 & undrain m2",
+                "topics foo=2@a,b",
+                "topics foo3=1;matches foo.* foo,foo3"
+            })
+    void rebalance_inWhichNobodyGainsAnOldTopic_keepsTheArrangement(String steps) {
+        PlannedGroup group = new PlannedGroup("foo=2 bar=2");
+        group.play("join m1 topics=foo regex=foo.* & join m2 topics=bar", WEIGHTS);
+        group.play("beat m1 topics=foo,bar & beat m2 topics=foo,bar regex=foo.*");
+        group.settle();
+        group.play("balance weights=foo:500,100;bar:100,100");
+        Map<UnitId, String> before = group.owners();
+        assertThat(before.values()).containsExactly("m2", "m2", "m1", "m1");
+        int epoch = group.story().group().typed().groupEpoch();
+
+        group.play(steps.split(";", -1));
+        group.assign();
+
+        assertThat(group.story().group().typed().assignmentEpoch()).isGreaterThan(epoch);
+        assertThat(group.owners()).containsAllEntriesOf(before);
+    }
+
+    @Test
+    void topicThatADeployAddsDuringAFreeze_isSharedAtTheThaw() {
+        PlannedGroup group = new PlannedGroup("foo=2 qux=4");
+        group.play("join m1 topics=foo & join m2 topics=foo", WEIGHTS, "freeze 60000");
+        group.play("leave m1", "join n1 topics=foo,qux", "leave m2", "join n2 topics=foo,qux");
+        assertThat(group.countOf("n2")).isEqualTo(1);
+
+        group.play("thaw", "beat n1");
+
+        assertThat(group.countOf("n2")).isEqualTo(3);
+    }
+
+    @Test
+    void drainedMember_thatKeptATopicOfItsOwn_getsItsShareOfTheOthersAfterwards() {
+        PlannedGroup group = new PlannedGroup("foo=7 bar=1");
+        group.play("join m1 topics=foo & join m2 topics=foo,bar", WEIGHTS, "drain m2", "beat m1");
+        assertThat(group.countOf("m2")).isEqualTo(1);
+
+        group.play("undrain m2", "beat m1");
+
+        assertThat(group.countOf("m2")).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void reassignedReplicas_areFollowedToTheirZones(boolean isFrozen) {
+        PlannedGroup group = new PlannedGroup("foo=6@a,b,c,a,b,c");
+        group.play("join m1 topics=foo rack=a & join m2 topics=foo rack=b & join m3 topics=foo rack=c");
+        group.play("balance weights=foo:150,140,145,50,60,55");
+
+        if (isFrozen) {
+            group.play("freeze 60000", "topics foo=6@b,c,a,b,c,a", "beat m1");
+            assertThat(group.owners().values()).containsExactly("m1", "m2", "m3", "m1", "m2", "m3");
+            group.settle();
+            group.play("thaw", "beat m1");
+        } else {
+            group.play("topics foo=6@b,c,a,b,c,a", "beat m1");
+        }
+
+        assertThat(group.owners().values()).containsExactly("m2", "m3", "m1", "m2", "m3", "m1");
+    }
+
+    @Test
+    void reassignedReplicas_areFollowedOnlyWhereThereIsRoom() {
+        PlannedGroup group = new PlannedGroup("foo=6@a,a,a,b,b,b");
+        group.play("join m1 topics=foo rack=a & join m2 topics=foo rack=b");
+        group.play("balance weights=foo:100,100,80,200,90,10");
+
+        group.play("topics foo=6@a,a,a,a,b,a", "beat m1");
+
+        assertThat(group.owners().values()).containsExactly("m1", "m1", "m1", "m2", "m2", "m1");
+    }
+
     @Test
     void staticMemberThatIsAway_getsPartitionsThatNobodyElseReads() {
         PlannedGroup group = new PlannedGroup("foo=2 bar=2");

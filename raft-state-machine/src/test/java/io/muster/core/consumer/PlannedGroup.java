@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.GroupStory;
 import io.muster.core.load.Layout;
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.load.LoadPlan;
@@ -33,6 +35,29 @@ final class PlannedGroup {
     /** The first member sends a heartbeat, so that a target that is due is computed. */
     void assign() {
         play("beat " + story().group().typed().members().all().get(0).id());
+    }
+
+    /** The members confirm their assignments until the rebalance has ended. */
+    void settle() {
+        for (int round = 0; round < 4; round++) {
+            story().decide(ConsumerGroup.of(story().group()).members().all().stream()
+                    .map(member -> new ConsumerHeartbeat(
+                            new MemberHeartbeat.Sender(
+                                    GroupStory.GROUP,
+                                    member.id(),
+                                    member.epoch(),
+                                    null,
+                                    null,
+                                    -1,
+                                    member.profile().client(),
+                                    1),
+                            null,
+                            null,
+                            null,
+                            member.current().assigned()))
+                    .toList());
+        }
+        assertThat(story().group().typed().isReconciled()).isTrue();
     }
 
     Layout layout() {
