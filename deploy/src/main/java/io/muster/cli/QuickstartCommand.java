@@ -54,7 +54,8 @@ final class QuickstartCommand implements Callable<Integer> {
 
     @Option(
             names = "--load-balancing",
-            description = "Instead of the word count, run three consumers of which one is too slow, and show how Muster relieves it.")
+            description =
+                    "Instead of the word count, run three consumers of which one is too slow, and show how Muster relieves it.")
     private boolean loadBalancing;
 
     @Spec

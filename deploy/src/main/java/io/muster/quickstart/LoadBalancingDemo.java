@@ -64,7 +64,8 @@ final class LoadBalancingDemo implements AutoCloseable {
         out.printf(
                 "%nThe group %s has %s=true, and gets %d records a second.%n",
                 GROUP, CONFIG, PARTITIONS * 1000 / SEND_MILLIS);
-        out.println("Its slow consumer cannot keep up with a third of them. Muster moves partitions within about two minutes.");
+        out.println(
+                "Its slow consumer cannot keep up with a third of them. Muster moves partitions within about two minutes.");
         out.println("Each line shows every consumer's longest delay in the last ten seconds, and its partitions.");
         out.printf("%n       %s%n", columns(member -> member.name + ", " + member.recordMillis + " ms a record"));
         try (var producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {

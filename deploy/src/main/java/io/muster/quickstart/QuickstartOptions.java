@@ -11,7 +11,13 @@ import org.jspecify.annotations.Nullable;
  * @param loadBalancing whether the consumers of {@link LoadBalancingDemo} run in its place
  */
 public record QuickstartOptions(
-        int port, @Nullable Path data, KafkaRelease release, boolean demo, boolean secure, boolean once, boolean loadBalancing) {
+        int port,
+        @Nullable Path data,
+        KafkaRelease release,
+        boolean demo,
+        boolean secure,
+        boolean once,
+        boolean loadBalancing) {
     boolean keepsData() {
         return data != null;
     }

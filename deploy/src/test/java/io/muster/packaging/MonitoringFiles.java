@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 final class MonitoringFiles {
     static final Path ALERTS = Path.of("monitoring/alerts.yaml");
     private static final Path DASHBOARD = Path.of("monitoring/dashboard.json");
-    
+
     private MonitoringFiles() {}
 
     static List<String> kedaQueries() throws IOException {
@@ -20,7 +20,10 @@ final class MonitoringFiles {
     }
 
     private static String queryOf(String file) throws IOException {
-        return new YAMLMapper().readTree(Path.of(file).toFile()).findValue("query").asText();
+        return new YAMLMapper()
+                .readTree(Path.of(file).toFile())
+                .findValue("query")
+                .asText();
     }
 
     /** The PromQL of all alerts, panels and dashboard variables, and of the KEDA examples. */

@@ -1,6 +1,5 @@
 package io.muster.admin;
 
-import java.util.concurrent.TimeUnit;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
@@ -33,6 +32,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /** Answers operators for the whole cluster, forwarding requests to other nodes where needed. */
 public final class AdminService implements BindableService, AutoCloseable {

@@ -121,7 +121,10 @@ record ExplainCalls(
                 request.getGroupId(),
                 snapshot -> {
                     try {
-                        return WhatIf.of(snapshot, request, health.lags().history().adviceOf(request.getGroupId()))
+                        return WhatIf.of(
+                                        snapshot,
+                                        request,
+                                        health.lags().history().adviceOf(request.getGroupId()))
                                 .orElseThrow(() -> notFound(request.getGroupId()));
                     } catch (WhatIf.InvalidWhatIfException e) {
                         throw AdminErrors.invalid(e.field(), String.valueOf(e.getMessage()));

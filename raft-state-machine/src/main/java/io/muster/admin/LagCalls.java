@@ -1,10 +1,10 @@
 package io.muster.admin;
 
-import io.muster.core.GroupSnapshot;
-import io.muster.admin.health.StallLimit;
 import io.grpc.Status;
 import io.muster.admin.health.LagHistory;
 import io.muster.admin.health.PartitionOwners;
+import io.muster.admin.health.StallLimit;
+import io.muster.core.GroupSnapshot;
 import io.muster.rpc.proto.AdminWire.DescribeTopologyRequest;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;

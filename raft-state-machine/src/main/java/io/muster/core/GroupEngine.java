@@ -1,9 +1,9 @@
 package io.muster.core;
 
-import io.muster.core.load.Layout;
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.consumer.ConsumerGroupLogic;
 import io.muster.core.group.GroupLogic;
+import io.muster.core.load.Layout;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;

@@ -99,12 +99,15 @@ class SampledLoadTest {
         assertThat(explanation().getFindingsList()).singleElement().satisfies(finding -> {
             assertThat(finding.getSeverity()).isEqualTo(Finding.Severity.SEVERITY_INFO);
             assertThat(finding.getText())
-                    .matches("Member bench \\(slow at 127.0.0.1\\) is overloaded: it gets 80 records a second and handles 50\\."
-                            + " Moving \\d partitions \\(orders-.*\\) would take its load from 160% to \\d+% of its capacity\\.");
+                    .matches(
+                            "Member bench \\(slow at 127.0.0.1\\) is overloaded: it gets 80 records a second and handles 50\\."
+                                    + " Moving \\d partitions \\(orders-.*\\) would take its load from 160% to \\d+% of its capacity\\.");
             assertThat(finding.getAdvice()).endsWith("g --alter --add-config consumer.load.balancing.enable=true");
             assertThat(finding.getMemberIdsList()).containsExactly("slow");
         });
-        assertThat(health().getMembersNeeded()).isEqualTo(load().getMembersNeeded()).isPositive();
+        assertThat(health().getMembersNeeded())
+                .isEqualTo(load().getMembersNeeded())
+                .isPositive();
         assertThat(shards.submitted).isEmpty();
         assertThat(shard.entries()).isEqualTo(entries);
     }
@@ -140,7 +143,9 @@ class SampledLoadTest {
         intervals(10);
 
         assertThat(shards.submitted).hasSize(2);
-        assertThat(health().getLoadMoves()).isEqualTo(PARTITIONS / 3 - slow.owned.size()).isPositive();
+        assertThat(health().getLoadMoves())
+                .isEqualTo(PARTITIONS / 3 - slow.owned.size())
+                .isPositive();
     }
 
     @Test
@@ -182,8 +187,7 @@ class SampledLoadTest {
     void emptyGroup_hasNoLoad() {
         intervals(12);
 
-        members
-                .forEach(member -> shard.ask(SampleHeartbeats.beat("g", member.id, MemberHeartbeat.LEAVE_EPOCH)));
+        members.forEach(member -> shard.ask(SampleHeartbeats.beat("g", member.id, MemberHeartbeat.LEAVE_EPOCH)));
         IntStream.range(0, 4).forEach(tick -> sample());
 
         assertThat(history.adviceOf("g")).isEmpty();
@@ -242,7 +246,11 @@ class SampledLoadTest {
 
         GroupLoad load = report.of(advice, "");
 
-        assertThat(load.getMembersList()).hasSize(1_000).map(GroupLoad.Member::getMemberId).isSorted().contains("m9999");
+        assertThat(load.getMembersList())
+                .hasSize(1_000)
+                .map(GroupLoad.Member::getMemberId)
+                .isSorted()
+                .contains("m9999");
         assertThat(load.getOmittedMembers()).isEqualTo(9_000);
         assertThat(load.getText()).contains("So are 9,999 other members.").hasSizeLessThan(400);
         assertThat(report.reason(advice)).startsWith("m9999 got 79").endsWith("; and 15 more");
@@ -259,8 +267,8 @@ class SampledLoadTest {
                 new LoadPlan(
                         LoadWeights.NONE,
                         IntStream.range(0, Math.min(members, 25))
-                                .mapToObj(number ->
-                                        new LoadMove(new UnitId("orders", 3 + number), "m" + (members - 1 - number), "fast"))
+                                .mapToObj(number -> new LoadMove(
+                                        new UnitId("orders", 3 + number), "m" + (members - 1 - number), "fast"))
                                 .toList()),
                 Optional.of(new UnitId("orders", 3)),
                 OptionalInt.of(3));
@@ -383,10 +391,8 @@ class SampledLoadTest {
             Reading reading = new Reading(
                     IntStream.range(0, PARTITIONS)
                             .mapToObj(number -> new Position(
-                                    "orders",
-                                    number,
-                                    OptionalLong.of((long) committed[number]),
-                                    OptionalLong.of((long) end)))
+                                    "orders", number, OptionalLong.of((long) committed[number]), OptionalLong.of((long)
+                                            end)))
                             .toList(),
                     Optional.empty());
             CompletableFuture<Reading> answer = new CompletableFuture<>();

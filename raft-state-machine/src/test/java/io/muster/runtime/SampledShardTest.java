@@ -1,7 +1,5 @@
 package io.muster.runtime;
 
-import io.muster.core.state.GroupConfigs;
-import java.util.TreeMap;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +14,7 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.ObservedGroup;
 import io.muster.core.migration.ClassicConversion;
+import io.muster.core.state.GroupConfigs;
 import io.muster.core.value.classic.ClassicProfile;
 import io.muster.core.value.classic.ClassicSubscription;
 import io.muster.core.value.member.ClientInfo;
@@ -42,6 +41,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;

@@ -61,8 +61,7 @@ public final class WorkingGroup {
         this.contender = contender;
         this.topic = topic;
         for (int member = 0; member < workload.members(); member++) {
-            consumers.add(
-                    CompletableFuture.runAsync(new Member(member), task -> new Thread(task, "consumer").start()));
+            consumers.add(CompletableFuture.runAsync(new Member(member), task -> new Thread(task, "consumer").start()));
         }
     }
 

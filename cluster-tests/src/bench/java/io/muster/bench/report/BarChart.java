@@ -34,11 +34,7 @@ public record BarChart(List<String> headings, Map<String, List<Double>> rows) {
                 double value = row.getValue().get(panel);
                 int width = (int) Math.ceil(LONGEST_BAR * value / max);
                 svg.append("<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"16\" fill=\"%s\"/>\n"
-                        .formatted(
-                                left(panel),
-                                baseline - 13,
-                                width,
-                                Svg.color(row.getKey())));
+                        .formatted(left(panel), baseline - 13, width, Svg.color(row.getKey())));
                 svg.append(text(left(panel) + width + 6, baseline, ResultTable.format(value)));
             }
         }

@@ -21,15 +21,25 @@ public record Effort(
         int newGroups,
         boolean alwaysThreeBrokers,
         Duration loadTime) {
-    public static final Effort FULL = new Effort(5, 2, 5, Duration.ofSeconds(3), 1_000, 10_000, true, Duration.ofHours(1));
-    public static final Effort SHORT = new Effort(3, 1, 1, Duration.ofSeconds(1), 1_000, 1_000, false, Duration.ofMinutes(18));
+    public static final Effort FULL =
+            new Effort(5, 2, 5, Duration.ofSeconds(3), 1_000, 10_000, true, Duration.ofHours(1));
+    public static final Effort SHORT =
+            new Effort(3, 1, 1, Duration.ofSeconds(1), 1_000, 1_000, false, Duration.ofMinutes(18));
 
     /** Shows that every scenario works. Its figures mean nothing. */
-    public static final Effort SMOKE = new Effort(1, 0, 1, Duration.ofMillis(200), 20, 20, false, Duration.ofSeconds(30));
+    public static final Effort SMOKE =
+            new Effort(1, 0, 1, Duration.ofMillis(200), 20, 20, false, Duration.ofSeconds(30));
 
     public Effort withRounds(int next) {
         return new Effort(
-                next, warmUpFactor, Math.min(next, failovers), roundTime, largeGroup, newGroups, alwaysThreeBrokers, loadTime);
+                next,
+                warmUpFactor,
+                Math.min(next, failovers),
+                roundTime,
+                largeGroup,
+                newGroups,
+                alwaysThreeBrokers,
+                loadTime);
     }
 
     public Effort withLoadTime(Duration next) {

@@ -122,7 +122,8 @@ final class LoadScenario implements BenchmarkScenario {
                 }
                 producer.flush();
                 if (millis >= 0 && millis % PROGRESS_MILLIS == 0) {
-                    run.say("the producer is " + ((System.nanoTime() - beginNanos) / 1_000_000 - millis) + " ms behind");
+                    run.say("the producer is " + ((System.nanoTime() - beginNanos) / 1_000_000 - millis)
+                            + " ms behind");
                     sayProgress(run, groups, millis);
                 }
             }

@@ -119,8 +119,8 @@ class AssignmentByLoadTest {
      * @param ofBusy the records for each partition that the member {@code busy} has at first, five times a second
      * @param read the partition and offset of each record that was processed
      */
-    private static void isAdvisedAndThenRelieved(String group, int members, int ofBusy, int ofOther, Supplier<List<String>> read)
-            throws Exception {
+    private static void isAdvisedAndThenRelieved(
+            String group, int members, int ofBusy, int ofOther, Supplier<List<String>> read) throws Exception {
         // Given
         MusterNode node = muster.nodes().get(0);
         GroupRequest request = GroupRequest.newBuilder().setGroupId(group).build();
@@ -158,8 +158,9 @@ class AssignmentByLoadTest {
                 GroupExplanation explanation = explain(node, request);
                 assertThat(explanation.getRebalancesList())
                         .map(Rebalance::getCause)
-                        .anyMatch(cause -> cause.matches(
-                                ".*busy .* got \\d+ records a second and handled \\d+, so it gives " + group + "-\\d to other.*"));
+                        .anyMatch(cause ->
+                                cause.matches(".*busy .* got \\d+ records a second and handled \\d+, so it gives "
+                                        + group + "-\\d to other.*"));
                 assertThat(explanation.getLoad().getVerdict()).isEqualTo(GroupLoad.Verdict.VERDICT_KEEPS_UP);
                 assertThat(explanation.getFindingsList()).map(Finding::getKind).doesNotContain("LOAD");
             });
@@ -184,12 +185,18 @@ class AssignmentByLoadTest {
 
     private static Map<String, Object> settings(String group, String clientId) {
         return Map.of(
-                "bootstrap.servers", muster.bootstrap(),
-                "group.id", group,
-                "client.id", clientId,
-                "group.protocol", "consumer",
-                "auto.offset.reset", "earliest",
-                "auto.commit.interval.ms", 200);
+                "bootstrap.servers",
+                muster.bootstrap(),
+                "group.id",
+                group,
+                "client.id",
+                clientId,
+                "group.protocol",
+                "consumer",
+                "auto.offset.reset",
+                "earliest",
+                "auto.commit.interval.ms",
+                200);
     }
 
     private static ConditionFactory await() {

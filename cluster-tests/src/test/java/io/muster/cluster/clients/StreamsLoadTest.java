@@ -71,9 +71,8 @@ class StreamsLoadTest {
                 Awaitility.await("a task moves")
                         .atMost(LIMIT)
                         .pollInterval(Duration.ofMillis(500))
-                        .untilAsserted(() -> assertThat(fast.active())
-                                .as(() -> load(muster))
-                                .hasSizeGreaterThan(8));
+                        .untilAsserted(() ->
+                                assertThat(fast.active()).as(() -> load(muster)).hasSizeGreaterThan(8));
                 writer.shutdown();
                 assertThat(writer.awaitTermination(LIMIT.toSeconds(), TimeUnit.SECONDS))
                         .isTrue();

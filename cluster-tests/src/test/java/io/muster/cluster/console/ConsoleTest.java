@@ -263,7 +263,8 @@ class ConsoleTest {
             // Then
             await(() -> {
                 round.run();
-                assertThat(browser.text("[aria-label='Next moves'] tbody")).contains("console-skewed-", "b-busy a-idle");
+                assertThat(browser.text("[aria-label='Next moves'] tbody"))
+                        .contains("console-skewed-", "b-busy a-idle");
                 assertThat(browser.texts("[aria-label='Load by member'] tbody tr"))
                         .satisfiesExactly(
                                 row -> assertThat(row).matches("b-busy Overloaded [^≥]* \\d+% .*"),

@@ -91,8 +91,8 @@ final class SimulatedSteering {
                     Optional<String> enabled = Optional.of(String.valueOf(time.chance(90)));
                     cluster.submit(new GroupCommand.AlterConfigs(
                             groupId, new TreeMap<>(Map.of(GroupConfigs.CONSUMER_LOAD_BALANCING, enabled)), false));
-                    OperatorCommand plan =
-                            new OperatorCommand.BalanceLoad(groupId, group.typed().groupEpoch(), somePlan(group), NAME);
+                    OperatorCommand plan = new OperatorCommand.BalanceLoad(
+                            groupId, group.typed().groupEpoch(), somePlan(group), NAME);
                     time.after(time.pick(300), () -> cluster.submit(plan));
                 });
         time.after(1_000 + time.pick(9_000), this::balance);

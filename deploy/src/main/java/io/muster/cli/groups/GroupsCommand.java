@@ -108,7 +108,9 @@ public final class GroupsCommand {
         GroupRequest group = orClassic(groupId);
         return options.read(watch, stub -> stub.watchGroup(group), stub -> {
             AdminWire.GroupLagResponse lag = stub.groupLag(group);
-            return lag.hasLoad() ? LoadOutput.of(groupId, lag.getLoad()) : LoadOutput.unknown(stub.describeGroup(group));
+            return lag.hasLoad()
+                    ? LoadOutput.of(groupId, lag.getLoad())
+                    : LoadOutput.unknown(stub.describeGroup(group));
         });
     }
 
@@ -172,7 +174,8 @@ public final class GroupsCommand {
                     String assignor,
             @Option(
                             names = "--by-load",
-                            description = "Assigns by the load as last measured, whether or not the group's config does.")
+                            description =
+                                    "Assigns by the load as last measured, whether or not the group's config does.")
                     boolean byLoad) {
         AdminWire.WhatIfRequest request = AdminWire.WhatIfRequest.newBuilder()
                 .setGroupId(groupId)

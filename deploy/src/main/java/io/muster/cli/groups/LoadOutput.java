@@ -33,7 +33,8 @@ final class LoadOutput {
                 ? "it uses the classic protocol"
                 : group.getMembersCount() == 0
                         ? "it has no members"
-                        : "it has not been sampled yet, or its leader " + group.getLeaderId() + " does not measure it: it runs an older release, has health.enabled off, or lacks the heap";
+                        : "it has not been sampled yet, or its leader " + group.getLeaderId()
+                                + " does not measure it: it runs an older release, has health.enabled off, or lacks the heap";
         String text = "The load of group " + group.getGroupId() + " is not known, because " + reason + ".";
         GroupLoad none = GroupLoad.newBuilder().setText(text).build();
         return new Output(
@@ -49,11 +50,13 @@ final class LoadOutput {
     /** The members and the moves, each followed by an empty line if there are any. */
     static String tables(GroupLoad load) {
         Map<String, String> names = new HashMap<>();
-        Table members =
-                new Table("MEMBER", "CLIENT", "STATE", "RATE/S", "CAPACITY/S", "BUSY", "BACKLOG", "RATE/S THEN", "BUSY THEN");
+        Table members = new Table(
+                "MEMBER", "CLIENT", "STATE", "RATE/S", "CAPACITY/S", "BUSY", "BACKLOG", "RATE/S THEN", "BUSY THEN");
         for (GroupLoad.Member each : load.getMembersList()) {
             String client = MemberNames.ofClient(each.getClientId());
-            names.put(each.getMemberId(), client.isEmpty() ? each.getMemberId() : client + " (" + each.getMemberId() + ")");
+            names.put(
+                    each.getMemberId(),
+                    client.isEmpty() ? each.getMemberId() : client + " (" + each.getMemberId() + ")");
             members.row(
                     each.getMemberId(),
                     Table.orDash(client),
@@ -72,7 +75,9 @@ final class LoadOutput {
                         Table.orDash(names.getOrDefault(move.getFromMemberId(), move.getFromMemberId())),
                         names.getOrDefault(move.getToMemberId(), move.getToMemberId())));
         return (load.getMembersCount() == 0 ? "" : members + NL + NL)
-                + (load.getOmittedMembers() == 0 ? "" : "Not listed: " + load.getOmittedMembers() + " less busy." + NL + NL)
+                + (load.getOmittedMembers() == 0
+                        ? ""
+                        : "Not listed: " + load.getOmittedMembers() + " less busy." + NL + NL)
                 + (load.getMovesCount() == 0 ? "" : moves + NL + NL);
     }
 

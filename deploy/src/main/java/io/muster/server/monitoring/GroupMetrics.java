@@ -37,10 +37,14 @@ final class GroupMetrics implements MultiCollector {
         List<GroupListing> sampled = samples.get();
         GroupSelector.Selection selection = selector.select(sampled);
         List<GroupListing> groups = selection.groups();
-        return new MetricSnapshots(
-                Stream.of(totals(sampled, selection.omitted()), conditions(groups), lags(groups), loads(groups), rebalances(groups))
-                        .flatMap(List::stream)
-                        .toList());
+        return new MetricSnapshots(Stream.of(
+                        totals(sampled, selection.omitted()),
+                        conditions(groups),
+                        lags(groups),
+                        loads(groups),
+                        rebalances(groups))
+                .flatMap(List::stream)
+                .toList());
     }
 
     /** These name no group, so they cover all. */
@@ -130,8 +134,11 @@ final class GroupMetrics implements MultiCollector {
                         "Whether it is known how many members the group needs",
                         groups,
                         group -> group.getHealth().hasMembersNeeded() ? 1 : 0),
-                counter("muster_group_load_moves", "Partitions or tasks that were moved for their load", groups, group ->
-                        (double) group.getHealth().getLoadMoves()));
+                counter(
+                        "muster_group_load_moves",
+                        "Partitions or tasks that were moved for their load",
+                        groups,
+                        group -> (double) group.getHealth().getLoadMoves()));
     }
 
     private static List<GroupListing> withoutClassic(List<GroupListing> groups) {

@@ -30,9 +30,9 @@ final class LoadFindings {
     private static Stream<Finding.Builder> withoutGuesses(List<Finding.Builder> ofLag) {
         return ofLag.stream()
                 .map(finding -> FindingKind.GROUP_LAG.is(finding)
- ? finding.setText(finding.getText().replace(LagFindings.NOBODY_STANDS_OUT, "."))
- : finding)
- .map(finding -> FindingKind.FALLING_BEHIND.is(finding) || FindingKind.GROUP_LAG.is(finding)
+                        ? finding.setText(finding.getText().replace(LagFindings.NOBODY_STANDS_OUT, "."))
+                        : finding)
+                .map(finding -> FindingKind.FALLING_BEHIND.is(finding) || FindingKind.GROUP_LAG.is(finding)
                         ? finding.setAdvice("The finding on the members' load says what would help.")
                         : finding);
     }

@@ -58,7 +58,11 @@ record LoadPreview(GroupFacts facts, Layout layout, LoadAdvice advice) {
                         each.backlog()))
                 .toList();
         LoadAdvice changed = new LoadAdvice(
-                advice.verdict(), members, new LoadPlan(plan.weights(), moves), advice.culprit(), advice.membersNeeded());
+                advice.verdict(),
+                members,
+                new LoadPlan(plan.weights(), moves),
+                advice.culprit(),
+                advice.membersNeeded());
         LoadReport report = new LoadReport(facts.snapshot());
         GroupLoad present = report.of(advice, layout.obstacle());
         return report.of(changed, layout.obstacle()).toBuilder()
@@ -79,23 +83,28 @@ record LoadPreview(GroupFacts facts, Layout layout, LoadAdvice advice) {
 
     /** Empty if it has none. */
     private String ownerOf(Layout.Unit unit) {
-        return unit.owner() == Layout.NOBODY ? "" : layout.members().get(unit.owner()).id();
+        return unit.owner() == Layout.NOBODY
+                ? ""
+                : layout.members().get(unit.owner()).id();
     }
 
     /** @param poolOf by member id; the rates of a pool's members are divided among their units by weight */
     private Map<UnitId, Double> rates(Function<String, String> poolOf) {
         LoadWeights weights = advice.plan().weights();
         Map<String, Double> poolRates = new HashMap<>();
-        advice.members().forEach(member -> poolRates.merge(poolOf.apply(member.memberId()), member.rate(), Double::sum));
+        advice.members()
+                .forEach(member -> poolRates.merge(poolOf.apply(member.memberId()), member.rate(), Double::sum));
         Map<String, Double> poolWeights = new HashMap<>();
         layout.units()
-                .forEach(unit -> poolWeights.merge(poolOf.apply(ownerOf(unit)), weights.weightOf(unit.id()), Double::sum));
+                .forEach(unit ->
+                        poolWeights.merge(poolOf.apply(ownerOf(unit)), weights.weightOf(unit.id()), Double::sum));
         Map<UnitId, Double> rates = new HashMap<>();
         for (Layout.Unit unit : layout.units()) {
             String pool = poolOf.apply(ownerOf(unit));
             double weight = weights.weightOf(unit.id());
             if (weight > 0) {
-                rates.put(unit.id(), poolRates.getOrDefault(pool, 0.0) * weight / poolWeights.getOrDefault(pool, weight));
+                rates.put(
+                        unit.id(), poolRates.getOrDefault(pool, 0.0) * weight / poolWeights.getOrDefault(pool, weight));
             }
         }
         return rates;
@@ -116,7 +125,8 @@ record LoadPreview(GroupFacts facts, Layout layout, LoadAdvice advice) {
     private static Map<UnitId, String> holders(
             Map<String, TaskAssignment> target, Function<TaskAssignment, Partitions<String>> role) {
         Map<UnitId, String> holders = new HashMap<>();
-        target.forEach((id, share) -> role.apply(share).forEach((key, number) -> holders.put(new UnitId(key, number), id)));
+        target.forEach((id, share) ->
+                role.apply(share).forEach((key, number) -> holders.put(new UnitId(key, number), id)));
         return holders;
     }
 

@@ -38,7 +38,8 @@ public final class LoadReport {
         LoadSentences.Said said = sentences.of(advice, obstacle);
         GroupLoad.Builder load = GroupLoad.newBuilder()
                 .setBalancing(GroupConfigs.balancesLoad(snapshot.group(), snapshot.context()))
-                .setVerdict(GroupLoad.Verdict.valueOf("VERDICT_" + advice.verdict().name()))
+                .setVerdict(
+                        GroupLoad.Verdict.valueOf("VERDICT_" + advice.verdict().name()))
                 .setText(said.text())
                 .setAdvice(said.advice())
                 .setCapacityKnown(advice.membersNeeded().isPresent())

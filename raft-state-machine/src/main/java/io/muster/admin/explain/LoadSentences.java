@@ -1,6 +1,5 @@
 package io.muster.admin.explain;
 
-import java.util.Set;
 import static io.muster.admin.explain.Phrases.capitalize;
 import static io.muster.admin.explain.Phrases.count;
 
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -93,12 +93,14 @@ final class LoadSentences {
             case NO_GAIN ->
                 new Said(
                         overloaded(advice) + "No move that is allowed would gain 10%." + needed(advice),
-                        "A " + unit + " stays if its zone or the subscriptions tie it to its owner, if it has moved already or has no"
+                        "A " + unit
+                                + " stays if its zone or the subscriptions tie it to its owner, if it has moved already or has no"
                                 + " committed offset, or if it is too large for the others' room. Add a member that may take it,"
                                 + " or speed up the processing.");
             case DID_NOT_HELP ->
                 new Said(
-                        overloaded(advice) + "Earlier moves did not help, so nothing moves until the load or the members change.",
+                        overloaded(advice)
+                                + "Earlier moves did not help, so nothing moves until the load or the members change.",
                         "Look for records that cost more than others, or for something that the members share, such as a database.");
         };
     }
@@ -136,8 +138,8 @@ final class LoadSentences {
         }
         return busiest(advice, member -> member.memberId().equals(memberId))
                 .filter(member -> member.state() == State.OVERLOADED || member.state() == State.BEHIND)
-                .map(member -> " got " + rate(member.rate()) + " records a second and handled "
-                        + rate(capacity(member)) + ", so it gives")
+                .map(member -> " got " + rate(member.rate()) + " records a second and handled " + rate(capacity(member))
+                        + ", so it gives")
                 .orElse(" has more than its share, and gives");
     }
 
@@ -157,7 +159,9 @@ final class LoadSentences {
         return busiest(advice, isOverloaded)
                 .map(member -> capitalize(members.name(member.memberId())) + " is overloaded: it gets "
                         + rate(member.rate()) + " records a second and handles " + rate(capacity(member)) + ". "
-                        + (others == 0 ? "" : (others == 1 ? "So is " : "So are ") + count(others, "other member") + ". "))
+                        + (others == 0
+                                ? ""
+                                : (others == 1 ? "So is " : "So are ") + count(others, "other member") + ". "))
                 .orElse("");
     }
 

@@ -141,10 +141,12 @@ public final class WhatIf {
         }
         // The moves are for the present members. A join or a leave is placed by the weights alone.
         boolean isSameGroup = request.getAdd() == 0 && request.getRemoveCount() == 0;
-        return measured.map(last -> isSameGroup ? last.plan() : new LoadPlan(last.plan().weights(), List.of()))
-                .orElseThrow(() -> new InvalidWhatIfException(
-                        "by_load",
-                        "the group's load has not been measured yet; that takes a few samples in which records arrive"));
+        return measured.map(last ->
+                        isSameGroup ? last.plan() : new LoadPlan(last.plan().weights(), List.of()))
+                .orElseThrow(
+                        () -> new InvalidWhatIfException(
+                                "by_load",
+                                "the group's load has not been measured yet; that takes a few samples in which records arrive"));
     }
 
     /** Some obstacles leave the target to the assignor, and others only delay the plan's moves. */
@@ -316,7 +318,8 @@ public final class WhatIf {
         List<String> notes = new ArrayList<>();
         if (request.getByLoad()) {
             boolean isSameGroup = request.getAdd() == 0 && request.getRemoveCount() == 0;
-            notes.add((isSameGroup ? "" : "Before the change: ") + response.getLoad().getText());
+            notes.add((isSameGroup ? "" : "Before the change: ")
+                    + response.getLoad().getText());
         } else if (response.getByLoad()) {
             notes.add("The group is assigned by load, so more may move later if a member stays behind.");
         } else if (GroupConfigs.balancesLoad(facts.group(), facts.snapshot().context())

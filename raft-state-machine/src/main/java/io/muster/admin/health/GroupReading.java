@@ -1,6 +1,5 @@
 package io.muster.admin.health;
 
-import io.muster.core.state.GroupConfigs;
 import io.muster.admin.explain.ClassicExplanations;
 import io.muster.admin.explain.Explanations;
 import io.muster.admin.explain.Symptoms;
@@ -8,6 +7,7 @@ import io.muster.admin.explain.TopologyReport;
 import io.muster.admin.health.SampledGroups.Sample;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.limit.ClientText;
+import io.muster.core.state.GroupConfigs;
 import io.muster.core.versions.TopologyOverview;
 import io.muster.rpc.proto.AdminWire.Constraint;
 import io.muster.rpc.proto.AdminWire.Finding;
@@ -78,11 +78,7 @@ record GroupReading(
             listing.setMigration(group.getMigration());
         }
         return new GroupReading(
-                listing.build(),
-                leadership.term(),
-                new PartitionOwners(group, versions),
-                explanation,
-                snapshot);
+                listing.build(), leadership.term(), new PartitionOwners(group, versions), explanation, snapshot);
     }
 
     private static List<TopologyVersion> versions(GroupDetails group, GroupSnapshot snapshot) {
@@ -114,7 +110,8 @@ record GroupReading(
      * @param lag without partitions, and with the reason as its trouble, if the offsets could not be read
      * @param previous the group's last sample in this leadership
      */
-    Sample complete(GroupLagResponse lag, Optional<TrackedLoad> load, List<Refusal> refusals, Optional<Sample> previous) {
+    Sample complete(
+            GroupLagResponse lag, Optional<TrackedLoad> load, List<Refusal> refusals, Optional<Sample> previous) {
         GroupHealth.Builder health = GroupHealth.newBuilder().setSampledAtMillis(lag.getSampledAtMillis());
         addLag(health, lag);
         load.ifPresent(tracked -> addLoad(health, tracked));

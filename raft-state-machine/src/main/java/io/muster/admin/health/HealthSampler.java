@@ -1,6 +1,5 @@
 package io.muster.admin.health;
 
-import java.util.function.LongSupplier;
 import io.muster.cluster.ShardRouter;
 import io.muster.core.GroupSnapshot;
 import io.muster.rpc.proto.AdminWire.GroupListing;
@@ -30,6 +29,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -149,7 +149,8 @@ public final class HealthSampler {
         this.thread = thread;
         this.balancing = new BalancingTurns(history);
         LoadSamples loads = new LoadSamples(config.interval().toMillis(), shards, history, monotonicMillis, thread);
-        this.batches = new SampleBatch(setup.offsets(), history, loads, samples, refusals, clock, thread, this::onFailure);
+        this.batches =
+                new SampleBatch(setup.offsets(), history, loads, samples, refusals, clock, thread, this::onFailure);
     }
 
     /** The pause between two calls of {@link #tick}. */

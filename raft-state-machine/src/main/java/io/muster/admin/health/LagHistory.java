@@ -104,7 +104,9 @@ public final class LagHistory {
 
     synchronized void retain(Set<String> groupIds) {
         balancing.retainAll(groupIds);
-        List.copyOf(loads.keySet()).stream().filter(id -> !groupIds.contains(id)).forEach(this::forgetLoad);
+        List.copyOf(loads.keySet()).stream()
+                .filter(id -> !groupIds.contains(id))
+                .forEach(this::forgetLoad);
         groups.forEach((groupId, kept) -> {
             if (!groupIds.contains(groupId)) {
                 heap.release(kept.progress());

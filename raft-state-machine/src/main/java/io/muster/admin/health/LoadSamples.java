@@ -64,7 +64,8 @@ record LoadSamples(long intervalMillis, LocalShards shards, LagHistory history, 
         LoadWeights stored = snapshot.group().loadPlan().weights();
         LoadAdvice advice =
                 load.tracker.onSample(readMillis, layout, id -> Optional.ofNullable(offsets.get(id)), stored);
-        load.onSample(new TrackedLoad.Result(advice, layout.obstacle(), isBehind(advice, lag)), begunMillis, readMillis);
+        load.onSample(
+                new TrackedLoad.Result(advice, layout.obstacle(), isBehind(advice, lag)), begunMillis, readMillis);
         boolean isLate = clock.getAsLong() - begunMillis > Math.max(LATE_MILLIS, intervalMillis);
         if (group.balancesLoad() && layout.obstacle().isEmpty() && !isLate && load.tracker.isDue(advice, stored)) {
             submit(snapshot, load, advice);

@@ -1,8 +1,8 @@
 package io.muster.admin.health;
 
-import io.muster.rpc.proto.AdminWire.PartitionLagOrBuilder;
 import io.muster.rpc.proto.AdminWire.PartitionLag;
 import io.muster.rpc.proto.AdminWire.PartitionLag.Progress;
+import io.muster.rpc.proto.AdminWire.PartitionLagOrBuilder;
 import io.muster.session.BrokerOffsets.Position;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,6 +1,5 @@
 package io.muster.admin.health;
 
-import org.jspecify.annotations.Nullable;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.muster.core.collection.Partitions;
@@ -23,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Completes the samples of some groups with their offsets and refusals, and stores them.
@@ -71,7 +71,8 @@ record SampleBatch(
     private CompletableFuture<String> complete(
             GroupReading group, CompletableFuture<Reading> reading, List<RefusalTally> refused, long begunMillis) {
         // The time is taken at once, because the sampler's thread may be busy.
-        return reading.handle((read, failure) -> new Answer(read, failure, begunMillis, loads.clock().getAsLong()))
+        return reading.handle((read, failure) ->
+                        new Answer(read, failure, begunMillis, loads.clock().getAsLong()))
                 .thenAcceptAsync(answer -> store(group, answer, refused), thread)
                 .handle((stored, failure) -> {
                     if (failure != null) {
@@ -96,7 +97,8 @@ record SampleBatch(
                 ? history.add(group.groupId(), answer.reading(), group.owners(), StallLimit.configOf(group.snapshot()))
                 : unknown(group.groupId(), failure);
         List<Refusal> described = refused.stream().map(RefusalCodec::describe).toList();
-        samples.put(group.complete(lag, load(group, lag, answer), described, samples.find(group.groupId(), group.term())));
+        samples.put(
+                group.complete(lag, load(group, lag, answer), described, samples.find(group.groupId(), group.term())));
     }
 
     /** A group's health does not depend on the planner. */

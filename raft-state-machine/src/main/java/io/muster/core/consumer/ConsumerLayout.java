@@ -188,7 +188,8 @@ final class ConsumerLayout implements Layout.Fit {
             placement.shareLackedKeys(Layout.Fit.ANY);
         }
         if (causes.contains(Reason.DRAIN_ENDED)) {
-            List<Boolean> wasDrained = inputs.stream().map(this::hasNoCommonTopic).toList();
+            List<Boolean> wasDrained =
+                    inputs.stream().map(this::hasNoCommonTopic).toList();
             placement.shareLackedKeys((unit, member) -> wasDrained.get(member));
         }
         if (causes.contains(Reason.THAWED)) {
@@ -209,7 +210,9 @@ final class ConsumerLayout implements Layout.Fit {
                 .flatMap(last -> Stream.concat(
                         last.start().stream(),
                         Stream.of(new Start(last.sequence(), last.atMillis(), last.reason(), last.memberId()))))
-                .map(cause -> areAlike && cause.reason() == Reason.SUBSCRIPTION_CHANGED && cause.memberId().isEmpty()
+                .map(cause -> areAlike
+                                && cause.reason() == Reason.SUBSCRIPTION_CHANGED
+                                && cause.memberId().isEmpty()
                         ? Reason.TOPICS_CHANGED
                         : cause.reason())
                 .collect(Collectors.toSet());

@@ -77,7 +77,8 @@ record ConsumerTargetComputation(Group group, PartitionAssignor assignor, LoadPl
     TargetAssignment<Partitions<UUID>> byAssignor() {
         ConsumerGroup consumers = ConsumerGroup.of(group);
         SortedMap<String, PartitionAssignor.Member> eligible = eligible();
-        TreeMap<String, Partitions<UUID>> target = eligible.isEmpty() ? new TreeMap<>() : new TreeMap<>(assign(eligible));
+        TreeMap<String, Partitions<UUID>> target =
+                eligible.isEmpty() ? new TreeMap<>() : new TreeMap<>(assign(eligible));
         if (target.size() < consumers.members().size()) {
             consumers.members().all().forEach(member -> target.putIfAbsent(member.id(), Partitions.none()));
         }
@@ -86,7 +87,8 @@ record ConsumerTargetComputation(Group group, PartitionAssignor assignor, LoadPl
     }
 
     private SortedMap<String, Partitions<UUID>> assign(SortedMap<String, PartitionAssignor.Member> eligible) {
-        if (!plan.isEmpty() && ConsumerLayout.conflict(group, assignor, eligible).isEmpty()) {
+        if (!plan.isEmpty()
+                && ConsumerLayout.conflict(group, assignor, eligible).isEmpty()) {
             return new ConsumerLayout(group, assignor, eligible).place(plan);
         }
         TreeMap<UUID, PartitionAssignor.Topic> topics = new TreeMap<>();
@@ -143,7 +145,8 @@ record ConsumerTargetComputation(Group group, PartitionAssignor assignor, LoadPl
             return group.partitionCount() * (plan.isEmpty() ? 1 : COST_BY_WEIGHT);
         }
         long unshared = Math.min(members.unsharedTopics(), group.topicBasis().size());
-        long each = unshared > 0 ? MAX_COST_BY_COUNT : Math.min(1 + members.racks().size(), MAX_COST_BY_COUNT);
+        long each =
+                unshared > 0 ? MAX_COST_BY_COUNT : Math.min(1 + members.racks().size(), MAX_COST_BY_COUNT);
         return group.partitionCount() * each + unshared * COST_OF_UNSHARED_TOPIC;
     }
 }

@@ -102,8 +102,8 @@ public final class LoadPlans {
         }
         if (type == GroupType.STREAMS) {
             String name = GroupConfigs.STREAMS_ASSIGNOR_NAME;
-            return conflict(
-                    TaskAssignors.of(config).chosen(configs.getOrDefault(name, GroupConfigs.defaultText(name, config))));
+            return conflict(TaskAssignors.of(config)
+                    .chosen(configs.getOrDefault(name, GroupConfigs.defaultText(name, config))));
         }
         return draft.group().is(type) && !draft.group().typed().isEmpty() ? logic.loadConflict(draft) : "";
     }

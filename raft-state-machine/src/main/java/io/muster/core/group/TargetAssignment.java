@@ -1,12 +1,12 @@
 package io.muster.core.group;
 
-import io.muster.core.value.load.LoadMove;
-import java.util.List;
 import io.muster.core.message.TargetComputation.ComputedTarget;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
 import io.muster.core.state.TypedGroup;
+import io.muster.core.value.load.LoadMove;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,7 +23,8 @@ public record TargetAssignment<T>(
         TypedGroup computedFor,
         SortedMap<String, T> byMember,
         FrozenTarget.Filled filled,
-        Function<Group, TargetParking<T>> parking, List<LoadMove> movesLeft)
+        Function<Group, TargetParking<T>> parking,
+        List<LoadMove> movesLeft)
         implements ComputedTarget {
     /** A target that leaves no move by load for later. */
     public TargetAssignment(
@@ -60,7 +61,7 @@ public record TargetAssignment<T>(
             }
         }
         Freezes.onTargetAdopted(draft, filled);
- LoadPlans.onTargetAdopted(draft, movesLeft);
+        LoadPlans.onTargetAdopted(draft, movesLeft);
         return true;
     }
 

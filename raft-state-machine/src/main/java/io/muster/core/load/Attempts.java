@@ -1,6 +1,5 @@
 package io.muster.core.load;
 
-import java.util.HashSet;
 import io.muster.core.load.LoadAdvice.MemberLoad;
 import io.muster.core.load.LoadAdvice.State;
 import io.muster.core.load.LoadAdvice.Verdict;
@@ -8,6 +7,7 @@ import io.muster.core.value.load.LoadMove;
 import io.muster.core.value.load.LoadWeights;
 import io.muster.core.value.load.UnitId;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,7 +83,8 @@ final class Attempts {
         awaitsReceiver = false;
         for (int index = 0; index < measures.members().size(); index++) {
             Measures.OfMember member = measures.members().get(index);
-            boolean hasReceived = receivers.contains(measures.layout().members().get(index).id());
+            boolean hasReceived =
+                    receivers.contains(measures.layout().members().get(index).id());
             awaitsReceiver |= hasReceived && !member.isKnown();
             if (member.isOverloaded() || (hasReceived && member.state() != State.KEEPS_UP)) {
                 overloadedAt = now;
@@ -105,8 +106,6 @@ final class Attempts {
     boolean isSettling(double now) {
         return now - lastRoundAt < (awaitsReceiver ? MAX_SETTLING : SETTLING);
     }
-
-    
 
     boolean hasGivenUp(List<MemberLoad> members) {
         return isUndone || failuresWith(members) >= MAX_FAILURES;
@@ -132,7 +131,8 @@ final class Attempts {
                 .forEach(member -> indexes.put(layout.members().get(member).id(), member));
         int[] owners = measures.owners();
         for (int unit = 0; unit < owners.length; unit++) {
-            Integer origin = indexes.get(origins.getOrDefault(layout.units().get(unit).id(), ""));
+            Integer origin =
+                    indexes.get(origins.getOrDefault(layout.units().get(unit).id(), ""));
             if (origin != null && measures.units().get(unit).isMovable() && layout.mayMove(unit, origin)) {
                 owners[unit] = origin;
             }
@@ -147,8 +147,8 @@ final class Attempts {
             if (now[member] != undone[member]) {
                 busiestNow = Math.max(busiestNow, now[member] / capacities[member]);
                 busiestUndone = Math.max(busiestUndone, undone[member] / capacities[member]);
- excessNow += Math.max(0, now[member] - capacities[member]);
- excessUndone += Math.max(0, undone[member] - capacities[member]);
+                excessNow += Math.max(0, now[member] - capacities[member]);
+                excessUndone += Math.max(0, undone[member] - capacities[member]);
             }
         }
         boolean wasBetter = busiestUndone < HELPED * busiestNow || excessUndone < (1 - MIN_EXCESS_GAIN) * excessNow;

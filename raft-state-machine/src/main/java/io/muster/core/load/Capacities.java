@@ -1,11 +1,11 @@
 package io.muster.core.load;
 
-import java.util.stream.IntStream;
 import io.muster.core.load.LoadAdvice.State;
 import io.muster.core.load.Measures.OfMember;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Concludes what members can handle. Only one with a backlog shows its capacity; of the others, a lower bound is known. */
 final class Capacities {
@@ -32,15 +32,17 @@ final class Capacities {
      * thing, such as a database, and those that keep up have no room either.
      */
     static boolean differ(Measures measures) {
-        double proven = measures.members().stream().mapToDouble(OfMember::proven).max().orElse(0);
+        double proven =
+                measures.members().stream().mapToDouble(OfMember::proven).max().orElse(0);
         double[] rates = measures.rates(measures.owners());
         double[] steady = measures.sums(measures.owners(), Measures.OfUnit::steadyRate);
         double mean = Arrays.stream(rates).average().orElse(0);
         double steadyMean = Arrays.stream(steady).average().orElse(0);
-        return isWorthATry(measures.members()) || IntStream.range(0, rates.length)
-                .filter(member -> measures.members().get(member).isOverloaded())
-                .anyMatch(member -> measures.members().get(member).isSlowerThan(proven)
-                        || (rates[member] >= UNEVEN * mean && steady[member] >= STEADILY_UNEVEN * steadyMean));
+        return isWorthATry(measures.members())
+                || IntStream.range(0, rates.length)
+                        .filter(member -> measures.members().get(member).isOverloaded())
+                        .anyMatch(member -> measures.members().get(member).isSlowerThan(proven)
+                                || (rates[member] >= UNEVEN * mean && steady[member] >= STEADILY_UNEVEN * steadyMean));
     }
 
     /**
@@ -48,7 +50,9 @@ final class Capacities {
      * if not for certain. That is worth a try.
      */
     private static boolean isWorthATry(List<OfMember> members) {
-        long others = members.stream().filter(member -> member.state() != State.KEEPS_UP).count();
+        long others = members.stream()
+                .filter(member -> member.state() != State.KEEPS_UP)
+                .count();
         double handled = members.stream()
                 .filter(member -> member.state() == State.KEEPS_UP)
                 .mapToDouble(OfMember::handled)
@@ -78,8 +82,12 @@ final class Capacities {
                 .max()
                 .orElseThrow();
         // What has slowed those with a backlog may have slowed the others too, whatever was measured earlier.
-        boolean mayBeShared = !isWorthATry(members) && !members.stream().filter(OfMember::isMeasuredNow).allMatch(member -> member.isSlowerThan(proven));
-        double handled = median(members.stream().filter(member -> member.state() == State.KEEPS_UP).mapToDouble(OfMember::handled).toArray());
+        boolean mayBeShared = !isWorthATry(members)
+                && !members.stream().filter(OfMember::isMeasuredNow).allMatch(member -> member.isSlowerThan(proven));
+        double handled = median(members.stream()
+                .filter(member -> member.state() == State.KEEPS_UP)
+                .mapToDouble(OfMember::handled)
+                .toArray());
         double[] measured = members.stream()
                 .mapToDouble(OfMember::capacity)
                 .filter(capacity -> capacity > 0)

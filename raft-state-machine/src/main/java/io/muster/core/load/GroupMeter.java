@@ -1,6 +1,5 @@
 package io.muster.core.load;
 
-import java.util.LinkedHashMap;
 import static io.muster.core.load.Layout.NOBODY;
 
 import io.muster.core.load.LoadAdvice.State;
@@ -10,6 +9,7 @@ import io.muster.core.value.load.LoadWeights;
 import io.muster.core.value.load.UnitId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,8 +51,7 @@ final class GroupMeter {
         double steadyRate;
     }
 
-    Measures onSample(
-            double now, Layout layout, Function<UnitId, Optional<OffsetSample>> offsets, LoadWeights stored) {
+    Measures onSample(double now, Layout layout, Function<UnitId, Optional<OffsetSample>> offsets, LoadWeights stored) {
         Map<UnitId, UnitRate> knownRates = rates;
         Map<String, MemberPace> knownPaces = paces;
         rates = new LinkedHashMap<>();
@@ -80,7 +79,11 @@ final class GroupMeter {
         boolean isRecent = trustsRecentRates();
         List<Measures.OfMember> members = IntStream.range(0, shares.size())
                 .mapToObj(member -> measure(
-                        now, layout, member, isRecent ? shares.get(member).recentRate : shares.get(member).steadyRate, stored))
+                        now,
+                        layout,
+                        member,
+                        isRecent ? shares.get(member).recentRate : shares.get(member).steadyRate,
+                        stored))
                 .toList();
         List<Measures.OfUnit> units = new ArrayList<>();
         for (int index = 0; index < waiting.length; index++) {
@@ -93,7 +96,7 @@ final class GroupMeter {
             boolean isWorked = !rate.reader.isEmpty() && !rate.isStuck;
             units.add(new Measures.OfUnit(
                     isWorked ? rate.rate(isRecent) : 0,
- isWorked ? rate.rate(false) : 0,
+                    isWorked ? rate.rate(false) : 0,
                     isWorked && (state == State.BEHIND || state == State.OVERLOADED) ? waiting[index] : 0,
                     isWorked && rate.isCommitted()));
         }
@@ -101,8 +104,10 @@ final class GroupMeter {
     }
 
     private boolean trustsRecentRates() {
-        double recent = rates.values().stream().mapToDouble(rate -> rate.rate(true)).sum();
-        double steady = rates.values().stream().mapToDouble(rate -> rate.rate(false)).sum();
+        double recent =
+                rates.values().stream().mapToDouble(rate -> rate.rate(true)).sum();
+        double steady =
+                rates.values().stream().mapToDouble(rate -> rate.rate(false)).sum();
         return Math.abs(recent - steady) <= MAX_SWING * steady
                 || paces.values().stream().anyMatch(pace -> pace.shows(Overload.SHARP));
     }
@@ -134,7 +139,7 @@ final class GroupMeter {
             // A partition that stands still while the others are read to their end says nothing of the member's pace.
             share.waitingAfterCommit += step.processed() > 0 ? step.waiting() : 0;
             share.recentRate += rate.rate(true);
- share.steadyRate += rate.rate(false);
+            share.steadyRate += rate.rate(false);
             paceOf(layout, unit.owner()).add(step);
         }
         return step.waiting();
@@ -155,7 +160,8 @@ final class GroupMeter {
                 .mapToDouble(pace -> pace.capacity())
                 .filter(capacity -> capacity > 0)
                 .toArray());
-        // Added members that did not raise the throughput wait for something else, or stay behind on purpose. More would not help.
+        // Added members that did not raise the throughput wait for something else, or stay behind on purpose. More
+        // would not help.
         boolean isDiluted = paces.size() > typicalOfMembers
                 && measured < typicalCapacity
                 && measured * paces.size() < MIN_GROWTH * typicalCapacity * typicalOfMembers;
@@ -178,11 +184,10 @@ final class GroupMeter {
                 pace.state(now, rate),
                 pace.capacity(),
                 pace.isMeasuredNow(),
- pace.shows(Overload.GROWING),
+                pace.shows(Overload.GROWING),
                 pace.handled(),
- pace.timingError(),
-                trustsStored ? stored.capacityOf(layout.members().get(member).stableId())
-                        : 1);
+                pace.timingError(),
+                trustsStored ? stored.capacityOf(layout.members().get(member).stableId()) : 1);
     }
 
     static boolean isFlaggedStuck(Layout.Unit unit, Function<UnitId, Optional<OffsetSample>> offsets) {

@@ -1,16 +1,16 @@
 package io.muster.core.load;
 
-import io.muster.core.value.load.UnitId;
-import java.util.Set;
 import static io.muster.core.load.Layout.NOBODY;
 
 import io.muster.core.load.LoadAdvice.Verdict;
 import io.muster.core.load.Measures.OfUnit;
+import io.muster.core.value.load.UnitId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Finds the few moves that relieve a group's overloaded members most. A pure function of the measures. */
@@ -59,7 +59,7 @@ final class LoadPlanner {
     record Outcome(Verdict verdict, int[] owners, int culprit) {}
 
     private LoadPlanner(Measures measures, double[] capacities, Set<UnitId> resting) {
- this.resting = resting;
+        this.resting = resting;
         this.measures = measures;
         layout = measures.layout();
         before = measures.owners();
@@ -91,8 +91,9 @@ final class LoadPlanner {
     }
 
     private Outcome plan() {
-        double[] busyBefore =
-                IntStream.range(0, bins.capacities.length).mapToDouble(bins::busy).toArray();
+        double[] busyBefore = IntStream.range(0, bins.capacities.length)
+                .mapToDouble(bins::busy)
+                .toArray();
         relieve();
         double busiestReceiver = moved.stream()
                 .mapToDouble(unit -> bins.busy(bins.owners[unit]))
@@ -104,8 +105,9 @@ final class LoadPlanner {
             return new Outcome(Verdict.MOVE, bins.owners, NOBODY);
         }
         int hottest = IntStream.range(0, before.length)
- .filter(unit -> before[unit] != NOBODY && measures.members().get(before[unit]).isOverloaded())
- .boxed()
+                .filter(unit -> before[unit] != NOBODY
+                        && measures.members().get(before[unit]).isOverloaded())
+                .boxed()
                 .max(Comparator.comparingDouble(
                         unit -> measures.units().get(unit).rate()))
                 .orElseThrow();
@@ -136,7 +138,8 @@ final class LoadPlanner {
                     .orElseThrow();
             int done = moved.size();
             double limit = Math.min(MAX_BUSY, bins.busy(donor) - EPSILON);
-            if (bins.busy(donor) <= Math.min(BAND * level, MAX_BUSY) || !(moveOne(donor, limit) || makeRoom(donor, limit))) {
+            if (bins.busy(donor) <= Math.min(BAND * level, MAX_BUSY)
+                    || !(moveOne(donor, limit) || makeRoom(donor, limit))) {
                 donors.clear(donor);
             }
             moved.subList(done, moved.size()).forEach(unit -> donors.set(bins.owners[unit]));
@@ -213,7 +216,9 @@ final class LoadPlanner {
     }
 
     private boolean isMovable(int unit) {
-        return measures.units().get(unit).isMovable() && !resting.contains(layout.units().get(unit).id()) && bins.owners[unit] == before[unit];
+        return measures.units().get(unit).isMovable()
+                && !resting.contains(layout.units().get(unit).id())
+                && bins.owners[unit] == before[unit];
     }
 
     private void move(int unit, int member) {

@@ -1,7 +1,5 @@
 package io.muster.core.load;
 
-
-import java.util.Set;
 import static io.muster.core.load.Layout.NOBODY;
 
 import io.muster.core.load.LoadAdvice.MemberLoad;
@@ -19,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -111,7 +110,8 @@ public final class LoadTracker {
                         ? measures.units().get(unit).rate()
                         : steady[unit])
                 .toArray();
-        return advice(measures, outcome, weights(measures.layout(), rates, capacities(measures, Optional.of(capacities))));
+        return advice(
+                measures, outcome, weights(measures.layout(), rates, capacities(measures, Optional.of(capacities))));
     }
 
     /** Whether the advice's plan should go to a group that is assigned by load: it has moves, or its weights are worth storing. */
@@ -146,7 +146,9 @@ public final class LoadTracker {
             return new Outcome(Verdict.CATCHES_UP, owners, NOBODY);
         }
         return new Outcome(
-                states.isEmpty() || states.contains(State.UNKNOWN) ? Verdict.MEASURING : Verdict.KEEPS_UP, owners, NOBODY);
+                states.isEmpty() || states.contains(State.UNKNOWN) ? Verdict.MEASURING : Verdict.KEEPS_UP,
+                owners,
+                NOBODY);
     }
 
     private Outcome decide(Measures measures, double[] capacities) {
@@ -162,7 +164,7 @@ public final class LoadTracker {
         Outcome next = earlier.hasGivenUp(members)
                 ? new Outcome(Verdict.DID_NOT_HELP, owners, NOBODY)
                 : LoadPlanner.plan(measures, capacities, earlier.moved());
-        return next.verdict() == Verdict.MOVE 
+        return next.verdict() == Verdict.MOVE
                 ? next
                 : earlier.undo(measures, capacities)
                         .map(undone -> new Outcome(Verdict.UNDO, undone, NOBODY))
@@ -225,7 +227,8 @@ public final class LoadTracker {
                 .mapToDouble(unit -> rates[unit]
                         + Math.min((double) measures.units().get(unit).backlog() / Measures.CATCH_UP, rates[unit] / 4))
                 .toArray();
-        int behind = (int) measures.members().stream().filter(OfMember::isMeasuredNow).count();
+        int behind = (int)
+                measures.members().stream().filter(OfMember::isMeasuredNow).count();
         return OptionalInt.of(Math.max(behind, Capacities.membersNeeded(weights, meter.typicalCapacity())));
     }
 

@@ -1,8 +1,8 @@
 package io.muster.core.load;
 
-import java.util.function.ToDoubleFunction;
 import io.muster.core.load.LoadAdvice.State;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 
 /** All that the planner knows of a group, in the order of the layout. Rates are offsets per sample interval. */
 record Measures(Layout layout, List<OfUnit> units, List<OfMember> members) {
@@ -11,7 +11,7 @@ record Measures(Layout layout, List<OfUnit> units, List<OfMember> members) {
 
     /**
      * @param rate 0 while nobody works on it
-     
+     *
      * @param steadyRate smoothed over minutes
      */
     record OfUnit(double rate, double steadyRate, long backlog, boolean isMovable) {}
@@ -24,7 +24,14 @@ record Measures(Layout layout, List<OfUnit> units, List<OfMember> members) {
      * @param timingError by what share that may be off
      * @param storedCapacity against a typical member, as an earlier leader has found it; 1 if none has
      */
-    record OfMember(State state, double capacity, boolean isMeasuredNow, boolean isGrowing, double handled, double timingError, double storedCapacity) {
+    record OfMember(
+            State state,
+            double capacity,
+            boolean isMeasuredNow,
+            boolean isGrowing,
+            double handled,
+            double timingError,
+            double storedCapacity) {
         boolean isOverloaded() {
             return state == State.OVERLOADED;
         }

@@ -1,8 +1,8 @@
 package io.muster.core.load;
 
-import java.util.Arrays;
 import io.muster.core.load.LoadAdvice.State;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -22,7 +22,7 @@ final class MemberPace {
     private static final int MIN_COMMITS = 3;
     private static final double MIN_WINDOW = 3;
     private static final double WINDOW = 12;
-    
+
     /** A member that has become this much faster is measured by its last commits alone. */
     private static final double SPEED_UP = 1.25;
 
@@ -144,7 +144,9 @@ final class MemberPace {
         if (behind == 0) {
             return State.KEEPS_UP;
         }
-        return isMeasuredNow && rate >= FULL * capacity && Arrays.stream(Overload.values()).anyMatch(this::shows)
+        return isMeasuredNow
+                        && rate >= FULL * capacity
+                        && Arrays.stream(Overload.values()).anyMatch(this::shows)
                 ? State.OVERLOADED
                 : State.BEHIND;
     }

@@ -175,7 +175,9 @@ public final class WeightedPlacement {
 
     private boolean isMisplaced(int unit) {
         int owner = bins.owners[unit];
-        return owner != NOBODY && layout.fit().hasPreference(unit) && !layout.fit().prefers(unit, owner);
+        return owner != NOBODY
+                && layout.fit().hasPreference(unit)
+                && !layout.fit().prefers(unit, owner);
     }
 
     /** The partner's owner takes the unit, in exchange for the partner unless it has room for both. */
@@ -226,7 +228,8 @@ public final class WeightedPlacement {
         int best = NOBODY;
         int preferred = NOBODY;
         for (int member : bins.byBusy) {
-            boolean seeksPreferred = hasPreference && preferred == NOBODY && bins.busy(member) < PREFERENCE_BAND * level;
+            boolean seeksPreferred =
+                    hasPreference && preferred == NOBODY && bins.busy(member) < PREFERENCE_BAND * level;
             if (best != NOBODY
                     && !seeksPreferred
                     && (bins.capacities[best] >= 1 || bins.busy(member) >= bins.busyWith(best, unit))) {
@@ -236,7 +239,8 @@ public final class WeightedPlacement {
                 best = best == NOBODY || bins.busyWith(member, unit) < bins.busyWith(best, unit) ? member : best;
                 if (preferred == NOBODY
                         && layout.fit().prefers(unit, member)
-                        && bins.busyWith(member, unit) <= Math.max(PREFERENCE_BAND * level, bins.busyWith(best, unit)) + EPSILON) {
+                        && bins.busyWith(member, unit)
+                                <= Math.max(PREFERENCE_BAND * level, bins.busyWith(best, unit)) + EPSILON) {
                     preferred = member;
                 }
             }
@@ -283,8 +287,8 @@ public final class WeightedPlacement {
 
         /** Returns whether a unit has moved. */
         boolean fill(List<Integer> receivers) {
-            NavigableSet<Integer> waiting = new TreeSet<>(
-                    Comparator.comparingDouble(bins::busy).thenComparingInt(Integer::intValue));
+            NavigableSet<Integer> waiting =
+                    new TreeSet<>(Comparator.comparingDouble(bins::busy).thenComparingInt(Integer::intValue));
             waiting.addAll(receivers);
             boolean hasMoved = false;
             for (Integer receiver = waiting.pollFirst(); receiver != null; receiver = waiting.pollFirst()) {
@@ -301,7 +305,8 @@ public final class WeightedPlacement {
         }
 
         private int next(int receiver) {
-            if (!layout.members().get(receiver).takesNew() || (stopsAtLevel && bins.busy(receiver) >= level - EPSILON)) {
+            if (!layout.members().get(receiver).takesNew()
+                    || (stopsAtLevel && bins.busy(receiver) >= level - EPSILON)) {
                 return NOBODY;
             }
             Map<Integer, Integer> ofDonors = lastTaken.computeIfAbsent(receiver, unused -> new HashMap<>());

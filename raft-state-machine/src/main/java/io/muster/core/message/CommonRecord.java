@@ -1,9 +1,9 @@
 package io.muster.core.message;
 
-import io.muster.core.value.load.LoadPlan;
 import io.muster.core.collection.Partitions;
 import io.muster.core.value.claim.Claim;
 import io.muster.core.value.history.HistoryEntry;
+import io.muster.core.value.load.LoadPlan;
 import io.muster.core.value.member.RecordedConnections;
 import io.muster.core.value.steering.Constraint;
 import io.muster.core.value.steering.FreezeState;
@@ -53,7 +53,7 @@ public sealed interface CommonRecord extends GroupRecord {
 
         T on(SeekSet record);
 
- T on(LoadPlanSet record);
+        T on(LoadPlanSet record);
     }
 
     /** Marks the records that need {@link FeatureLevel#FREEZES}. */

@@ -149,7 +149,8 @@ public final class FeatureLevel {
             return EARLY_RELEASES;
         }
         if (record instanceof CommonRecord.LoadPlanSet
-                || (record instanceof CommonRecord.HistoryAppended moved && moved.entry().reason() == Reason.LOAD_MOVED)) {
+                || (record instanceof CommonRecord.HistoryAppended moved
+                        && moved.entry().reason() == Reason.LOAD_MOVED)) {
             return LOAD_PLANS;
         }
         if (record instanceof CommonRecord.OfFreeze) {

@@ -43,7 +43,7 @@ public sealed interface OperatorCommand extends Command {
 
         T on(RollBackTopology command);
 
- T on(BalanceLoad command);
+        T on(BalanceLoad command);
     }
 
     /** Calls the handler's method for this command. */

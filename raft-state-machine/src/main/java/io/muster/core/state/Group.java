@@ -1,11 +1,11 @@
 package io.muster.core.state;
 
-import io.muster.core.value.load.LoadPlan;
 import io.muster.core.collection.PersistentMap;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberProfile;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.claim.Claim;
+import io.muster.core.value.load.LoadPlan;
 import io.muster.core.value.member.ClientInfo;
 import io.muster.core.value.member.RecordedConnections;
 import io.muster.core.value.steering.Constraints;
@@ -40,7 +40,8 @@ public record Group(
         String storedTenant) {
     /** What operators and the planner of load have told the group to do. */
     public record Controls(FreezeState freeze, Constraints constraints, Optional<Seek> seek, LoadPlan loadPlan) {
-        private static final Controls NONE = new Controls(FreezeState.THAWED, Constraints.NONE, Optional.empty(), LoadPlan.NONE);
+        private static final Controls NONE =
+                new Controls(FreezeState.THAWED, Constraints.NONE, Optional.empty(), LoadPlan.NONE);
     }
 
     /** A group of which nothing is known. */

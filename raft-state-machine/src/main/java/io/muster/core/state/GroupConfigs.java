@@ -72,7 +72,11 @@ public final class GroupConfigs {
 
     /** The configs that each release since 0.3 has added, the latest first. */
     public static final List<List<String>> ADDED_BY_RELEASE = List.of(
-            List.of(CONSUMER_SHORT_HEARTBEATS, STREAMS_SHORT_HEARTBEATS, CONSUMER_LOAD_BALANCING, STREAMS_LOAD_BALANCING),
+            List.of(
+                    CONSUMER_SHORT_HEARTBEATS,
+                    STREAMS_SHORT_HEARTBEATS,
+                    CONSUMER_LOAD_BALANCING,
+                    STREAMS_LOAD_BALANCING),
             List.of(CONSUMER_STUCK_AFTER, STREAMS_STUCK_AFTER, CONSUMER_FENCE_PRODUCERS, STREAMS_FENCE_PRODUCERS));
 
     /** The types of values, as Kafka names them. */
@@ -159,21 +163,29 @@ public final class GroupConfigs {
             STREAMS_FENCE_PRODUCERS,
             CONSUMER_SHORT_HEARTBEATS,
             STREAMS_SHORT_HEARTBEATS,
- CONSUMER_LOAD_BALANCING,
- STREAMS_LOAD_BALANCING,
- CONSUMER_MIGRATION_POLICY,
+            CONSUMER_LOAD_BALANCING,
+            STREAMS_LOAD_BALANCING,
+            CONSUMER_MIGRATION_POLICY,
             STREAMS_TOPOLOGY_UPDATE_POLICY);
 
     /** The configs that can be set only from a feature level on. */
     private static final Map<String, Integer> FIRST_LEVELS = Map.of(
-            CONSUMER_DISCONNECT_GRACE, FeatureLevel.GRACE_TIMES,
-            STREAMS_DISCONNECT_GRACE, FeatureLevel.GRACE_TIMES,
-            CONSUMER_FENCE_PRODUCERS, FeatureLevel.PRODUCER_FENCES,
-            STREAMS_FENCE_PRODUCERS, FeatureLevel.PRODUCER_FENCES,
-            CONSUMER_SHORT_HEARTBEATS, FeatureLevel.SHORT_HEARTBEAT_CONFIGS,
-            STREAMS_SHORT_HEARTBEATS, FeatureLevel.SHORT_HEARTBEAT_CONFIGS,
- CONSUMER_LOAD_BALANCING, FeatureLevel.LOAD_PLANS,
- STREAMS_LOAD_BALANCING, FeatureLevel.LOAD_PLANS);
+            CONSUMER_DISCONNECT_GRACE,
+            FeatureLevel.GRACE_TIMES,
+            STREAMS_DISCONNECT_GRACE,
+            FeatureLevel.GRACE_TIMES,
+            CONSUMER_FENCE_PRODUCERS,
+            FeatureLevel.PRODUCER_FENCES,
+            STREAMS_FENCE_PRODUCERS,
+            FeatureLevel.PRODUCER_FENCES,
+            CONSUMER_SHORT_HEARTBEATS,
+            FeatureLevel.SHORT_HEARTBEAT_CONFIGS,
+            STREAMS_SHORT_HEARTBEATS,
+            FeatureLevel.SHORT_HEARTBEAT_CONFIGS,
+            CONSUMER_LOAD_BALANCING,
+            FeatureLevel.LOAD_PLANS,
+            STREAMS_LOAD_BALANCING,
+            FeatureLevel.LOAD_PLANS);
 
     /** Kafka's upper bound of the assignment interval, in milliseconds. */
     private static final int MAX_ASSIGNMENT_INTERVAL_MILLIS = 15_000;
@@ -302,8 +314,8 @@ public final class GroupConfigs {
                     CONSUMER_FENCE_PRODUCERS,
                     CONSUMER_SHORT_HEARTBEATS,
                     STREAMS_SHORT_HEARTBEATS,
- CONSUMER_LOAD_BALANCING,
- STREAMS_LOAD_BALANCING -> ValueType.BOOLEAN;
+                    CONSUMER_LOAD_BALANCING,
+                    STREAMS_LOAD_BALANCING -> ValueType.BOOLEAN;
             case STREAMS_ACCEPTABLE_RECOVERY_LAG -> ValueType.LONG;
             default -> ValueType.INT;
         };

@@ -85,7 +85,8 @@ final class PendingMoves {
         for (StreamsMember member : StreamsGroup.of(draft).members().all()) {
             TaskAssignment target = member.target();
             if (!target.warmup().isEmpty()) {
-                draft.emit(new TargetSet(member.id(), new TaskAssignment(target.active(), target.standby(), Partitions.none())));
+                draft.emit(new TargetSet(
+                        member.id(), new TaskAssignment(target.active(), target.standby(), Partitions.none())));
             }
         }
         StreamsGroupEpoch.advanceBoth(draft);
@@ -145,13 +146,14 @@ final class PendingMoves {
                 .distinct()
                 .toList();
         LoadPlan plan = StreamsTargetAssignments.plan(draft);
-        String outcome = plan.moves().isEmpty() || !WeightedTaskAssignor.waitingNewcomers(plan).isEmpty()
+        String outcome = plan.moves().isEmpty()
+                        || !WeightedTaskAssignor.waitingNewcomers(plan).isEmpty()
                 ? "tasks move there cold"
                 : "the moves by load that waited for them are given up";
         String detail = tasks.isEmpty()
                 ? "tasks were still waiting to be moved"
-                : "copies of tasks " + HistoryMessages.abbreviated(tasks)
-                        + " could not be seen to catch up, so " + outcome;
+                : "copies of tasks " + HistoryMessages.abbreviated(tasks) + " could not be seen to catch up, so "
+                        + outcome;
         StreamsGroupEpoch.raise(draft, Reason.TASKS_CAUGHT_UP, "", detail);
     }
 

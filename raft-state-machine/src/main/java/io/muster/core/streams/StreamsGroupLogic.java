@@ -1,8 +1,8 @@
 package io.muster.core.streams;
 
-import io.muster.core.load.Layout;
 import io.muster.core.group.MemberGroupLogic;
 import io.muster.core.group.NewcomerDelay;
+import io.muster.core.load.Layout;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.GroupCommand.RemoveMembers;
 import io.muster.core.message.GroupDescription;

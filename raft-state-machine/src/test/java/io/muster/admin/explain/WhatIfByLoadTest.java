@@ -54,12 +54,17 @@ final class WhatIfByLoadTest {
 
         apply(advice);
         play("> beat m1\n> beat m1 owns=foo:%d,%d\n> beat m2"
-                .formatted(answer.getMembers(0).getAfter().getPartitions(0).getPartitionsList().toArray()));
+                .formatted(answer.getMembers(0)
+                        .getAfter()
+                        .getPartitions(0)
+                        .getPartitionsList()
+                        .toArray()));
 
         WhatIfResponse later = whatIf(advice);
         assertThat(later.getMembersList())
                 .extracting(WhatIfResponse.Member::getBefore)
-                .containsExactly(answer.getMembers(0).getAfter(), answer.getMembers(1).getAfter());
+                .containsExactly(
+                        answer.getMembers(0).getAfter(), answer.getMembers(1).getAfter());
         assertThat(later.getMoved()).isZero();
         assertThat(later.getNotesList()).contains("The assignment has changed since the load was last measured.");
     }
@@ -110,8 +115,8 @@ final class WhatIfByLoadTest {
 
         assertThatThrownBy(() -> WhatIf.of(script.story().snapshot(), request.build(), Optional.empty()))
                 .hasMessageContaining("has not been measured yet");
-        assertThatThrownBy(() -> whatIf(
-                        new LoadAdvice(Verdict.MEASURING, List.of(), LoadPlan.NONE, Optional.empty(), OptionalInt.empty())))
+        assertThatThrownBy(() -> whatIf(new LoadAdvice(
+                        Verdict.MEASURING, List.of(), LoadPlan.NONE, Optional.empty(), OptionalInt.empty())))
                 .hasMessageContaining("has not been measured yet");
         request.setAssignor("range");
         assertThatThrownBy(() -> whatIf(advice)).hasMessageContaining("own assignor");
@@ -154,7 +159,9 @@ final class WhatIfByLoadTest {
         LoadWeights weights = new LoadWeights(
                 new TreeMap<>(Map.of(
                         layout.units().get(0).id().key(),
-                        layout.units().stream().map(unit -> unit.owner() == 0 ? 165 : 33).toList())),
+                        layout.units().stream()
+                                .map(unit -> unit.owner() == 0 ? 165 : 33)
+                                .toList())),
                 new TreeMap<>());
         List<UnitId> hot = layout.units().stream()
                 .filter(unit -> unit.owner() == 0)
@@ -167,7 +174,10 @@ final class WhatIfByLoadTest {
                         new MemberLoad("m2", State.KEEPS_UP, 12, 12 + 20 * moves, OptionalDouble.empty(), 12, 0)),
                 new LoadPlan(
                         weights,
-                        hot.stream().limit(moves).map(unit -> new LoadMove(unit, "m1", "m2")).toList()),
+                        hot.stream()
+                                .limit(moves)
+                                .map(unit -> new LoadMove(unit, "m1", "m2"))
+                                .toList()),
                 Optional.empty(),
                 OptionalInt.of(3));
     }

@@ -33,15 +33,17 @@ class LoadPlacementProperties {
                 String id = "m" + step;
                 others.add(id);
                 group.play("join " + id + " topics=" + SUBSCRIPTIONS.get(random.nextInt(SUBSCRIPTIONS.size())));
-                group.owners().forEach((unit, owner) -> assertThat(owner)
-                        .matches(now -> now.equals(before.get(unit)) || !before.containsValue(now)));
+                group.owners()
+                        .forEach((unit, owner) -> assertThat(owner)
+                                .matches(now -> now.equals(before.get(unit)) || !before.containsValue(now)));
             } else {
                 String id = others.remove(random.nextInt(others.size()));
                 group.play("leave " + id, "new-leader");
                 group.assign();
-                group.owners().forEach((unit, owner) -> assertThat(owner)
-                        .matches(now ->
-                                List.of(id, now).contains(before.get(unit)) || !before.containsValue(now)));
+                group.owners()
+                        .forEach((unit, owner) -> assertThat(owner)
+                                .matches(now ->
+                                        List.of(id, now).contains(before.get(unit)) || !before.containsValue(now)));
             }
         }
     }

@@ -1,6 +1,5 @@
 package io.muster.core.load;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.load.LoadAdvice.Verdict;
@@ -12,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -110,7 +110,9 @@ class LoadSimulationTest {
         group.busy(0.7).run(HOUR);
 
         assertThat(group.lastMove()).isBetween(1, 3 * MINUTE);
-        assertThat(group.busiest()).as("five partitions on a fast member are the best").isLessThan(1.15 * 0.78);
+        assertThat(group.busiest())
+                .as("five partitions on a fast member are the best")
+                .isLessThan(1.15 * 0.78);
         assertThat(group.writes).isEqualTo(1);
     }
 
@@ -282,7 +284,8 @@ class LoadSimulationTest {
 
         assertThat(group.moveTimes).isNotEmpty();
         assertThat(List.of(group.owners[0], group.owners[6])).containsOnly(0);
-        assertThat(IntStream.range(0, 24).filter(each -> group.owners[each] == 1)).allMatch(each -> each % 6 == 1);
+        assertThat(IntStream.range(0, 24).filter(each -> group.owners[each] == 1))
+                .allMatch(each -> each % 6 == 1);
     }
 
     @Test

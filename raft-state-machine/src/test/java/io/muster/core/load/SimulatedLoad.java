@@ -176,7 +176,8 @@ final class SimulatedLoad {
         double left = capacities[member];
         while (left > 1e-6) {
             int partition = mine[reading[member] % mine.length];
-            double records = Math.min(left / costs[partition], Math.min(readUntil[member], end[partition]) - position[partition]);
+            double records = Math.min(
+                    left / costs[partition], Math.min(readUntil[member], end[partition]) - position[partition]);
             if (records > 1e-9) {
                 position[partition] += records;
                 sinceCommit[member] += records;
@@ -246,7 +247,9 @@ final class SimulatedLoad {
     private void setOwners(int[] next) {
         owners = next;
         owned = IntStream.range(0, capacities.length)
-                .mapToObj(member -> IntStream.range(0, next.length).filter(each -> next[each] == member).toArray())
+                .mapToObj(member -> IntStream.range(0, next.length)
+                        .filter(each -> next[each] == member)
+                        .toArray())
                 .toList();
     }
 

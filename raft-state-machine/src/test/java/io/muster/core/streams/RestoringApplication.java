@@ -120,8 +120,10 @@ final class RestoringApplication {
     /** Deletes the state that no thread uses, as Kafka Streams does after a while. */
     void cleanUp() {
         for (Member member : members.values()) {
-            member.state.keySet().removeIf(task -> threadsOf(member.process).stream()
-                    .noneMatch(thread -> thread.tasks.all().contains("0", task)));
+            member.state
+                    .keySet()
+                    .removeIf(task -> threadsOf(member.process).stream()
+                            .noneMatch(thread -> thread.tasks.all().contains("0", task)));
         }
         tick();
     }

@@ -69,12 +69,15 @@ class StreamsLoadProperties {
             // Then
             Layout layout = layout();
             for (LoadMove move : moves) {
-                Partitions<String> task = Partitions.copyOf(Map.of(move.unit().key(), List.of(move.unit().number())));
+                Partitions<String> task = Partitions.copyOf(
+                        Map.of(move.unit().key(), List.of(move.unit().number())));
                 if (application.member(move.to()).tasks.active().containsAll(task)) {
                     expected.merge(move.from(), task, Partitions::minus);
                     expected.merge(move.to(), task, Partitions::plus);
                 } else if (!wasFrozen) {
-                    assertThat(application.stalled).as("%s", move).contains(move.unit().number());
+                    assertThat(application.stalled)
+                            .as("%s", move)
+                            .contains(move.unit().number());
                     assertThat(isOffered(layout, move)).as("%s", move).isFalse();
                 }
             }
@@ -149,7 +152,8 @@ class StreamsLoadProperties {
         settle();
 
         assertThat(application.threadsOf("p0")).allMatch(member -> member.tasks.isEmpty());
-        assertThat(layout().members()).allMatch(member -> member.takesNew() != member.id().startsWith("p0"));
+        assertThat(layout().members())
+                .allMatch(member -> member.takesNew() != member.id().startsWith("p0"));
     }
 
     @Property(tries = TRIES)
@@ -161,7 +165,8 @@ class StreamsLoadProperties {
                 .story
                 .snapshot()
                 .snapshot()
-                .targetIf(new HypotheticalChange(List.of(), Set.of(), "sticky", Optional.of(new LoadPlan(weights, moves))));
+                .targetIf(new HypotheticalChange(
+                        List.of(), Set.of(), "sticky", Optional.of(new LoadPlan(weights, moves))));
         balance(moves);
         application.sendHeartbeat("p0-1");
 
@@ -297,7 +302,12 @@ class StreamsLoadProperties {
         script.play("> config streams.load.balancing.enable=false");
         script.play("> time 30000\n> beat m1 & beat m2 & beat m3\n".repeat(2));
 
-        assertThat(StreamsGroup.of(script.story().group()).members().get("m3").target().active().size())
+        assertThat(StreamsGroup.of(script.story().group())
+                        .members()
+                        .get("m3")
+                        .target()
+                        .active()
+                        .size())
                 .isEqualTo(2);
     }
 
@@ -338,7 +348,11 @@ class StreamsLoadProperties {
         application.cleanUp();
         TreeMap<String, List<Integer>> byKey = new TreeMap<>();
         for (String subtopology : List.of("0", "1")) {
-            byKey.put(subtopology, random.ints(RestoringApplication.PARTITIONS, 70, 130).boxed().toList());
+            byKey.put(
+                    subtopology,
+                    random.ints(RestoringApplication.PARTITIONS, 70, 130)
+                            .boxed()
+                            .toList());
         }
         weights = new LoadWeights(byKey, new TreeMap<>());
         balance(List.of());
@@ -359,7 +373,8 @@ class StreamsLoadProperties {
         }
         settle();
         weights = new LoadWeights(
-                new TreeMap<>(Map.of("0", Collections.nCopies(6, 200), "1", Collections.nCopies(6, 0))), new TreeMap<>());
+                new TreeMap<>(Map.of("0", Collections.nCopies(6, 200), "1", Collections.nCopies(6, 0))),
+                new TreeMap<>());
         balance(List.of());
         application.coldStarts.clear();
     }
@@ -426,7 +441,10 @@ class StreamsLoadProperties {
         return layout.fit()
                 .allows(
                         layout.units().stream().map(Layout.Unit::id).toList().indexOf(move.unit()),
-                        layout.members().stream().map(Layout.Member::id).toList().indexOf(move.to()));
+                        layout.members().stream()
+                                .map(Layout.Member::id)
+                                .toList()
+                                .indexOf(move.to()));
     }
 
     /** A new leader, a freeze or a pause. Returns whether it was a freeze, which may cancel moves. */
@@ -467,17 +485,22 @@ class StreamsLoadProperties {
             quiet = isAtRest ? quiet + 1 : 0;
         }
         assertThat(application.story.group().loadPlan().moves()).isEmpty();
-        assertThat(application.active().values().stream().mapToInt(Partitions::size).sum()).isEqualTo(12);
+        assertThat(application.active().values().stream()
+                        .mapToInt(Partitions::size)
+                        .sum())
+                .isEqualTo(12);
     }
 
     private void tick() {
         application.tick();
         Map<String, Partitions<String>> byProcess = new HashMap<>();
         int warming = 0;
-        for (StreamsMember member : StreamsGroup.of(application.story.group()).members().all()) {
+        for (StreamsMember member :
+                StreamsGroup.of(application.story.group()).members().all()) {
             Partitions<String> others = byProcess.getOrDefault(member.profile().processId(), Partitions.none());
             assertThat(others.intersect(member.target().all()).isEmpty()).isTrue();
-            byProcess.put(member.profile().processId(), others.plus(member.target().all()));
+            byProcess.put(
+                    member.profile().processId(), others.plus(member.target().all()));
             warming += member.target().warmup().size();
         }
         if (!application.story.group().constraints().hasDrains()) {

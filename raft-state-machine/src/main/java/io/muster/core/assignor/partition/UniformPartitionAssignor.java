@@ -27,7 +27,8 @@ final class UniformPartitionAssignor implements PartitionAssignor {
         Shares shares = new Shares(table);
         for (int round = 0; round < MAX_ROUNDS && new CheapestPlacement(table, shares).place(); round++) {
             new TopicSpread(table, shares).improve();
-            // With different subscriptions, the new loads can allow a nearer placement. The next rebalance must not find it.
+            // With different subscriptions, the new loads can allow a nearer placement. The next rebalance must not
+            // find it.
             Shares used = shares;
             shares = new Shares(table);
             if (!table.knowsRacks() || shares.isSameAs(used)) {

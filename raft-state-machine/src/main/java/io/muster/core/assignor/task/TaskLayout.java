@@ -101,7 +101,10 @@ public final class TaskLayout {
             return true;
         }
         Copy copy = copies.find(slot.process, task);
-        return copy != null && copy.isReady && copy.holder != slot && reported.get(slot.index).contains(task);
+        return copy != null
+                && copy.isReady
+                && copy.holder != slot
+                && reported.get(slot.index).contains(task);
     }
 
     /** A process has a task only once, so no thread can warm up what another one runs. */

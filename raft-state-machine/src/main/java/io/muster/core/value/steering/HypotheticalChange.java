@@ -1,9 +1,9 @@
 package io.muster.core.value.steering;
 
-import java.util.Optional;
-import io.muster.core.value.load.LoadPlan;
 import io.muster.core.collection.SafeCopies;
+import io.muster.core.value.load.LoadPlan;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -14,7 +14,8 @@ import java.util.Set;
  * @param assignor the name of an assignor for the group's type
  * @param plan to assign by, whatever the group's config says; if absent, the group is assigned as it is now
  */
-public record HypotheticalChange(List<List<String>> added, Set<String> removed, String assignor, Optional<LoadPlan> plan) {
+public record HypotheticalChange(
+        List<List<String>> added, Set<String> removed, String assignor, Optional<LoadPlan> plan) {
     public HypotheticalChange(List<List<String>> added, Set<String> removed, String assignor) {
         this(added, removed, assignor, Optional.empty());
     }

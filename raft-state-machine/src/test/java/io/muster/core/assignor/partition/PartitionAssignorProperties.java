@@ -198,7 +198,8 @@ class PartitionAssignorProperties {
             places[0]++;
         }));
         TreeSet<UUID> subscribed = new TreeSet<>();
-        members.values().forEach(member -> subscribed.addAll(member.subscription().topics()));
+        members.values()
+                .forEach(member -> subscribed.addAll(member.subscription().topics()));
         int expected = topics.entrySet().stream()
                 .filter(topic -> subscribed.contains(topic.getKey()))
                 .mapToInt(topic -> topic.getValue().partitions())
@@ -243,7 +244,9 @@ class PartitionAssignorProperties {
             SortedMap<String, PartitionAssignor.Member> members, SortedMap<String, Partitions<UUID>> target) {
         TreeMap<String, PartitionAssignor.Member> after = new TreeMap<>();
         members.forEach((id, member) -> after.put(
-                id, new PartitionAssignor.Member(member.subscription().topics(), target.getOrDefault(id, Partitions.none()))));
+                id,
+                new PartitionAssignor.Member(
+                        member.subscription().topics(), target.getOrDefault(id, Partitions.none()))));
         return after;
     }
 }

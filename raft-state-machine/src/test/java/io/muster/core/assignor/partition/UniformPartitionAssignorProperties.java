@@ -66,7 +66,8 @@ class UniformPartitionAssignorProperties {
             taken += assignSpread(group, 60);
         }
 
-        // Each newcomer needs 18 of 243 partitions, and the first gets the new topic's three. Kafka's assignor takes about 294.
+        // Each newcomer needs 18 of 243 partitions, and the first gets the new topic's three. Kafka's assignor takes
+        // about 294.
         assertThat(taken).isEqualTo(12 * 18 - 3);
     }
 
@@ -85,8 +86,7 @@ class UniformPartitionAssignorProperties {
 
             int[] loads = group.loads();
             assertThat(isEven(loads) || !equal).isTrue();
-            assertThat(group.inOtherRacks() * OTHER_RACK_COST + taken)
-                    .isEqualTo(leastCost(group, before, loads));
+            assertThat(group.inOtherRacks() * OTHER_RACK_COST + taken).isEqualTo(leastCost(group, before, loads));
         }
     }
 
@@ -177,9 +177,11 @@ class UniformPartitionAssignorProperties {
     }
 
     private static boolean isLevel(List<Member> members) {
-        return members.stream().allMatch(from -> members.stream()
-                .filter(to -> to.before().size() <= from.before().size() - 2)
-                .noneMatch(to -> from.before().byKey().keySet().stream().anyMatch(to.subscription().topics()::contains)));
+        return members.stream()
+                .allMatch(from -> members.stream()
+                        .filter(to -> to.before().size() <= from.before().size() - 2)
+                        .noneMatch(to -> from.before().byKey().keySet().stream()
+                                .anyMatch(to.subscription().topics()::contains)));
     }
 
     /** Tries every assignment. If the given loads are even, any even loads count, and otherwise these, as far as they are level. */
@@ -188,11 +190,19 @@ class UniformPartitionAssignorProperties {
                 Map.of(members.stream().map(member -> 0).toList(), 0);
         for (UUID topic : group.topics.keySet()) {
             int[] subscribers = IntStream.range(0, loads.length)
-                    .filter(member -> members.get(member).subscription().topics().contains(topic))
+                    .filter(member ->
+                            members.get(member).subscription().topics().contains(topic))
                     .toArray();
-            int least = Arrays.stream(subscribers).map(member -> loads[member]).min().orElse(0);
-            int[] takers = Arrays.stream(subscribers).filter(member -> loads[member] <= least + 1).toArray();
-            for (int partition = 0; takers.length > 0 && partition < group.topics.get(topic).partitions(); partition++) {
+            int least = Arrays.stream(subscribers)
+                    .map(member -> loads[member])
+                    .min()
+                    .orElse(0);
+            int[] takers = Arrays.stream(subscribers)
+                    .filter(member -> loads[member] <= least + 1)
+                    .toArray();
+            for (int partition = 0;
+                    takers.length > 0 && partition < group.topics.get(topic).partitions();
+                    partition++) {
                 Map<List<Integer>, Integer> next = new HashMap<>();
                 for (int taker : takers) {
                     int cost = cost(group, members, members.get(taker), topic, partition);
@@ -207,7 +217,8 @@ class UniformPartitionAssignorProperties {
         }
         return costByLoads.entrySet().stream()
                 .filter(entry -> {
-                    int[] other = entry.getKey().stream().mapToInt(Integer::intValue).toArray();
+                    int[] other =
+                            entry.getKey().stream().mapToInt(Integer::intValue).toArray();
                     return isEven(loads) ? isEven(other) : Arrays.equals(other, loads);
                 })
                 .mapToInt(Map.Entry::getValue)

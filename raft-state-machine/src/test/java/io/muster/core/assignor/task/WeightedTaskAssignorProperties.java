@@ -25,8 +25,8 @@ class WeightedTaskAssignorProperties {
         Random random = new Random(seed);
         StatefulLife life = new StatefulLife(random, random.nextBoolean());
         TreeMap<String, List<Integer>> byKey = new TreeMap<>();
-        life.subtopologies.forEach(each ->
-                byKey.put(each.id(), random.ints(each.taskCount(), 0, 400).boxed().toList()));
+        life.subtopologies.forEach(each -> byKey.put(
+                each.id(), random.ints(each.taskCount(), 0, 400).boxed().toList()));
         LoadPlan plan = new LoadPlan(new LoadWeights(byKey, new TreeMap<>()), List.of());
         for (int round = 0; round < 6; round++) {
             life.change();
@@ -40,8 +40,12 @@ class WeightedTaskAssignorProperties {
 
                 AssignmentChecks checks =
                         new AssignmentChecks(tasks, assigned).complete().copiesApart();
-                long moves = left.stream().filter(move -> !move.from().equals(move.to())).count();
-                assertThat(assigned.values().stream().mapToInt(mine -> mine.warmup().size()).sum())
+                long moves = left.stream()
+                        .filter(move -> !move.from().equals(move.to()))
+                        .count();
+                assertThat(assigned.values().stream()
+                                .mapToInt(mine -> mine.warmup().size())
+                                .sum())
                         .isEqualTo(Math.min((int) moves, life.copies.warmups()));
                 assertThat(step).isLessThan(50);
                 plan = new LoadPlan(plan.weights(), left);
