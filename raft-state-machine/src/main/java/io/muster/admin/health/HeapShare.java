@@ -8,14 +8,19 @@ import java.util.stream.Stream;
 
 /** Divides a number of bytes among holders. When it is used up, a holder takes the room of those of lower ranks. Not thread-safe. */
 final class HeapShare {
-    /** The lowest first. */
     enum Rank {
         /** The load of a group that only gets advice. */
-        ADVICE,
+        ADVICE(0),
         /** The past of a group's lag, which tells whether the group is stuck. */
-        PAST,
+        PAST(1),
         /** Both, of a group that is assigned by load. */
-        BALANCING
+        BALANCING(2);
+
+        private final int level;
+
+        Rank(int level) {
+            this.level = level;
+        }
     }
 
     private record Room(long bytes, Runnable evict) {}
@@ -37,18 +42,18 @@ final class HeapShare {
      */
     boolean reserve(Object holder, Rank rank, long bytes, Runnable evict) {
         release(holder);
-        if (bytes > freeFrom(rank.ordinal())) {
+        if (bytes > freeFrom(rank.level)) {
             return false;
         }
-        for (Map<Object, Room> lower : rooms.subList(0, rank.ordinal())) {
+        for (Map<Object, Room> lower : rooms.subList(0, rank.level)) {
             while (bytes > freeFrom(0) && !lower.isEmpty()) {
                 Map.Entry<Object, Room> oldest = lower.entrySet().iterator().next();
                 oldest.getValue().evict().run();
                 release(oldest.getKey());
             }
         }
-        rooms.get(rank.ordinal()).put(holder, new Room(bytes, evict));
-        usedBytes[rank.ordinal()] += bytes;
+        rooms.get(rank.level).put(holder, new Room(bytes, evict));
+        usedBytes[rank.level] += bytes;
         return true;
     }
 
