@@ -76,14 +76,12 @@ final class Capacities {
     }
 
     private static double[] assumed(List<OfMember> members, double proven, double guessedBusy) {
-        double ofBehind = members.stream()
-                .filter(OfMember::isMeasuredNow)
-                .mapToDouble(OfMember::capacity)
-                .max()
-                .orElseThrow();
+        List<OfMember> behind = members.stream().filter(OfMember::isMeasuredNow).toList();
+        double ofBehind = behind.stream().mapToDouble(OfMember::capacity).max().orElseThrow();
+        // A first measure rests on three commits. An earlier one that lies within its error is no sign of a slowdown.
+        double ceiling = behind.stream().mapToDouble(OfMember::ceiling).max().orElseThrow();
         // What has slowed those with a backlog may have slowed the others too, whatever was measured earlier.
-        boolean mayBeShared = !isWorthATry(members)
-                && !members.stream().filter(OfMember::isMeasuredNow).allMatch(member -> member.isSlowerThan(proven));
+        boolean mayBeShared = !isWorthATry(members) && !behind.stream().allMatch(member -> member.isSlowerThan(proven));
         double handled = median(members.stream()
                 .filter(member -> member.state() == State.KEEPS_UP)
                 .mapToDouble(OfMember::handled)
@@ -92,13 +90,14 @@ final class Capacities {
                 .mapToDouble(OfMember::capacity)
                 .filter(capacity -> capacity > 0)
                 .toArray();
-        double unmeasured = mayBeShared ? ofBehind : Math.max(median(measured), handled / guessedBusy);
+        double unmeasured =
+                mayBeShared ? Math.max(median(measured), ofBehind) : Math.max(median(measured), handled / guessedBusy);
         return members.stream()
                 .mapToDouble(member -> {
                     double capacity = member.capacity() > 0
                             ? member.capacity()
                             : unmeasured * Math.min(1, member.storedCapacity());
-                    return Math.max(member.handled(), mayBeShared ? Math.min(capacity, ofBehind) : capacity);
+                    return Math.max(member.handled(), mayBeShared ? Math.min(capacity, ceiling) : capacity);
                 })
                 .toArray();
     }

@@ -43,7 +43,12 @@ record Measures(Layout layout, List<OfUnit> units, List<OfMember> members) {
 
         /** Whether a member that has proven this much is faster for certain. This one must be measured. */
         boolean isSlowerThan(double proven) {
-            return capacity / (1 - timingError) < proven;
+            return ceiling() < proven;
+        }
+
+        /** The most that its measured capacity can be. */
+        double ceiling() {
+            return capacity / (1 - timingError);
         }
 
         /** Whether enough is known of it to give it more. */
