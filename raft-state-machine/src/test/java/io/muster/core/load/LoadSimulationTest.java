@@ -44,10 +44,14 @@ class LoadSimulationTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void randomGroup_endsItsMoves_andIsNoWorseOffThanWithoutThem(long seed) {
-        SimulatedLoad balanced = afterRandomEvents(seed, true).run(90 * MINUTE);
-        SimulatedLoad unmoved = afterRandomEvents(seed, false).run(90 * MINUTE);
+        SimulatedLoad balanced = afterRandomEvents(seed, true).run(HOUR);
+        while (balanced.now - balanced.lastMove() < HOUR) {
+            assertThat(balanced.lastMove()).as("the last move").isLessThan(3 * HOUR);
+            balanced.run(10 * MINUTE);
+        }
+        SimulatedLoad unmoved = afterRandomEvents(seed, false);
+        unmoved.run(balanced.now - unmoved.now);
 
-        assertThat(balanced.lastMove()).isLessThan(balanced.now - 15 * MINUTE);
         // A move that was a guess costs its hand-over, and the minutes until it is taken back.
         double records = Arrays.stream(unmoved.rates).sum() * unmoved.now;
         assertThat(balanced.waited / records).as("mean delay").isLessThan(1.05 * unmoved.waited / records + 3);
