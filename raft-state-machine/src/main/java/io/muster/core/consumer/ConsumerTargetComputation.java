@@ -3,6 +3,7 @@ package io.muster.core.consumer;
 import io.muster.core.assignor.partition.PartitionAssignor;
 import io.muster.core.collection.Partitions;
 import io.muster.core.group.FrozenTarget;
+import io.muster.core.group.LargeTargets;
 import io.muster.core.group.TargetAssignment;
 import io.muster.core.load.Layout;
 import io.muster.core.message.ConsumerGroupRecord.MemberSet;
@@ -24,9 +25,6 @@ import java.util.UUID;
  * @param plan empty unless it is assigned by load
  */
 record ConsumerTargetComputation(Group group, PartitionAssignor assignor, LoadPlan plan) implements TargetComputation {
-    /** How many partitions one counts as if it is placed by weight. That costs most when many members in several zones join at once. */
-    private static final long COST_BY_WEIGHT = 25;
-
     /** With {@code uniform}, a partition counts once for each of the members' racks, up to this. So it does if subscriptions differ. */
     private static final long MAX_COST_BY_COUNT = 10;
 
@@ -142,7 +140,7 @@ record ConsumerTargetComputation(Group group, PartitionAssignor assignor, LoadPl
 
     private long placementCost(ConsumerMembers members) {
         if (!plan.isEmpty() || !assignor.name().equals("uniform")) {
-            return group.partitionCount() * (plan.isEmpty() ? 1 : COST_BY_WEIGHT);
+            return group.partitionCount() * (plan.isEmpty() ? 1 : LargeTargets.COST_BY_WEIGHT);
         }
         long unshared = Math.min(members.unsharedTopics(), group.topicBasis().size());
         long each =

@@ -17,6 +17,9 @@ import java.util.function.Supplier;
 
 /** Computes large targets, and all those of custom assignors, in the background, one at a time per group, and checks the results. */
 public final class LargeTargets {
+    /** How many times a partition or task counts if it is placed by weight. */
+    public static final long COST_BY_WEIGHT = 25;
+
     /** Placing and recording one partition or task costs about as much as comparing it with this many members. */
     private static final int MIN_MEMBERS = 100;
 

@@ -32,9 +32,6 @@ final class StreamsTargetAssignments {
     /** An assignor that follows lag repeats its work while tasks wait for standbys. */
     private static final int USUAL_ROUNDS = 3;
 
-    /** How many tasks one counts as if it is placed by weight, as for the partitions of a consumer group. */
-    private static final long COST_BY_WEIGHT = 25;
-
     private StreamsTargetAssignments() {}
 
     /** The assignor that the group's config names, or the default. */
@@ -100,7 +97,7 @@ final class StreamsTargetAssignments {
         long runs = (1L << ready.size()) - 1;
         long reads = runs * group.members().reportedCount()
                 + Math.max(0, runs - 1) * group.members().size();
-        long placement = tasks * (plan(draft).isEmpty() ? rounds : COST_BY_WEIGHT);
+        long placement = tasks * (plan(draft).isEmpty() ? rounds : LargeTargets.COST_BY_WEIGHT);
         return placement + rounds * (standbys + reads);
     }
 
