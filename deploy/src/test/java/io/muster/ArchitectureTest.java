@@ -87,6 +87,7 @@ final class ArchitectureTest {
             "gateway.config gateway.coordinator",
             "gateway.broker gateway.kafka.api.common gateway.tls",
             "gateway.broker.claim gateway.broker.metadata gateway.proxy gateway.serving",
+            "gateway.direct",
             "gateway.check gateway.release",
             "gateway.frame gateway.kafka.api.classic gateway.kafka.api.configs gateway.kafka.api.groups"
                     + " gateway.kafka.api.heartbeat gateway.kafka.api.offsets gateway.kafka.api.proxy",

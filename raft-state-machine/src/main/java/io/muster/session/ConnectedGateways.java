@@ -28,6 +28,12 @@ public final class ConnectedGateways implements ShardAnnouncements {
     /** Begins the problem of a gateway that may be cut off from clients. Part of the protocol: {@code doctor} looks for it. */
     public static final String SILENT_CLIENTS = "client addresses are silent here, but reach other gateways";
 
+    /** Begins a fault of the brokers' layout (ADR 32). Part of the protocol: {@code doctor} looks for it. */
+    public static final String WRONG_LAYOUT = "the layout for direct records is wrong";
+
+    /** Begins the reason why that layout may have more faults. Part of the protocol too. */
+    public static final String UNCHECKED_LAYOUT = "the layout for direct records is not fully checked";
+
     /** How long it takes to notice a silent gateway. */
     private static final Duration SILENCE_NOTICED_AFTER =
             Duration.ofMillis(GatewayIdleDetector.LOST_TICKS * GatewayIdleDetector.TICK_MILLIS);

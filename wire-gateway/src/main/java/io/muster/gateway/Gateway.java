@@ -11,6 +11,7 @@ import io.muster.gateway.broker.metadata.TopicListReader;
 import io.muster.gateway.channel.CloseReason;
 import io.muster.gateway.channel.HostNames;
 import io.muster.gateway.channel.NettyTransport;
+import io.muster.gateway.config.DirectListener;
 import io.muster.gateway.config.EffectiveTimeouts;
 import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.config.IdentityRules;
@@ -23,6 +24,9 @@ import io.muster.gateway.connection.GatewayMeters;
 import io.muster.gateway.connection.GatewayServices;
 import io.muster.gateway.connection.UpstreamBrokers;
 import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.direct.LayoutReader;
+import io.muster.gateway.direct.LayoutWatch;
+import io.muster.gateway.direct.ListenerProtocols;
 import io.muster.gateway.frame.ClientMemory;
 import io.muster.gateway.frame.DecodedRequestMemory;
 import io.muster.gateway.frame.ReplyMemory;
@@ -49,7 +53,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -79,6 +85,7 @@ public final class Gateway implements AutoCloseable {
     private final SharedPort sharedPort;
     private final BootstrapBrokerSelector bootstrap;
     private final BrokerWatch watch;
+    private final Optional<DirectPorts> direct;
     private final GatewayWarnings warnings;
     private final Advertisement advertisement;
     private final Serving serving;
@@ -165,6 +172,7 @@ public final class Gateway implements AutoCloseable {
                 new LongAdder());
 
         this.watch = new BrokerWatch(client, brokers, versions, warnings);
+        this.direct = config.direct().map(listener -> new DirectPorts(listener, coordinator));
         this.meters = meters.map(
                 target -> new GatewayMeters(target, services.timeouts().request()));
         meters.ifPresent(this::publishGauges);
@@ -186,11 +194,13 @@ public final class Gateway implements AutoCloseable {
         }
         limits.start();
         advertisement.announce();
-        return watch.start();
+        return CompletableFuture.allOf(
+                watch.start(), direct.map(own -> own.layout.start()).orElseGet(CompletableFuture::allOf));
     }
 
     private void publishGauges(Meters target) {
         serving.publishGauges(target);
+        direct.ifPresent(own -> own.layout.publishGauges(target));
         target.flag(
                 "muster.gateway.upstream.reachable",
                 "Whether a broker answered the last check",
@@ -236,7 +246,8 @@ public final class Gateway implements AutoCloseable {
 
     /** Whether clients can connect for at least one broker. */
     public boolean isListening() {
-        return !services.upstream().addresses().ids().isEmpty();
+        return !services.upstream().addresses().ids().isEmpty()
+                && direct.map(own -> own.layout.hasStarted()).orElse(true);
     }
 
     /**
@@ -308,6 +319,7 @@ public final class Gateway implements AutoCloseable {
     @Override
     public void close() {
         watch.close();
+        direct.ifPresent(own -> own.layout.close());
         limits.close();
         ports.stopListening();
         channels.forEach(channel -> CloseReason.GATEWAY_STOPPING.note(channel, null));
@@ -325,6 +337,10 @@ public final class Gateway implements AutoCloseable {
     }
 
     private void accept(SocketChannel channel, BrokerSelector choice) {
+        accept(channel, choice, services);
+    }
+
+    private void accept(SocketChannel channel, BrokerSelector choice, GatewayServices ofPort) {
         connectionLog.watch(channel);
         limits.watch(channel);
         meters.ifPresent(measuring -> measuring.watch(channel));
@@ -334,7 +350,10 @@ public final class Gateway implements AutoCloseable {
         NettyTransport.sizeBuffers(channel.config());
         FreshnessGuard freshness = ports.freshnessOf(channel);
         Consumer<Optional<ScramLogin>> serve = login -> AwaitBrokerHandler.serve(
-                channel, choice.select(channel), freshness, brokerId -> serve(channel, brokerId, login, freshness));
+                channel,
+                choice.select(channel),
+                freshness,
+                brokerId -> track(channel, ClientConnection.serve(channel, brokerId, login, ofPort, freshness)));
         channels.add(channel);
         if (tls.isPresent()) {
             tls.get().accept(channel, serve);
@@ -344,25 +363,65 @@ public final class Gateway implements AutoCloseable {
         channel.pipeline().addFirst(freshness);
     }
 
-    private void serve(Channel channel, int brokerId, Optional<ScramLogin> login, FreshnessGuard freshness) {
-        ClientConnection connection = ClientConnection.serve(channel, brokerId, login, services, freshness);
+    private void track(Channel channel, ClientConnection connection) {
         unfinished.add(connection);
         var unused = connection.finished().thenRun(() -> unfinished.remove(connection));
         serving.onConnection(channel, connection);
     }
 
+    private void endConnectionsOf(int brokerId) {
+        unfinished.stream().filter(client -> client.brokerId() == brokerId).forEach(ClientConnection::onBrokerRemoved);
+    }
+
     private final class BrokerListeners implements VirtualBrokers.Listeners {
         @Override
         public CompletableFuture<Void> open(int brokerId) {
+            meters.ifPresent(measuring -> measuring.onBroker(brokerId));
             return ports.openPort(brokerId, sharedPort);
         }
 
         @Override
         public void close(int brokerId) {
             ports.closePort(brokerId);
-            unfinished.stream()
-                    .filter(client -> client.brokerId() == brokerId)
-                    .forEach(ClientConnection::onBrokerRemoved);
+            endConnectionsOf(brokerId);
+        }
+    }
+
+    /** The ports that coordinator brokers advertise on the direct listener (ADR 32). */
+    private final class DirectPorts implements LayoutWatch.CoordinatorPorts {
+        private final Map<Integer, Channel> byBroker = new ConcurrentHashMap<>();
+        private final LayoutWatch layout;
+        private final GatewayServices ofPorts;
+
+        DirectPorts(DirectListener listener, Coordinator coordinator) {
+            ListenerProtocols protocols = ListenerProtocols.of(
+                    client.config(),
+                    config.tls().isPresent(),
+                    config.tls()
+                            .flatMap(TlsConfig::clients)
+                            .flatMap(TlsConfig.ClientCertificates::credentialsDirectory)
+                            .isPresent());
+            this.layout =
+                    new LayoutWatch(new LayoutReader(client, listener, protocols), listener, this, warnings::onLayout);
+            this.ofPorts = services.with(
+                    ApiRegistry.direct(services.dispatcher(), coordinator, layout.coordinators()),
+                    layout.coordinators());
+        }
+
+        @Override
+        public CompletableFuture<Void> open(int brokerId, int port) {
+            BrokerSelector choice = channel -> CompletableFuture.completedFuture(OptionalInt.of(brokerId));
+            return ports.bind(port, Integer.toString(brokerId), channel -> accept(channel, choice, ofPorts))
+                    .thenAccept(listener -> byBroker.put(brokerId, listener));
+        }
+
+        @Override
+        public void close(int brokerId) {
+            Channel listener = byBroker.remove(brokerId);
+            if (listener != null) {
+                var unused = listener.close();
+                endConnectionsOf(brokerId);
+            }
         }
     }
 }

@@ -40,6 +40,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -222,8 +223,12 @@ final class GatewayPorts implements AutoCloseable {
                 .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** @param broker whose port it is, for people */
     private CompletableFuture<Channel> listen(int port, String broker, BrokerSelector brokerOf) {
+        return bind(port, broker, channel -> accept.accept(channel, brokerOf));
+    }
+
+    /** @param broker whose port it is, for people */
+    CompletableFuture<Channel> bind(int port, String broker, Consumer<SocketChannel> onClient) {
         CompletableFuture<Channel> opened = new CompletableFuture<>();
         ChannelFuture bound = new ServerBootstrap()
                 .group(acceptors, workers)
@@ -235,7 +240,7 @@ final class GatewayPorts implements AutoCloseable {
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
-                        accept.accept(channel, brokerOf);
+                        onClient.accept(channel);
                     }
                 })
                 .bind(new InetSocketAddress(bindAddress.getAddress(), port));

@@ -24,6 +24,9 @@ final class GatewayWarnings implements BrokerWatch.Listener {
     @GuardedBy("this")
     private Shortfall shortfall = Shortfall.NONE;
 
+    @GuardedBy("this")
+    private List<String> layout = List.of();
+
     private volatile List<String> silentClients = List.of();
     private volatile boolean upstreamReachable;
 
@@ -67,6 +70,11 @@ final class GatewayWarnings implements BrokerWatch.Listener {
         reportAll();
     }
 
+    synchronized void onLayout(List<String> lines) {
+        layout = lines;
+        reportAll();
+    }
+
     boolean hasSilentClients() {
         return !silentClients.isEmpty();
     }
@@ -78,6 +86,7 @@ final class GatewayWarnings implements BrokerWatch.Listener {
     @GuardedBy("this")
     private void reportAll() {
         List<String> lines = new ArrayList<>(leftOut);
+        lines.addAll(layout);
         unreachable.forEach((id, address) -> {
             if (!shortfall.brokerIds().contains(id)) {
                 lines.add("broker %s does not answer at %s:%s, so the groups that it coordinates cannot start"

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +16,8 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -43,10 +46,13 @@ public final class KafkaBrokers implements AutoCloseable {
     private final Path dir;
     private final List<Integer> ports;
     private final IntUnaryOperator advertised;
+    private final IntFunction<Map<String, String>> ownProperties;
     private final List<Integer> controllerPorts;
     private final Map<Integer, ChildProcess> processes = new TreeMap<>();
 
-    private KafkaBrokers(KafkaSetup setup, IntUnaryOperator advertised, Path dir) {
+    private KafkaBrokers(
+            KafkaSetup setup, IntUnaryOperator advertised, IntFunction<Map<String, String>> ownProperties, Path dir) {
+        this.ownProperties = ownProperties;
         this.setup = setup;
         this.advertised = advertised;
         this.dir = dir;
@@ -66,7 +72,13 @@ public final class KafkaBrokers implements AutoCloseable {
      * @param advertised from a broker's port, the one that it tells clients
      */
     public static KafkaBrokers start(KafkaSetup setup, IntUnaryOperator advertised) {
-        KafkaBrokers brokers = new KafkaBrokers(setup, advertised, newDirectory());
+        return start(setup, advertised, id -> Map.of());
+    }
+
+    /** @param ownProperties those of each broker, over the setup's */
+    public static KafkaBrokers start(
+            KafkaSetup setup, IntUnaryOperator advertised, IntFunction<Map<String, String>> ownProperties) {
+        KafkaBrokers brokers = new KafkaBrokers(setup, advertised, ownProperties, newDirectory());
         try {
             brokers.ids().forEach(brokers::configure);
             if (setup.version().usesZooKeeper()) {
@@ -186,6 +198,14 @@ public final class KafkaBrokers implements AutoCloseable {
         awaitReady(id);
     }
 
+    /** Restarts a running broker with more lines in its {@code server.properties}. */
+    public void restartWith(int id, List<String> lines) throws IOException {
+        stop(id);
+        Files.write(propertiesFile(id), lines, StandardOpenOption.APPEND);
+        restart(id);
+        awaitCluster();
+    }
+
     /** Starts a broker that was killed again, at another port. */
     public void move(int id) {
         ports.set(id, TestPorts.findOne());
@@ -280,10 +300,10 @@ public final class KafkaBrokers implements AutoCloseable {
         all.setProperty("transaction.state.log.min.isr", "1");
         all.setProperty("share.coordinator.state.topic.min.isr", "1");
         all.setProperty("group.initial.rebalance.delay.ms", "0");
-        setup.properties()
-                .forEach((key, value) -> all.setProperty(
-                        key,
-                        value.replace("{id}", Integer.toString(id)).replace("{default}", all.getProperty(key, ""))));
+        BiConsumer<String, String> override = (key, value) -> all.setProperty(
+                key, value.replace("{id}", Integer.toString(id)).replace("{default}", all.getProperty(key, "")));
+        setup.properties().forEach(override);
+        ownProperties.apply(id).forEach(override);
         return all;
     }
 
@@ -332,7 +352,8 @@ public final class KafkaBrokers implements AutoCloseable {
                 .until(() -> accepts(id));
     }
 
-    private Admin admin() {
+    /** An administrator's client, which the caller closes. */
+    public Admin admin() {
         Map<String, Object> config = new HashMap<>(setup.clients());
         config.put("bootstrap.servers", bootstrap());
         return Admin.create(config);

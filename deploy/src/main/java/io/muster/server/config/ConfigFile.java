@@ -219,6 +219,7 @@ public final class ConfigFile {
                 .with(advertise(section, advertisedHost, cluster))
                 .withRequestTimeout(section.duration("retryTimeout", "25s", "1s", "29s"))
                 .withPermissionRefresh(section.duration("permissionRefresh", "1m", "1s", "1h"))
+                .withDirect(DirectListenerSection.read(section, location))
                 .with(limits(section))
                 .withTls(GatewayTlsSection.read(section));
         section.requireNothingElse();

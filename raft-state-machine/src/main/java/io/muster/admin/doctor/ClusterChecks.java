@@ -184,10 +184,11 @@ final class ClusterChecks {
                         "gateway " + warning,
                         "Clients are still sent to it. If those clients stall, repair the network or stop that gateway."
                                 + " Behind NAT, this may only be a host that was switched off.");
-            } else {
+            } else if (!LayoutChecks.covers(warning)) {
                 results.warning("gateway " + warning, "See that gateway's log. It tries again every 10 seconds.");
             }
         }
+        LayoutChecks.addTo(results, warnings);
         int gateways = report.reachable().stream()
                 .mapToInt(NodeState::getGateways)
                 .max()

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param limits resource limits for clients
  * @param permissionRefresh how long a granted permission is cached before the broker is asked again
  * @param tls empty if clients connect in clear
+ * @param direct empty unless the gateway also serves the ports of coordinator brokers
  */
 public record GatewayConfig(
         String bindHost,
@@ -20,7 +21,8 @@ public record GatewayConfig(
         ConnectionLimits limits,
         RequestTimeouts timeouts,
         Duration permissionRefresh,
-        Optional<TlsConfig> tls) {
+        Optional<TlsConfig> tls,
+        Optional<DirectListener> direct) {
     /** Which gateways are advertised to clients as the brokers (ADR 11). */
     public enum Advertise {
         /** The brokers are spread over all live gateways that have this setting. */
@@ -51,22 +53,23 @@ public record GatewayConfig(
                 ConnectionLimits.defaults(),
                 new RequestTimeouts(clientTimeout, clientTimeout, Duration.ofSeconds(10), Optional.empty()),
                 Duration.ofMinutes(1),
+                Optional.empty(),
                 Optional.empty());
     }
 
     /** A copy that names other gateways. */
     public GatewayConfig with(Advertise other) {
-        return new GatewayConfig(bindHost, location, other, limits, timeouts, permissionRefresh, tls);
+        return new GatewayConfig(bindHost, location, other, limits, timeouts, permissionRefresh, tls, direct);
     }
 
     /** A copy with different limits. */
     public GatewayConfig with(ConnectionLimits others) {
-        return new GatewayConfig(bindHost, location, advertise, others, timeouts, permissionRefresh, tls);
+        return new GatewayConfig(bindHost, location, advertise, others, timeouts, permissionRefresh, tls, direct);
     }
 
     /** A copy with different timeouts. */
     public GatewayConfig with(RequestTimeouts other) {
-        return new GatewayConfig(bindHost, location, advertise, limits, other, permissionRefresh, tls);
+        return new GatewayConfig(bindHost, location, advertise, limits, other, permissionRefresh, tls, direct);
     }
 
     /** A copy with a different timeout for queueing and retrying requests. */
@@ -76,16 +79,21 @@ public record GatewayConfig(
 
     /** A copy with a different refresh interval for permissions. */
     public GatewayConfig withPermissionRefresh(Duration next) {
-        return new GatewayConfig(bindHost, location, advertise, limits, timeouts, next, tls);
+        return new GatewayConfig(bindHost, location, advertise, limits, timeouts, next, tls, direct);
     }
 
     /** A copy with other TLS settings, or with none. */
     public GatewayConfig withTls(Optional<TlsConfig> next) {
-        return new GatewayConfig(bindHost, location, advertise, limits, timeouts, permissionRefresh, next);
+        return new GatewayConfig(bindHost, location, advertise, limits, timeouts, permissionRefresh, next, direct);
     }
 
     /** A copy with another host, other ports or another rack. */
     public GatewayConfig with(GatewayLocation other) {
-        return new GatewayConfig(bindHost, other, advertise, limits, timeouts, permissionRefresh, tls);
+        return new GatewayConfig(bindHost, other, advertise, limits, timeouts, permissionRefresh, tls, direct);
+    }
+
+    /** A copy with another direct listener, or with none. */
+    public GatewayConfig withDirect(Optional<DirectListener> next) {
+        return new GatewayConfig(bindHost, location, advertise, limits, timeouts, permissionRefresh, tls, next);
     }
 }

@@ -36,4 +36,7 @@ interface ConnectionMetrics {
 
     /** Counts a finished attempt to open the client's upstream connection. */
     default void onUpstreamConnected(ChannelFuture attempt) {}
+
+    /** Counts bytes of a request or response that carries records. */
+    default void onRecordBytes(int brokerId, int bytes) {}
 }

@@ -23,6 +23,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 
 /** The requests of one client that go to its broker, and the responses to them. Used on the client's event loop only. */
 final class ForwardedRequests {
+    private final int brokerId;
     private final ProxyConnection upstream;
     private final SaslState sasl;
     private final SilentBrokerWatch silence;
@@ -37,11 +38,13 @@ final class ForwardedRequests {
     private boolean withinRequest;
 
     ForwardedRequests(
+            int brokerId,
             ProxyConnection upstream,
             SaslState sasl,
             SilentBrokerWatch silence,
             ConnectionCloser closer,
             OwnResponses responses) {
+        this.brokerId = brokerId;
         this.upstream = upstream;
         this.sasl = sasl;
         this.silence = silence;
@@ -68,6 +71,9 @@ final class ForwardedRequests {
             ByteBuf frame, KafkaRequest request, Route.Forward route, Supplier<PendingResponse> pending) {
         assert thread.loop().inEventLoop();
         endsWithUpstream |= request.api() == ApiKeys.SASL_AUTHENTICATE;
+        if (request.api() == ApiKeys.PRODUCE) {
+            metrics.onRecordBytes(brokerId, frame.readableBytes());
+        }
         if (!route.hasResponse()) {
             onRequestWithoutResponse(request);
             forwardWithoutResponse(frame);
@@ -100,12 +106,14 @@ final class ForwardedRequests {
     /** Forwards any piece of a request but its last, and releases it. */
     void forwardPiece(ByteBuf piece) {
         withinRequest = true;
+        metrics.onRecordBytes(brokerId, piece.readableBytes());
         upstream.sendPiece(piece);
     }
 
     /** Forwards the last piece of a request that is no part of a SASL exchange; the arguments are as for {@link #forward}. */
     void forwardLastPiece(ByteBuf piece, KafkaRequest request, Route.Forward route, Supplier<PendingResponse> pending) {
         withinRequest = false;
+        metrics.onRecordBytes(brokerId, piece.readableBytes());
         if (route.hasResponse()) {
             upstream.sendLastPiece(piece, Optional.of(new ForwardedReply(request, route, pending.get())));
         } else {
@@ -180,12 +188,25 @@ final class ForwardedRequests {
                     route.rewrite().isPresent() ? route.rewrite().get().inPlace() : Optional.of(piece -> {});
             stage = edit.isPresent() ? Stage.STREAMING : Stage.WAITING;
             slot.earlyRefusal(null);
-            return edit.map(
-                    each -> new StreamedResponse(closer.channel(), request.correlationId(), each, this::onResponse));
+            return edit.map(each -> new StreamedResponse(
+                    closer.channel(),
+                    request.correlationId(),
+                    piece -> {
+                        countFetched(piece.remaining());
+                        each.accept(piece);
+                    },
+                    this::onResponse));
+        }
+
+        private void countFetched(int bytes) {
+            if (request.api() == ApiKeys.FETCH || request.api() == ApiKeys.SHARE_FETCH) {
+                metrics.onRecordBytes(brokerId, bytes);
+            }
         }
 
         /** Gives the client upstream's frame, or releases it and gives another. */
         private void respond(ByteBuf frame) {
+            countFetched(frame.readableBytes());
             boolean kept = false;
             try {
                 Optional<CompletableFuture<ApiMessage>> other = route.rewrite()

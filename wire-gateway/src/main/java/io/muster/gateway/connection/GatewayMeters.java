@@ -36,6 +36,7 @@ public final class GatewayMeters {
     private final Map<Outcome, LazyMeters<ApiKeys, Timer>> requests = new EnumMap<>(Outcome.class);
     private final LazyMeters<Errors, Counter> heartbeatErrors;
     private final LazyMeters<CloseReason, Counter> closed;
+    private final LazyMeters<Integer, Counter> recordBytes;
     private final Side clients;
     private final Side upstream;
     private final Counter upstreamFailures;
@@ -52,6 +53,11 @@ public final class GatewayMeters {
                 .counter("muster.gateway.heartbeat.errors", "Heartbeats that were answered with an error"));
         this.closed = new LazyMeters<>(reason -> meters.with("reason", reason)
                 .counter("muster.gateway.client.disconnects", "Client connections that have ended"));
+        this.recordBytes = new LazyMeters<>(
+                id -> meters.with("broker", id.toString())
+                        .counter(
+                                "muster.gateway.record.bytes",
+                                "Bytes of Produce requests, and of Fetch and ShareFetch responses, that have passed the gateway"));
         for (Outcome outcome : Outcome.values()) {
             requests.put(outcome, new LazyMeters<>(api -> registerRequests(api, outcome)));
         }
@@ -67,6 +73,11 @@ public final class GatewayMeters {
         client.attr(ConnectionMetrics.KEY).set(new Measured(new EventLoopThread(client.eventLoop())));
         var unused = client.closeFuture()
                 .addListener(done -> closed.of(CloseReason.of(client).reason()).increment());
+    }
+
+    /** Starts a broker's series at 0. */
+    public void onBroker(int brokerId) {
+        recordBytes.of(brokerId);
     }
 
     private Timer registerRequests(ApiKeys api, Outcome outcome) {
@@ -112,6 +123,11 @@ public final class GatewayMeters {
             } else if (response instanceof StreamsGroupHeartbeatResponseData streams) {
                 countError(streams.errorCode());
             }
+        }
+
+        @Override
+        public void onRecordBytes(int brokerId, int bytes) {
+            recordBytes.of(brokerId).increment(bytes);
         }
 
         private void countError(short code) {

@@ -10,6 +10,7 @@ import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.frame.ClientMemory;
 import io.muster.gateway.kafka.ApiDispatcher;
 import io.muster.gateway.kafka.ClientSession;
+import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import io.muster.gateway.kafka.offsets.CommitCoordinator;
 import io.muster.gateway.kafka.offsets.OffsetRequests;
@@ -36,6 +37,13 @@ public record GatewayServices(
         Offsets offsets,
         PermissionRefresh permissions,
         LongAdder abandoned) {
+    /** The same memory and limits, for ports that lead to another listener of the brokers. */
+    public GatewayServices with(ApiDispatcher apis, VirtualBrokers addresses) {
+        UpstreamBrokers brokers = new UpstreamBrokers(
+                addresses, upstream.versions(), upstream.health(), upstream.connectors(), upstream.anonymous());
+        return new GatewayServices(apis, brokers, memory, timeouts, offsets, permissions, abandoned);
+    }
+
     /** What the offset requests of all connections share. */
     public record Offsets(Coordinator coordinator, TopicNames topicNames) {
         /** @param fresh see {@link ClientSession#isFresh} */

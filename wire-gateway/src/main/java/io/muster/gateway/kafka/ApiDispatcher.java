@@ -22,6 +22,11 @@ public final class ApiDispatcher {
         }
     }
 
+    /** Takes the APIs of another dispatcher, with their state, for all keys that are not registered here. */
+    public void inherit(ApiDispatcher other) {
+        other.apis.forEach(apis::putIfAbsent);
+    }
+
     /** {@link Api#UNREAD} if none is registered. */
     public Api apiOf(KafkaRequest request) {
         return apis.getOrDefault(request.api(), Api.UNREAD);

@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Finds out whether the expected broker answers at an address (ADR 11). Thread-safe. */
-final class BrokerIdentityCheck {
+public final class BrokerIdentityCheck {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerIdentityCheck.class);
     private static final short FIRST_API_VERSIONS_WITH_IDS = 5;
 
@@ -37,13 +37,13 @@ final class BrokerIdentityCheck {
     private boolean mayDescribeConfigs = true;
 
     /** @param versions learns those of each broker that passes */
-    BrokerIdentityCheck(BrokerClient client, UpstreamVersions versions) {
+    public BrokerIdentityCheck(BrokerClient client, UpstreamVersions versions) {
         this.client = client;
         this.versions = versions;
     }
 
     /** Describes who answers instead of the broker; empty if no mismatch is found. Connects anew, as a new client would. */
-    CompletableFuture<Optional<String>> mismatch(Node broker, String clusterId) {
+    public CompletableFuture<Optional<String>> mismatch(Node broker, String clusterId) {
         return client.onNewConnection(
                 broker,
                 ClusterView.TIMEOUT_MILLIS,

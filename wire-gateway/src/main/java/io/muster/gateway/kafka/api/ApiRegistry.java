@@ -10,6 +10,7 @@ import io.muster.gateway.kafka.PartitionEnds;
 import io.muster.gateway.kafka.TopicCreator;
 import io.muster.gateway.kafka.TopicList;
 import io.muster.gateway.kafka.UpstreamVersions;
+import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.api.classic.ClassicApis;
 import io.muster.gateway.kafka.api.configs.ConfigApis;
 import io.muster.gateway.kafka.api.groups.GroupApis;
@@ -39,6 +40,15 @@ public final class ApiRegistry {
         GroupApis.register(apis, coordinator, live.brokers(), defaults.clusterName());
         ConfigApis.register(apis, coordinator, brokerGroups, defaults, versions);
         ProxyApis.register(apis, coordinator, live, versions);
+        return apis;
+    }
+
+    /** The APIs of the direct listener's ports (ADR 32), which rewrite no address. */
+    public static ApiDispatcher direct(ApiDispatcher all, Coordinator coordinator, VirtualBrokers coordinatorBrokers) {
+        ApiDispatcher apis = new ApiDispatcher();
+        ProxyApis.registerDirect(apis);
+        GroupApis.registerDirect(apis, coordinator, coordinatorBrokers);
+        apis.inherit(all);
         return apis;
     }
 }

@@ -23,4 +23,9 @@ public final class GroupApis {
         apis.register(ApiKeys.ALTER_SHARE_GROUP_OFFSETS, shareGroups);
         apis.register(ApiKeys.DELETE_SHARE_GROUP_OFFSETS, shareGroups);
     }
+
+    /** On the direct listener, only the ports of the coordinator brokers can list Muster's groups. */
+    public static void registerDirect(ApiDispatcher apis, Coordinator coordinator, VirtualBrokers coordinatorBrokers) {
+        apis.register(ApiKeys.LIST_GROUPS, new ListGroupsApi(coordinator, coordinatorBrokers));
+    }
 }

@@ -1,10 +1,14 @@
 package io.muster.gateway.kafka.api.proxy;
 
 import io.muster.gateway.coordinator.Coordinator;
+import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ApiDispatcher;
 import io.muster.gateway.kafka.LiveBrokers;
+import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.VirtualBrokers;
+import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Registers the APIs that the brokers answer. */
@@ -28,5 +32,15 @@ public final class ProxyApis {
         apis.register(ApiKeys.CREATE_TOPICS, new TopicChangeApi(coordinator));
         apis.register(ApiKeys.DELETE_TOPICS, new TopicChangeApi(coordinator));
         apis.register(ApiKeys.CREATE_PARTITIONS, new TopicChangeApi(coordinator));
+    }
+
+    /** On the direct listener, the broker itself names the addresses that clients need. If it hangs, they must ask another. */
+    public static void registerDirect(ApiDispatcher apis) {
+        Route lookup = Route.Forward.UNREAD.orWhenSilent(Optional::empty);
+        List.of(ApiKeys.METADATA, ApiKeys.FIND_COORDINATOR, ApiKeys.DESCRIBE_CLUSTER)
+                .forEach(key -> apis.register(key, (request, session) -> lookup));
+        List.of(ApiKeys.FETCH, ApiKeys.SHARE_FETCH, ApiKeys.SHARE_ACKNOWLEDGE)
+                .forEach(key -> apis.register(key, Api.UNREAD));
+        apis.register(ApiKeys.PRODUCE, new ProduceApi(Api.UNREAD));
     }
 }

@@ -1,0 +1,163 @@
+package io.muster.gateway.direct;
+
+import io.muster.gateway.broker.UpstreamException;
+import io.muster.gateway.config.DirectListener;
+import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.kafka.VirtualBrokers;
+import io.muster.gateway.metrics.Meters;
+import io.muster.session.ConnectedGateways;
+import io.muster.support.Scheduler;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps a port open for each coordinator broker, and reports what is wrong with the layout. It has a thread of its own. */
+public final class LayoutWatch implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LayoutWatch.class);
+    private static final long PERIOD_MILLIS = 2_000;
+    private static final int ROUNDS_PER_FULL_READ = 5;
+
+    private final LayoutReader reader;
+    private final VirtualBrokers coordinators;
+    private final Consumer<List<String>> report;
+    private final Map<Integer, Integer> ports = new ConcurrentHashMap<>();
+    private final Scheduler thread = new Scheduler("layout-watch");
+    private final CompletableFuture<Void> started = new CompletableFuture<>();
+    private final Set<Integer> published = new HashSet<>();
+    private Optional<Meters> meters = Optional.empty();
+    private long rounds;
+    private List<String> reported = List.of();
+    private volatile Map<Integer, List<Integer>> misplaced = Map.of();
+    private volatile int otherFaults;
+
+    /** The gateway's sockets, as in {@link VirtualBrokers.Listeners}. */
+    public interface CoordinatorPorts {
+        CompletableFuture<Void> open(int brokerId, int port);
+
+        void close(int brokerId);
+    }
+
+    /** @param report receives all warnings whenever they change */
+    public LayoutWatch(
+            LayoutReader reader, DirectListener listener, CoordinatorPorts sockets, Consumer<List<String>> report) {
+        this.reader = reader;
+        this.report = report;
+        VirtualBrokers.Listeners listeners = new VirtualBrokers.Listeners() {
+            @Override
+            public CompletableFuture<Void> open(int brokerId) {
+                return sockets.open(brokerId, listener.localPort(portOf(brokerId)));
+            }
+
+            @Override
+            public void close(int brokerId) {
+                sockets.close(brokerId);
+            }
+        };
+        this.coordinators =
+                new VirtualBrokers(id -> new BrokerAddress(listener.host(), portOf(id)), listeners, hidden -> {});
+    }
+
+    /** The coordinator brokers, each at its direct listener. */
+    public VirtualBrokers coordinators() {
+        return coordinators;
+    }
+
+    /** Completes after the first round, whatever that has found. */
+    public CompletableFuture<Void> start() {
+        thread.every(0, PERIOD_MILLIS, this::refresh);
+        return started;
+    }
+
+    /** Must be called before {@link #start}. */
+    public void publishGauges(Meters target) {
+        meters = Optional.of(target);
+        target.gauge(
+                "muster.gateway.direct.faults",
+                "Faults of the direct listener or its ports, and parts of the layout that cannot be checked",
+                () -> otherFaults);
+    }
+
+    private void publish(Meters target, int brokerId) {
+        target.with("broker", Integer.toString(brokerId))
+                .gauge(
+                        "muster.gateway.direct.misplaced.replicas",
+                        "Replicas of __consumer_offsets on a broker that does not advertise Muster",
+                        () -> misplaced.getOrDefault(brokerId, List.of()).size());
+    }
+
+    public boolean hasStarted() {
+        return started.isDone();
+    }
+
+    private int portOf(int brokerId) {
+        return Objects.requireNonNull(ports.get(brokerId));
+    }
+
+    private void refresh() {
+        if (rounds++ % ROUNDS_PER_FULL_READ == 0) {
+            reader.markStale();
+        }
+        try {
+            BrokerLayout layout = reader.read();
+            updatePorts(layout);
+            onLayout(layout);
+        } catch (UpstreamException e) {
+            LOG.debug("the layout cannot be read", e);
+            reader.markStale();
+        } finally {
+            started.complete(null);
+        }
+    }
+
+    private void updatePorts(BrokerLayout layout) throws UpstreamException {
+        Map<Integer, Integer> next = layout.served();
+        coordinators.known().keySet().stream()
+                .filter(id -> !Objects.equals(next.get(id), ports.get(id)))
+                .forEach(coordinators::remove);
+        ports.putAll(next);
+        coordinators.retry();
+        layout.brokers()
+                .forEach((id, broker) -> broker.settings()
+                        .bound()
+                        .filter(at -> next.containsKey(id))
+                        .ifPresent(at -> coordinators.learn(id, at.host(), at.port())));
+        coordinators.setListed(layout.live().keySet());
+        UpstreamException.await(coordinators.settled());
+    }
+
+    private void onLayout(BrokerLayout layout) {
+        List<String> faults = new ArrayList<>(layout.listenerFaults());
+        faults.addAll(coordinators.hiddenBrokers().values());
+        otherFaults = faults.size() + layout.unchecked().size();
+        misplaced = layout.misplaced();
+        meters.ifPresent(
+                target -> layout.live().keySet().stream().filter(published::add).forEach(id -> publish(target, id)));
+        faults.addAll(layout.placementFaults());
+        List<String> lines = new ArrayList<>();
+        faults.forEach(fault -> lines.add(ConnectedGateways.WRONG_LAYOUT + ": " + fault));
+        layout.unchecked().forEach(reason -> lines.add(ConnectedGateways.UNCHECKED_LAYOUT + ": " + reason));
+        report(lines);
+    }
+
+    private void report(List<String> lines) {
+        if (!lines.equals(reported) && !thread.isShutdown()) {
+            lines.stream().filter(line -> !reported.contains(line)).forEach(LOG::warn);
+            reported = lines;
+            report.accept(lines);
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.closeAndWait();
+    }
+}
