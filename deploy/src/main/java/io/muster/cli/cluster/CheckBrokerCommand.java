@@ -7,7 +7,9 @@ import io.muster.gateway.check.BrokerCheck;
 import io.muster.gateway.check.BrokerReport;
 import io.muster.gateway.check.BrokerReport.Verdict;
 import io.muster.gateway.check.CannotCheckException;
+import io.muster.gateway.check.LayoutCheck;
 import io.muster.gateway.config.UpstreamConfig;
+import io.muster.gateway.direct.LayoutPlan;
 import io.muster.server.config.MusterConfig.Upstream;
 import io.muster.server.config.UpstreamSettings;
 import io.muster.server.config.yaml.InvalidConfigException;
@@ -15,6 +17,7 @@ import io.muster.support.Printable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -40,7 +43,7 @@ import picocli.CommandLine.Parameters;
             "0:Everything holds.",
             "1:The checks could not run, for example for lack of a right.",
             "2:Wrong usage.",
-            "3:A problem: do not use Muster with these brokers.",
+            "3:A problem: do not use Muster with these brokers, or with this layout.",
             "4:Warnings or skipped checks, and no problem."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
@@ -50,7 +53,8 @@ public final class CheckBrokerCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FILE",
             arity = "0..1",
-            description = "A node's configuration (YAML). Only its section upstream is read.")
+            description =
+                    "A node's configuration (YAML). Only its section upstream is read, and what gateway says about direct records.")
     private @Nullable Path file;
 
     @Option(
@@ -75,10 +79,19 @@ public final class CheckBrokerCommand implements Callable<Integer> {
     private String prefix;
 
     @Mixin
+    private LayoutOptions layout;
+
+    @Mixin
     private OutputOptions output;
 
     private record ReportJson(
-            String clusterId, String scratchName, long problems, long warnings, long skipped, List<Row> results) {}
+            String clusterId,
+            String scratchName,
+            long problems,
+            long warnings,
+            long skipped,
+            List<Row> results,
+            LayoutSteps layoutSteps) {}
 
     @Override
     public Integer call() {
@@ -90,15 +103,17 @@ public final class CheckBrokerCommand implements Callable<Integer> {
         }
         try {
             Upstream upstream = UpstreamSettings.read(file, bootstrapServers, properties);
-            return run(new BrokerCheck(
-                    new UpstreamConfig(upstream.bootstrapServers(), CLUSTER_NAME, upstream.properties()), prefix));
+            UpstreamConfig config =
+                    new UpstreamConfig(upstream.bootstrapServers(), CLUSTER_NAME, upstream.properties());
+            return run(config, layout.goal(file, config, output));
         } catch (InvalidConfigException | CannotCheckException e) {
             return output.fail(e.getMessage());
         }
     }
 
     /** After Ctrl-C the process lives until the scratch topic and group are deleted. */
-    private int run(BrokerCheck check) throws CannotCheckException {
+    private int run(UpstreamConfig config, Optional<LayoutPlan.Goal> goal) throws CannotCheckException {
+        BrokerCheck check = new BrokerCheck(config, prefix);
         AtomicBoolean cancelled = new AtomicBoolean();
         CompletableFuture<Boolean> ended = new CompletableFuture<>();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
@@ -107,13 +122,19 @@ public final class CheckBrokerCommand implements Callable<Integer> {
         }));
         try {
             output.progress("Checking with the scratch name " + check.scratchName());
-            return output.print(show(check.run(cancelled::get)));
+            BrokerReport report = check.run(cancelled::get);
+            if (goal.isEmpty() || cancelled.get()) {
+                return output.print(show(report, LayoutPlan.NONE));
+            }
+            LayoutCheck direct = LayoutCheck.run(config, goal.get(), check.scratchName());
+            return output.print(show(report.and(direct.findings()), direct.plan()));
         } finally {
             ended.complete(true);
         }
     }
 
-    private static Output show(BrokerReport report) {
+    private static Output show(BrokerReport report, LayoutPlan plan) {
+        LayoutSteps steps = LayoutSteps.of(plan);
         long problems = report.count(Verdict.PROBLEM);
         long warnings = report.count(Verdict.WARNING);
         long skipped = report.count(Verdict.SKIPPED);
@@ -122,14 +143,15 @@ public final class CheckBrokerCommand implements Callable<Integer> {
                         each.check(), each.verdict().name().toLowerCase(Locale.ROOT), each.summary(), each.advice()))
                 .toList();
         return new Output(
-                "%s%nKafka cluster %s: %s problem(s), %s warning(s), %s skipped"
+                "%s%nKafka cluster %s: %s problem(s), %s warning(s), %s skipped%s"
                         .formatted(
                                 DoctorCommand.table(results),
                                 Printable.line(report.clusterId()),
                                 problems,
                                 warnings,
-                                skipped),
-                new ReportJson(report.clusterId(), report.scratchName(), problems, warnings, skipped, results),
+                                skipped,
+                                steps.text()),
+                new ReportJson(report.clusterId(), report.scratchName(), problems, warnings, skipped, results, steps),
                 problems > 0 ? ClusterHealth.UNHEALTHY_EXIT : warnings + skipped > 0 ? DoctorCommand.WARNINGS_EXIT : 0);
     }
 }

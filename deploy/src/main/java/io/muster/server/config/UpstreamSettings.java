@@ -1,16 +1,23 @@
 package io.muster.server.config;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.gateway.config.DirectListener;
+import io.muster.gateway.config.UpstreamConfig;
+import io.muster.gateway.direct.ListenerProtocols;
 import io.muster.server.config.MusterConfig.Role;
 import io.muster.server.config.MusterConfig.Upstream;
 import io.muster.server.config.yaml.ConfigReading;
+import io.muster.server.config.yaml.ConfigSection;
 import io.muster.server.config.yaml.InvalidConfigException;
 import io.muster.server.config.yaml.YamlDocument;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads only what a command needs to talk to the brokers without a node. The rest of a node's file may not fit this machine. */
@@ -50,16 +57,34 @@ public final class UpstreamSettings {
 
     /** @throws InvalidConfigException if the file has no valid {@code cluster.name} */
     public static String clusterName(Path configFile) throws InvalidConfigException {
+        return readKey(configFile, "cluster", "name", section -> ConfigFile.name(section, "name"));
+    }
+
+    /** @throws InvalidConfigException if the file has an invalid {@code gateway.directListener} */
+    public static Optional<DirectListener> directListener(Path configFile) throws InvalidConfigException {
+        return readKey(configFile, "gateway", "directListener", DirectListenerSection::advertised);
+    }
+
+    /** What the direct listener needs beside the gateway of this file. */
+    public static ListenerProtocols listenerProtocols(Path configFile, UpstreamConfig upstream)
+            throws InvalidConfigException {
+        JsonNode gateway = YamlDocument.read(configFile).tree().path("gateway");
+        return ListenerProtocols.of(
+                upstream, gateway.hasNonNull("tls"), gateway.path("tls").hasNonNull("credentialsDirectory"));
+    }
+
+    private static <T> T readKey(Path configFile, String sectionName, String key, Function<ConfigSection, T> read)
+            throws InvalidConfigException {
         YamlDocument file = YamlDocument.read(configFile);
         ObjectNode root = JsonNodeFactory.instance.objectNode();
-        ObjectNode section = root.putObject("cluster");
-        if (file.tree().path("cluster") instanceof ObjectNode written) {
+        ObjectNode section = root.putObject(sectionName);
+        if (file.tree().path(sectionName) instanceof ObjectNode written) {
             section.setAll(written);
         }
-        section.retain("name");
+        section.retain(key);
         ConfigReading reading = new ConfigReading(new YamlDocument(file.name(), root, file.lines()));
-        String name = ConfigFile.name(reading.root().section("cluster"), "name");
+        T value = read.apply(reading.root().section(sectionName));
         reading.requireNoFault();
-        return name;
+        return value;
     }
 }

@@ -1,6 +1,7 @@
 package io.muster.gateway.check;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What the checks found.
@@ -26,6 +27,14 @@ public record BrokerReport(String clusterId, String scratchName, List<Finding> f
 
     /** @param advice empty if there is nothing to do */
     public record Finding(String check, Verdict verdict, String summary, String advice) {}
+
+    /** A copy with more findings at its end. */
+    public BrokerReport and(List<Finding> more) {
+        return new BrokerReport(
+                clusterId,
+                scratchName,
+                Stream.concat(findings.stream(), more.stream()).toList());
+    }
 
     /** The number of findings with this verdict. */
     public long count(Verdict verdict) {

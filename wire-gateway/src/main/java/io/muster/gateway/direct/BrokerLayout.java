@@ -110,7 +110,8 @@ public record BrokerLayout(
                 .toList();
     }
 
-    private SortedMap<Integer, List<Integer>> replicas() {
+    /** The partitions of the offsets that each broker has. */
+    SortedMap<Integer, List<Integer>> replicas() {
         SortedMap<Integer, List<Integer>> byBroker = new TreeMap<>();
         offsets.forEach(partition -> partition
                 .replicaNodes()

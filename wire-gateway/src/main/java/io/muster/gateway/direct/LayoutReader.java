@@ -10,6 +10,7 @@ import io.muster.gateway.broker.UpstreamException;
 import io.muster.gateway.broker.metadata.BrokerIdentityCheck;
 import io.muster.gateway.config.DirectListener;
 import io.muster.gateway.direct.BrokerLayout.DescribedBroker;
+import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.support.Futures;
 import java.util.ArrayList;
@@ -123,7 +124,7 @@ public final class LayoutReader {
                     Errors.forCode(result.errorCode()).maybeThrow();
                     return new ListenerSettings(
                             listener.name(),
-                            broker.host(),
+                            new BrokerAddress(broker.host(), broker.port()),
                             result.configs().stream()
                                     .filter(config -> config.value() != null
                                             && !config.value().isBlank())
@@ -157,6 +158,11 @@ public final class LayoutReader {
     }
 
     private Optional<String> faultIn(ListenerSettings settings, boolean coordinator) {
+        if (settings.isInternal()) {
+            return Optional.of(
+                    "uses " + listener.name()
+                            + " for brokers, controllers or Muster's own requests; direct records need a listener of their own");
+        }
         if (settings.bound().isEmpty() || settings.advertised().isEmpty()) {
             return Optional.of("does not advertise the listener " + listener.name());
         }

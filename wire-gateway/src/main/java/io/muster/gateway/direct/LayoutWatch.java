@@ -8,12 +8,10 @@ import io.muster.gateway.metrics.Meters;
 import io.muster.session.ConnectedGateways;
 import io.muster.support.Scheduler;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -32,12 +30,9 @@ public final class LayoutWatch implements AutoCloseable {
     private final Map<Integer, Integer> ports = new ConcurrentHashMap<>();
     private final Scheduler thread = new Scheduler("layout-watch");
     private final CompletableFuture<Void> started = new CompletableFuture<>();
-    private final Set<Integer> published = new HashSet<>();
-    private Optional<Meters> meters = Optional.empty();
+    private Optional<LayoutMeters> meters = Optional.empty();
     private long rounds;
     private List<String> reported = List.of();
-    private volatile Map<Integer, List<Integer>> misplaced = Map.of();
-    private volatile int otherFaults;
 
     /** The gateway's sockets, as in {@link VirtualBrokers.Listeners}. */
     public interface CoordinatorPorts {
@@ -79,19 +74,7 @@ public final class LayoutWatch implements AutoCloseable {
 
     /** Must be called before {@link #start}. */
     public void publishGauges(Meters target) {
-        meters = Optional.of(target);
-        target.gauge(
-                "muster.gateway.direct.faults",
-                "Faults of the direct listener or its ports, and parts of the layout that cannot be checked",
-                () -> otherFaults);
-    }
-
-    private void publish(Meters target, int brokerId) {
-        target.with("broker", Integer.toString(brokerId))
-                .gauge(
-                        "muster.gateway.direct.misplaced.replicas",
-                        "Replicas of __consumer_offsets on a broker that does not advertise Muster",
-                        () -> misplaced.getOrDefault(brokerId, List.of()).size());
+        meters = Optional.of(new LayoutMeters(target));
     }
 
     public boolean hasStarted() {
@@ -137,10 +120,10 @@ public final class LayoutWatch implements AutoCloseable {
     private void onLayout(BrokerLayout layout) {
         List<String> faults = new ArrayList<>(layout.listenerFaults());
         faults.addAll(coordinators.hiddenBrokers().values());
-        otherFaults = faults.size() + layout.unchecked().size();
-        misplaced = layout.misplaced();
-        meters.ifPresent(
-                target -> layout.live().keySet().stream().filter(published::add).forEach(id -> publish(target, id)));
+        meters.ifPresent(gauges -> gauges.update(
+                layout.brokers().keySet(),
+                layout.misplaced(),
+                faults.size() + layout.unchecked().size()));
         faults.addAll(layout.placementFaults());
         List<String> lines = new ArrayList<>();
         faults.forEach(fault -> lines.add(ConnectedGateways.WRONG_LAYOUT + ": " + fault));

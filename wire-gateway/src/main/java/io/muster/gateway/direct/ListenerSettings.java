@@ -12,10 +12,10 @@ import org.apache.kafka.common.utils.Utils;
 /**
  * What one broker's configuration says about a listener.
  *
- * @param host where Muster reaches that broker
+ * @param upstream where Muster sends its own requests to that broker
  * @param configs the values of {@link #KEYS} that are set
  */
-public record ListenerSettings(String name, String host, Map<String, String> configs) {
+public record ListenerSettings(String name, BrokerAddress upstream, Map<String, String> configs) {
     private static final String BOUND = "listeners";
     private static final String ADVERTISED = "advertised.listeners";
     private static final String PROTOCOLS = "listener.security.protocol.map";
@@ -26,11 +26,11 @@ public record ListenerSettings(String name, String host, Map<String, String> con
             List.of(BOUND, ADVERTISED, PROTOCOLS, CONTROLLERS, INTER_BROKER, INTER_BROKER_PROTOCOL);
 
     /** Where Muster reaches the listener itself; empty if the broker lacks it. */
-    public Optional<BrokerAddress> bound() {
-        return own(BOUND).map(entry -> new BrokerAddress(host, addressIn(entry).port()));
+    Optional<BrokerAddress> bound() {
+        return own(BOUND).map(this::atUpstreamHost);
     }
 
-    public Optional<BrokerAddress> advertised() {
+    Optional<BrokerAddress> advertised() {
         return own(ADVERTISED).map(ListenerSettings::addressIn);
     }
 
@@ -40,24 +40,29 @@ public record ListenerSettings(String name, String host, Map<String, String> con
                 .orElse(name);
     }
 
-    /** Whether brokers or controllers talk to each other on it. */
-    public boolean isInternal() {
-        return own(CONTROLLERS).isPresent()
+    /** Whether brokers, controllers or Muster itself depend on it, so that it must not advertise the gateways. */
+    boolean isInternal() {
+        return advertised().equals(Optional.of(upstream))
+                || own(CONTROLLERS).isPresent()
                 || own(configs.containsKey(INTER_BROKER) ? INTER_BROKER : INTER_BROKER_PROTOCOL)
                         .isPresent();
     }
 
-    /** The ports of all of the broker's listeners. */
-    public List<Integer> ports() {
-        return entries(BOUND).map(entry -> addressIn(entry).port()).toList();
+    /** The same as {@link #bound} for all of the broker's listeners. */
+    List<BrokerAddress> allBound() {
+        return entries(BOUND).map(this::atUpstreamHost).toList();
     }
 
     /** The lines of {@code server.properties} that keep the other listeners. The port is used only if the broker lacks this one. */
-    public List<String> linesFor(int port, BrokerAddress advertised, String protocol) {
+    List<String> linesFor(int port, BrokerAddress advertised, String protocol) {
         return List.of(
                 line(BOUND, own(BOUND).orElse(name + "://:" + port)),
                 line(ADVERTISED, name + "://" + Utils.formatAddress(advertised.host(), advertised.port())),
                 line(PROTOCOLS, name + ":" + protocol));
+    }
+
+    private BrokerAddress atUpstreamHost(String entry) {
+        return new BrokerAddress(upstream.host(), addressIn(entry).port());
     }
 
     private String line(String key, String entry) {
