@@ -92,6 +92,22 @@ groups:
           summary: "{{ $labels.instance }} reaches no broker."
           description: "Check Kafka, upstream.bootstrapServers and Muster's credentials."
 
+      # It does not wait, because the replica may become the leader at any moment.
+      - alert: MusterOffsetsMisplaced
+        expr: max by (job, broker) (muster_gateway_direct_misplaced_replicas) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "Broker {{ $labels.broker }} has {{ $value }} replicas of __consumer_offsets, but does not advertise Muster."
+          description: "If one leads, clients on the direct listener are sent past Muster and fail. muster check-broker prints the reassignment."
+
+      - alert: MusterDirectListenerFault
+        expr: muster_gateway_direct_faults > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} finds a fault in the direct listener, or cannot check the layout."
+          description: "muster doctor names the broker and the cause."
+
       - alert: MusterGatewayWithoutLeader
         expr: muster_gateway_leaders_reachable == 0
         for: 2m

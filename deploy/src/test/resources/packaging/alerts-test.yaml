@@ -18,6 +18,20 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'muster_gateway_direct_misplaced_replicas{job="muster",instance="a",broker="7"}', values: 0x20 1x40}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterOffsetsMisplaced",alertstate="firing",broker="7"})', eval_time: 21m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
+      - {series: 'muster_gateway_direct_faults{job="muster",instance="a"}', values: 0x20 1x40}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterDirectListenerFault",alertstate="firing"})', eval_time: 50m, exp_samples: *once}
+
+  - interval: 1m
+    input_series:
       - {series: 'muster_gateway_clients_cut_off{job="muster",instance="a"}', values: 0x20 1x40}
     promql_expr_test:
       - *quiet

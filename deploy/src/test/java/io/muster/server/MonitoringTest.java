@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.muster.cli.CommandRun;
 import io.muster.cli.Main;
 import io.muster.gateway.channel.CloseReason;
+import io.muster.gateway.connection.GatewayMeters;
+import io.muster.gateway.direct.LayoutMeters;
+import io.muster.gateway.metrics.Meters;
 import io.muster.node.data.StartException;
 import io.muster.packaging.Scrape;
 import io.muster.server.config.ConfigFile;
@@ -93,8 +98,10 @@ class MonitoringTest {
         CommandRun.of("doctor --admin %s", raftPort).assertFailed(1, "is not an rpc port, and may be a raft port");
         CommandRun.of("nodes list --admin %s", raftPort + ",127.0.0.1:" + ports.get("a-rpc"))
                 .assertSucceeded();
-        Scrape scrape = new Scrape(
-                get("a", "/metrics").body() + get("gateway", "/metrics").body() + GroupMetricsPage.pageOfEveryKind());
+        Scrape scrape = new Scrape(get("a", "/metrics").body()
+                + get("gateway", "/metrics").body()
+                + GroupMetricsPage.pageOfEveryKind()
+                + seriesOfBrokers());
         scrape.assertMatchesReference();
         scrape.assertServesDashboardAndAlerts();
 
@@ -126,6 +133,14 @@ class MonitoringTest {
                 .map(String::toUpperCase)
                 .map(CloseReason::valueOf)
                 .containsExactlyInAnyOrder(CloseReason.values());
+    }
+
+    /** Those that appear once a broker is known. */
+    private static String seriesOfBrokers() {
+        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        new GatewayMeters(new Meters(registry), LIMIT).onBroker(1);
+        new LayoutMeters(new Meters(registry)).update(Set.of(1), Map.of(), 0);
+        return String.join("", find("(?m)^(.*muster_gateway_(record|direct)_.*\\n)", registry.scrape()));
     }
 
     private Future<?> start(String id, String role) throws IOException, InvalidConfigException {
