@@ -52,6 +52,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -305,6 +306,11 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     @Override
     public void topicsCreated() {
         leaders.forEach(ShardLeader::topicsCreated);
+    }
+
+    @Override
+    public void holdSessions(Predicate<String> groupIds) {
+        leaders.forEach(leader -> leader.holdSessions(groupIds));
     }
 
     @Override

@@ -44,6 +44,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -191,6 +192,11 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     public void gatewayLost(Duration ago) {
         long now = ports.clock().monotonicMillis();
         inbox.put(() -> losses.add(now - ago.toMillis(), now));
+    }
+
+    /** Ends no session in the groups with such an id, until the next call. */
+    public void holdSessions(Predicate<String> groupIds) {
+        losses.hold(groupIds);
     }
 
     /** All groups of the shard by id; completes exceptionally if this node does not lead it, or cannot read its store. */

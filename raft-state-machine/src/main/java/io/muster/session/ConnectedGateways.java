@@ -229,7 +229,21 @@ public final class ConnectedGateways implements ShardAnnouncements {
         if (connected.contains(gateway)) {
             warnings.put(gateway, List.copyOf(lines));
             topics.leaseAll();
+            holdSessions();
         }
+    }
+
+    /** Calls are serialized, so the last one is current. */
+    private synchronized void holdSessions() {
+        List<String> lines = connected.stream()
+                .flatMap(gateway -> warnings.getOrDefault(gateway, List.of()).stream())
+                .distinct()
+                .toList();
+        boolean all = lines.contains(LeaderlessOffsets.UNKNOWN) && allMissUpstream(1);
+        List<LeaderlessOffsets> reports = lines.stream()
+                .flatMap(line -> LeaderlessOffsets.in(line).stream())
+                .toList();
+        shards.holdSessions(groupId -> all || reports.stream().anyMatch(report -> report.includes(groupId)));
     }
 
     void add(ConnectedGateway gateway) {
@@ -246,6 +260,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
         }
         LOG.atInfo().addKeyValue("gatewayId", gateway.gatewayId()).log("a gateway disconnected");
         warnings.remove(gateway);
+        holdSessions();
         limits.remove(gateway);
         behind.remove(gateway);
         if (reaches.remove(gateway) && gateway.isIdle()) {

@@ -9,6 +9,7 @@ import io.muster.runtime.query.GroupSummary;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** The services' view of this node's shards. Thread-safe and non-blocking. */
 public interface LocalShards {
@@ -51,4 +52,7 @@ public interface LocalShards {
 
     /** Members may be waiting at a gateway that they lost up to so long ago, and that could not close their connections. */
     void gatewayLost(Duration ago);
+
+    /** From now on, no session ends in the groups with such an id, because their members cannot find a gateway. Does not block. */
+    void holdSessions(Predicate<String> groupIds);
 }

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.rpc.RecordedFrames;
 import io.muster.support.Scheduler;
 import io.muster.wire.PresenceCodec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,6 +76,33 @@ class GatewayDirectoryTest {
 
         gateways.warnings(b, List.of(ConnectedGateways.UPSTREAM_UNREACHABLE));
         assertThat(gateways.allMissUpstream(2)).isTrue();
+    }
+
+    @Test
+    void sessions_areHeld_onlyInGroupsThatFindNoCoordinatorOnADirectListener() {
+        List<String> held = new ArrayList<>();
+        OneShard shard = new OneShard() {
+            @Override
+            public void holdSessions(Predicate<String> groupIds) {
+                held.clear();
+                Stream.of("a", "b", "orders").filter(groupIds).forEach(held::add);
+            }
+        };
+        ConnectedGateways gateways = new ConnectedGateways(shard, timer);
+        gateways.add(a);
+        gateways.add(b);
+
+        gateways.warnings(a, List.of(new LeaderlessOffsets(List.of(31, 47), 50).warning()));
+        assertThat(held).containsExactly("a", "orders");
+
+        gateways.warnings(a, List.of(LeaderlessOffsets.UNKNOWN, ConnectedGateways.UPSTREAM_UNREACHABLE));
+        assertThat(held).isEmpty();
+
+        gateways.warnings(b, List.of(ConnectedGateways.UPSTREAM_UNREACHABLE));
+        assertThat(held).hasSize(3);
+
+        gateways.remove(a);
+        assertThat(held).isEmpty();
     }
 
     private List<List<GatewayPresence>> receivedByA() {

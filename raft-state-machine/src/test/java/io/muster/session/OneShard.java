@@ -12,6 +12,7 @@ import io.muster.runtime.query.GroupSummary;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** The only shard, led here; it refuses every command. */
 public class OneShard implements LocalShards {
@@ -64,6 +65,9 @@ public class OneShard implements LocalShards {
 
     @Override
     public void topicsReported(int shard, TopicReport report) {}
+
+    @Override
+    public void holdSessions(Predicate<String> groupIds) {}
 
     @Override
     public void gatewayLost(Duration ago) {}

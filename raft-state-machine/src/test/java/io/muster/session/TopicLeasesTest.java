@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -107,6 +108,9 @@ class TopicLeasesTest {
         public CompletableFuture<Response> raiseFeatureLevel(int shard, int level) {
             throw new UnsupportedOperationException();
         }
+
+        @Override
+        public void holdSessions(Predicate<String> groupIds) {}
 
         @Override
         public void gatewayLost(Duration ago) {}

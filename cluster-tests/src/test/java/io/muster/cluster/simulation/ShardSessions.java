@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 
 /** A node's side of its sessions with the gateways: the product's, over the process's one shard. */
 final class ShardSessions implements LocalShards, Executor {
@@ -141,6 +142,11 @@ final class ShardSessions implements LocalShards, Executor {
     @Override
     public void topicsReported(int shard, TopicReport report) {
         process.shard().topicsReported(report);
+    }
+
+    @Override
+    public void holdSessions(Predicate<String> groupIds) {
+        process.shard().holdSessions(groupIds);
     }
 
     @Override

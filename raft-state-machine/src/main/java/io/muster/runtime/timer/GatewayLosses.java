@@ -2,6 +2,7 @@ package io.muster.runtime.timer;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.Predicate;
 
 /**
  * The times at which members may have lost their gateway without being told. Such a member waits out one request timeout after the
@@ -16,7 +17,18 @@ public final class GatewayLosses {
 
     private final Deque<Loss> losses = new ArrayDeque<>();
 
+    private volatile Predicate<String> held = groupId -> false;
+
     private record Loss(long earliestMillis, long noticedMillis) {}
+
+    /** Names the groups whose members cannot find any gateway now (ADR 32). Any thread may call this one. */
+    public void hold(Predicate<String> groupIds) {
+        held = groupIds;
+    }
+
+    boolean isHeld(String groupId) {
+        return held.test(groupId);
+    }
 
     /** Notes a loss between these two times of the monotonic clock. */
     public void add(long earliestMillis, long noticedMillis) {

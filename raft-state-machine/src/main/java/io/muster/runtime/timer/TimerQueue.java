@@ -217,7 +217,7 @@ public final class TimerQueue {
             return;
         }
         if (timer.isSession() && timer.firstStopMillis() <= nowMillis) {
-            if (sessionsPaused) {
+            if (sessionsPaused || losses.isHeld(timer.id.groupId())) {
                 timer.dueMillis = nowMillis + timer.delayMillis;
             }
             extendOnce(timer);

@@ -35,6 +35,27 @@ final class GatewayLossesTest {
         assertThat(endOfSessionFrom(loadSecond, false)).isEqualTo(endSecond);
     }
 
+    @ParameterizedTest
+    @CsvSource({"g, 0", "another, 1"})
+    void session_outlastsAHoldOfItsGroup_andEndsAfterIt(String held, int endedMeanwhile) {
+        timers.arm(TimerId.session("g", "m"), 0, 45_000, 1);
+
+        losses.hold(held::equals);
+        assertThat(sessionsEndingBetween(0, 600)).isEqualTo(endedMeanwhile);
+
+        losses.hold(groupId -> false);
+        assertThat(sessionsEndingBetween(600, 630)).isZero();
+        assertThat(sessionsEndingBetween(630, 646)).isEqualTo(1 - endedMeanwhile);
+    }
+
+    private long sessionsEndingBetween(int firstSecond, int endSecond) {
+        return IntStream.range(firstSecond, endSecond)
+                .boxed()
+                .flatMap(now -> timers.takeDue(now * 1_000L, groupId -> false).stream())
+                .filter(due -> due.leftMillis() == 0)
+                .count();
+    }
+
     private int endOfSessionFrom(int second, boolean byHeartbeat) {
         timers.arm(TimerId.session("g", "m"), second * 1_000L, 45_000, 1);
         if (byHeartbeat) {

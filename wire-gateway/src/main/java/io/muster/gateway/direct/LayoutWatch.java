@@ -6,6 +6,7 @@ import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.metrics.Meters;
 import io.muster.session.ConnectedGateways;
+import io.muster.session.LeaderlessOffsets;
 import io.muster.support.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,6 +96,7 @@ public final class LayoutWatch implements AutoCloseable {
             onLayout(layout);
         } catch (UpstreamException e) {
             LOG.debug("the layout cannot be read", e);
+            report(List.of(LeaderlessOffsets.UNKNOWN));
             reader.markStale();
         } finally {
             started.complete(null);
@@ -128,6 +130,10 @@ public final class LayoutWatch implements AutoCloseable {
         List<String> lines = new ArrayList<>();
         faults.forEach(fault -> lines.add(ConnectedGateways.WRONG_LAYOUT + ": " + fault));
         layout.unchecked().forEach(reason -> lines.add(ConnectedGateways.UNCHECKED_LAYOUT + ": " + reason));
+        List<Integer> leaderless = layout.ledBy(leader -> leader < 0);
+        if (!leaderless.isEmpty()) {
+            lines.add(new LeaderlessOffsets(leaderless, layout.offsets().size()).warning());
+        }
         report(lines);
     }
 

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
 /** A node with a real gRPC server and one shard, whose leadership and answers the test controls. */
 final class ScriptedNode implements LocalShards {
@@ -120,6 +121,9 @@ final class ScriptedNode implements LocalShards {
     public CompletableFuture<Response> raiseFeatureLevel(int shard, int level) {
         return CompletableFuture.completedFuture(new Response.Done());
     }
+
+    @Override
+    public void holdSessions(Predicate<String> groupIds) {}
 
     @Override
     public void gatewayLost(Duration ago) {}
