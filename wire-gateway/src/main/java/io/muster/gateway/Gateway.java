@@ -369,8 +369,10 @@ public final class Gateway implements AutoCloseable {
         serving.onConnection(channel, connection);
     }
 
-    private void endConnectionsOf(int brokerId) {
-        unfinished.stream().filter(client -> client.brokerId() == brokerId).forEach(ClientConnection::onBrokerRemoved);
+    private void endConnectionsOf(int brokerId, GatewayServices ofPort) {
+        unfinished.stream()
+                .filter(client -> client.brokerId() == brokerId && client.uses(ofPort))
+                .forEach(ClientConnection::onBrokerRemoved);
     }
 
     private final class BrokerListeners implements VirtualBrokers.Listeners {
@@ -383,7 +385,7 @@ public final class Gateway implements AutoCloseable {
         @Override
         public void close(int brokerId) {
             ports.closePort(brokerId);
-            endConnectionsOf(brokerId);
+            endConnectionsOf(brokerId, services);
         }
     }
 
@@ -394,13 +396,8 @@ public final class Gateway implements AutoCloseable {
         private final GatewayServices ofPorts;
 
         DirectPorts(DirectListener listener, Coordinator coordinator) {
-            ListenerProtocols protocols = ListenerProtocols.of(
-                    client.config(),
-                    config.tls().isPresent(),
-                    config.tls()
-                            .flatMap(TlsConfig::clients)
-                            .flatMap(TlsConfig.ClientCertificates::credentialsDirectory)
-                            .isPresent());
+            ListenerProtocols protocols =
+                    ListenerProtocols.of(client.config(), config.tls().isPresent());
             this.layout =
                     new LayoutWatch(new LayoutReader(client, listener, protocols), listener, this, warnings::onLayout);
             this.ofPorts = services.with(
@@ -420,7 +417,7 @@ public final class Gateway implements AutoCloseable {
             Channel listener = byBroker.remove(brokerId);
             if (listener != null) {
                 var unused = listener.close();
-                endConnectionsOf(brokerId);
+                endConnectionsOf(brokerId, ofPorts);
             }
         }
     }

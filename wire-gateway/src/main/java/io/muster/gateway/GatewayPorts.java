@@ -82,7 +82,7 @@ final class GatewayPorts implements AutoCloseable {
             LongSupplier nanoClock,
             BiConsumer<SocketChannel, BrokerSelector> accept) {
         this.config = config;
-        this.table = new PortTable(config.location());
+        this.table = new PortTable(config.location(), config.direct());
         this.bindAddress = new InetSocketAddress(config.bindHost(), 0);
         this.transport = transport;
         this.accept = accept;

@@ -1,6 +1,7 @@
 package io.muster.gateway;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.muster.gateway.config.DirectListener;
 import io.muster.gateway.config.GatewayLocation;
 import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.session.AddressScheme;
@@ -23,6 +24,7 @@ final class PortTable {
     private static final int SPARE_PORTS = 1_000;
 
     private final GatewayLocation location;
+    private final Optional<DirectListener> direct;
     private final Optional<PortFile> file;
 
     @GuardedBy("this")
@@ -34,7 +36,8 @@ final class PortTable {
 
     private volatile AddressScheme addresses;
 
-    PortTable(GatewayLocation location) {
+    PortTable(GatewayLocation location, Optional<DirectListener> direct) {
+        this.direct = direct;
         this.location = location;
         this.file = location.portsFile()
                 .filter(path -> !location.addresses().sharesPort())
@@ -113,7 +116,9 @@ final class PortTable {
 
     @GuardedBy("this")
     private boolean isFree(int port) {
-        return !ports.containsValue(port) && !location.isBootstrap(port);
+        return !ports.containsValue(port)
+                && !location.isBootstrap(port)
+                && direct.filter(own -> own.listensOn(port)).isEmpty();
     }
 
     @GuardedBy("this")

@@ -2,6 +2,7 @@ package io.muster.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.gateway.config.DirectListener;
 import io.muster.gateway.config.GatewayLocation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,15 @@ class PortTableTest {
     @BeforeEach
     void chooseFile(@TempDir Path directory) {
         file = directory.resolve("ports.properties");
+    }
+
+    @Test
+    void portOfTheDirectListener_goesToNoBroker() {
+        PortTable table = new PortTable(
+                GatewayLocation.of("gateway", 19_092), Optional.of(DirectListener.parse("DIRECT://lb:19093")));
+
+        assertThat(table.reserve(1)).hasValue(28_093);
+        assertThat(table.reserve(2)).hasValue(19_094);
     }
 
     @Test
@@ -75,7 +85,8 @@ class PortTableTest {
 
     private PortTable table(int basePort, int maxPort) {
         return new PortTable(
-                new GatewayLocation("gateway", basePort, maxPort, Optional.empty(), "", Optional.of(file)));
+                new GatewayLocation("gateway", basePort, maxPort, Optional.empty(), "", Optional.of(file)),
+                Optional.empty());
     }
 
     private static List<Integer> open(PortTable table, int... brokerIds) {

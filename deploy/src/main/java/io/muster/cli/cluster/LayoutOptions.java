@@ -55,7 +55,7 @@ final class LayoutOptions {
             return Optional.empty();
         }
         ListenerProtocols protocols = file == null
-                ? ListenerProtocols.of(upstream, upstream.usesTls(), false)
+                ? ListenerProtocols.of(upstream, upstream.usesTls())
                 : UpstreamSettings.listenerProtocols(file, upstream);
         return Optional.of(new LayoutPlan.Goal(direct.get(), protocols, new TreeSet<>(coordinators), port));
     }

@@ -5,6 +5,7 @@ import static io.muster.support.ByteSizes.MEGABYTE;
 import io.muster.admin.health.SamplerConfig;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.config.ConnectionLimits;
+import io.muster.gateway.config.DirectListener;
 import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.config.GatewayConfig.Advertise;
 import io.muster.gateway.config.GatewayLocation;
@@ -28,6 +29,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -219,11 +221,11 @@ public final class ConfigFile {
                 .with(advertise(section, advertisedHost, cluster))
                 .withRequestTimeout(section.duration("retryTimeout", "25s", "1s", "29s"))
                 .withPermissionRefresh(section.duration("permissionRefresh", "1m", "1s", "1h"))
-                .withDirect(DirectListenerSection.read(section, location))
                 .with(limits(section))
                 .withTls(GatewayTlsSection.read(section));
+        Optional<DirectListener> direct = DirectListenerSection.read(section, location, gateway.tls());
         section.requireNothingElse();
-        return gateway;
+        return gateway.withDirect(direct);
     }
 
     private static void warnOfLocalHost(ConfigSection section, String advertisedHost, ConfiguredCluster cluster) {

@@ -69,8 +69,10 @@ public final class UpstreamSettings {
     public static ListenerProtocols listenerProtocols(Path configFile, UpstreamConfig upstream)
             throws InvalidConfigException {
         JsonNode gateway = YamlDocument.read(configFile).tree().path("gateway");
-        return ListenerProtocols.of(
-                upstream, gateway.hasNonNull("tls"), gateway.path("tls").hasNonNull("credentialsDirectory"));
+        if (gateway.path("tls").hasNonNull("credentialsDirectory")) {
+            throw new InvalidConfigException("a direct listener " + DirectListenerSection.NO_CERTIFICATE_LOGINS);
+        }
+        return ListenerProtocols.of(upstream, gateway.hasNonNull("tls"));
     }
 
     private static <T> T readKey(Path configFile, String sectionName, String key, Function<ConfigSection, T> read)

@@ -3,6 +3,7 @@ package io.muster.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.muster.gateway.config.DirectListener;
 import io.muster.gateway.config.GatewayLocation;
 import io.muster.gateway.config.GatewayLocation.BootstrapPort;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class GatewayLocationSectionTest {
@@ -47,6 +49,31 @@ class GatewayLocationSectionTest {
                 .containsExactly("gateway.maxPort: the range from gateway.basePort has 2 port(s) for 3 brokers");
         assertThatThrownBy(() -> read("maxPort: 19091"))
                 .hasMessageEndingWith("gateway.maxPort must be at least gateway.basePort (19092), but is 19091");
+    }
+
+    @Test
+    void directListener_isOffByDefault_andMayListenOnOtherPorts() throws Exception {
+        assertThat(read("").gateway().direct()).isEmpty();
+        assertThat(read("directListener: 'direct://lb:17092-17094'").gateway().direct())
+                .contains(new DirectListener("DIRECT", "lb", 17_092, 17_094, 17_092));
+        assertThat(read("directListener: 'D://[::1]:9', directBasePort: 7")
+                        .gateway()
+                        .direct())
+                .contains(new DirectListener("D", "::1", 9, 9, 7));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "directListener: DIRECT | as in DIRECT://balancer:17092-17094",
+                "directListener: 'D://lb:9-8' | a rising range",
+                "directListener: 'D://lb:8-9', directBasePort: 65535 | gateway.directBasePort must",
+                "directListener: 'D://lb:19090-19092' | ports of its own",
+                "directBasePort: 7 | needs gateway.directListener"
+            })
+    void directListener_thatCannotWork_isRefused(String keys, String reason) {
+        assertThatThrownBy(() -> read(keys)).hasMessageContaining(reason);
     }
 
     private GatewayLocation location(String keys) throws Exception {

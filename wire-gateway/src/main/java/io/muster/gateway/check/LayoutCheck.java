@@ -70,6 +70,7 @@ public record LayoutCheck(List<Finding> findings, LayoutPlan plan) {
         }
         findings.add(records(layout, goal, topics));
         LayoutPlan plan = LayoutPlan.of(layout, goal);
+        plan.risks(layout, goal).forEach(risk -> findings.add(new Finding("plan", Verdict.WARNING, risk, "")));
         if (!plan.equals(LayoutPlan.NONE)) {
             findings.add(new Finding(
                     "plan",
@@ -113,7 +114,8 @@ public record LayoutCheck(List<Finding> findings, LayoutPlan plan) {
                                         topics.size(),
                                         String.join(", ", topics.subList(0, Math.min(MAX_NAMED_TOPICS, topics.size()))),
                                         topics.size() > MAX_NAMED_TOPICS ? ", ..." : ""),
-                        "Move them to the brokers " + others + " with kafka-reassign-partitions.sh.");
+                        "Move them to the brokers " + others
+                                + ". If those are too few for all replicas, move only the preferred leaders.");
     }
 
     private static String sentence(String fault) {

@@ -58,6 +58,10 @@ public record DirectListener(String name, String host, int firstPort, int lastPo
         return basePort + advertisedPort - firstPort;
     }
 
+    public boolean listensOn(int port) {
+        return port >= basePort && port <= localPort(lastPort);
+    }
+
     @Override
     public String toString() {
         return name + "://" + Utils.formatAddress(host, firstPort) + (lastPort == firstPort ? "" : "-" + lastPort);

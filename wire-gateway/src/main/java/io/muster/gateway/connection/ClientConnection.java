@@ -172,6 +172,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         return connection;
     }
 
+    /** Whether it came through a port with these services. Any thread. */
+    public boolean uses(GatewayServices ofPort) {
+        return services.equals(ofPort);
+    }
+
     private boolean isIn(ConnectionPhase expected) {
         return phase.get() == expected;
     }

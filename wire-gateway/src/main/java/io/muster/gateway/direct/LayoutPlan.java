@@ -3,6 +3,7 @@ package io.muster.gateway.direct;
 import io.muster.gateway.config.DirectListener;
 import io.muster.gateway.kafka.BrokerAddress;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Node;
 
 /**
  * The next steps to a layout, in their order. A broker goes on advertising Muster for as long as it has offsets.
@@ -43,7 +45,7 @@ public record LayoutPlan(Map<Integer, List<String>> settings, Map<Integer, List<
     /** Why there can be no plan. */
     public static Optional<String> obstacle(BrokerLayout layout, Goal goal) {
         List<Integer> chosen = goal.coordinatorsIn(layout);
-        if (!layout.unchecked().isEmpty()) {
+        if (!layout.unknown().isEmpty()) {
             return Optional.of("A plan needs the whole layout");
         }
         if (layout.brokers().values().stream()
@@ -64,6 +66,35 @@ public record LayoutPlan(Map<Integer, List<String>> settings, Map<Integer, List<
         return advertisedPorts(layout, chosen).containsValue(0)
                 ? Optional.of(goal.listener() + " needs a port for each present and each new coordinator broker")
                 : Optional.empty();
+    }
+
+    /** What the steps may harm. */
+    public List<String> risks(BrokerLayout layout, Goal goal) {
+        List<String> risks = new ArrayList<>();
+        layout.brokers().forEach((id, broker) -> {
+            if (settings.containsKey(id) && broker.settings().advertised().isPresent()) {
+                risks.add("Broker " + id
+                        + " has the listener already, so its new settings affect any client that uses it");
+            }
+        });
+        if (!settings.isEmpty() && goal.protocols().dropsTls()) {
+            risks.add("The brokers use TLS, but would get a listener without it, because gateway.tls is not set");
+        }
+        long racks = racks(layout, goal.coordinatorsIn(layout));
+        if (racks
+                < Math.min(
+                        replicationFactor(layout), racks(layout, layout.live().keySet()))) {
+            risks.add("The coordinator brokers span only " + racks + " rack(s), and hold the offsets of all groups");
+        }
+        return risks;
+    }
+
+    private static long racks(BrokerLayout layout, Collection<Integer> ids) {
+        return layout.live().values().stream()
+                .filter(broker -> ids.contains(broker.id()))
+                .map(Node::rack)
+                .distinct()
+                .count();
     }
 
     /** There must be no {@link #obstacle}. */

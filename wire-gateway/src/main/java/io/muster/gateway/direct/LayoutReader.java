@@ -50,7 +50,7 @@ public final class LayoutReader {
     private final BrokerIdentityCheck identities;
     private final SortedMap<Integer, DescribedBroker> described = new TreeMap<>();
 
-    /** The brokers that have been listed ever since they answered. Any other may have restarted with new settings. */
+    /** The brokers that have been listed ever since a good answer. Any other is asked again. */
     private final Set<Node> current = new HashSet<>();
 
     public LayoutReader(BrokerClient client, DirectListener listener, ListenerProtocols protocols) {
@@ -98,8 +98,11 @@ public final class LayoutReader {
         List<String> unknown = new ArrayList<>();
         answers.forEach((broker, answer) -> {
             try {
-                described.put(broker.id(), UpstreamException.await(answer));
-                current.add(broker);
+                DescribedBroker found = UpstreamException.await(answer);
+                described.put(broker.id(), found);
+                if (found.served() || found.fault().isEmpty()) {
+                    current.add(broker);
+                }
             } catch (UpstreamException e) {
                 if (!described.containsKey(broker.id()) || e.getCause() instanceof ClusterAuthorizationException) {
                     unknown.add("the listeners of broker " + broker.id() + " cannot be read: " + e.getMessage());
@@ -147,12 +150,12 @@ public final class LayoutReader {
                                 settings.bound().orElseThrow().port()),
                         clusterId)
                 .thenApply(mismatch -> mismatch.map(unreachable::concat).or(() -> tooOld(broker.id())))
-                // A failure may pass, or concern only Muster's own login, so clients are not turned away for it.
+                // A closed port sends clients to another gateway. A refused login may concern only Muster.
                 .handle((found, failure) -> failure == null
                         ? new DescribedBroker(settings, found.isEmpty(), found)
                         : new DescribedBroker(
                                 settings,
-                                true,
+                                UpstreamException.isRefusedLogin(failure),
                                 Optional.of(
                                         unreachable + Futures.unwrap(failure).getMessage())));
     }

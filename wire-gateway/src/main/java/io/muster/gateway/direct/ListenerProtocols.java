@@ -9,11 +9,14 @@ import io.muster.gateway.config.UpstreamConfig;
  * @param ofOthers what clients speak to the gateways
  */
 public record ListenerProtocols(String ofCoordinators, String ofOthers) {
-    /** @param certificateLogins whether the gateway logs in for clients that show a certificate */
-    public static ListenerProtocols of(UpstreamConfig upstream, boolean gatewayTls, boolean certificateLogins) {
+    public static ListenerProtocols of(UpstreamConfig upstream, boolean gatewayTls) {
         return new ListenerProtocols(
-                name(upstream.usesSasl(), upstream.usesTls()),
-                name(upstream.usesSasl() && !certificateLogins, gatewayTls));
+                name(upstream.usesSasl(), upstream.usesTls()), name(upstream.usesSasl(), gatewayTls));
+    }
+
+    /** Whether brokers that use TLS would get a listener without it. */
+    public boolean dropsTls() {
+        return ofCoordinators.endsWith("SSL") && !ofOthers.endsWith("SSL");
     }
 
     private static String name(boolean sasl, boolean tls) {

@@ -56,9 +56,19 @@ public record ListenerSettings(String name, BrokerAddress upstream, Map<String, 
     /** The lines of {@code server.properties} that keep the other listeners. The port is used only if the broker lacks this one. */
     List<String> linesFor(int port, BrokerAddress advertised, String protocol) {
         return List.of(
-                line(BOUND, own(BOUND).orElse(name + "://:" + port)),
+                line(BOUND, own(BOUND).orElse(name + "://" + Utils.formatAddress(upstreamInterface(), port))),
                 line(ADVERTISED, name + "://" + Utils.formatAddress(advertised.host(), advertised.port())),
                 line(PROTOCOLS, name + ":" + protocol));
+    }
+
+    /** A new listener must not open a broker to more networks than the one that Muster uses. Empty for all interfaces. */
+    private String upstreamInterface() {
+        return entries(BOUND)
+                .map(ListenerSettings::addressIn)
+                .filter(at -> at.port() == upstream.port())
+                .map(BrokerAddress::host)
+                .findFirst()
+                .orElse("");
     }
 
     private BrokerAddress atUpstreamHost(String entry) {
