@@ -10,12 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A command line tool of Kafka's own, as its shell scripts run it. */
-enum KafkaTool {
+public enum KafkaTool {
     CONSUMER_GROUPS("org.apache.kafka.tools.consumer.group.ConsumerGroupCommand"),
     STREAMS_GROUPS("org.apache.kafka.tools.streams.StreamsGroupCommand"),
     SHARE_GROUPS("org.apache.kafka.tools.consumer.group.ShareGroupCommand"),
     GROUPS("org.apache.kafka.tools.GroupsCommand"),
     FEATURES("org.apache.kafka.tools.FeatureCommand"),
+    REASSIGN("org.apache.kafka.tools.reassign.ReassignPartitionsCommand"),
     CONFIGS("org.apache.kafka.tools.ConfigCommand");
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -27,7 +28,7 @@ enum KafkaTool {
     }
 
     /** Runs it with these arguments; returns what it printed. */
-    String run(Path dir, String bootstrap, String... arguments) {
+    public String run(Path dir, String bootstrap, String... arguments) {
         List<String> command = new ArrayList<>(List.of(mainClass, "--bootstrap-server", bootstrap));
         command.addAll(List.of(arguments));
         try {

@@ -13,15 +13,15 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /** Issues certificates, and sets up the clients that trust it. */
-final class TestAuthority {
+public final class TestAuthority {
     private final X509Bundle root = new CertificateBuilder()
             .subject("CN=authority")
             .setIsCertificateAuthority(true)
             .buildSelfSigned();
 
-    TestAuthority() throws Exception {}
+    public TestAuthority() throws Exception {}
 
-    String pem() {
+    public String pem() {
         return root.getCertificatePEM();
     }
 
@@ -37,7 +37,7 @@ final class TestAuthority {
     }
 
     /** A certificate for {@code localhost} and the names of a shared port, but for no IP address. */
-    X509Bundle issue(String name) throws Exception {
+    public X509Bundle issue(String name) throws Exception {
         return new CertificateBuilder()
                 .subject("CN=" + name)
                 .addSanDnsName("localhost")
@@ -53,7 +53,7 @@ final class TestAuthority {
     }
 
     /** Kafka's properties for a client or broker with a certificate. */
-    Map<String, String> certified(String name) throws Exception {
+    public Map<String, String> certified(String name) throws Exception {
         X509Bundle own = issue(name);
         Map<String, String> properties = trusting();
         properties.put("ssl.keystore.type", "PEM");

@@ -1,0 +1,117 @@
+package io.muster.cluster.direct;
+
+import io.muster.cluster.clients.Librdkafka;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+
+/** A consumer with automatic commits and {@code auto.offset.reset=latest}, as both clients have by default. */
+interface DefaultConsumer extends AutoCloseable {
+    /** Each as its partition and offset, with a blank between them. */
+    List<String> read();
+
+    /** How many partitions it has lost with a session. */
+    int lost();
+
+    /** The errors that have ended it. */
+    List<String> failures();
+
+    /** Commits, and leaves the group. */
+    @Override
+    void close();
+
+    record OnLibrdkafka(Librdkafka client) implements DefaultConsumer {
+        @Override
+        public List<String> read() {
+            return details(Librdkafka.Kind.READ);
+        }
+
+        @Override
+        public int lost() {
+            return details(Librdkafka.Kind.LOST).size();
+        }
+
+        @Override
+        public List<String> failures() {
+            return details(Librdkafka.Kind.ERROR).stream()
+                    .filter(error -> error.startsWith("_FATAL"))
+                    .toList();
+        }
+
+        private List<String> details(Librdkafka.Kind kind) {
+            return client.events(kind).stream().map(Librdkafka.Event::detail).toList();
+        }
+
+        @Override
+        public void close() {
+            client.stop();
+        }
+    }
+
+    final class OnJava implements DefaultConsumer, ConsumerRebalanceListener {
+        private final Queue<String> read = new ConcurrentLinkedQueue<>();
+        private final List<String> failures = new CopyOnWriteArrayList<>();
+        private final AtomicInteger lost = new AtomicInteger();
+        private final CompletableFuture<Void> running;
+        private volatile boolean closed;
+
+        OnJava(String topic, Map<String, Object> config) {
+            running = CompletableFuture.runAsync(() -> consume(topic, config), task -> new Thread(task, topic).start());
+        }
+
+        private void consume(String topic, Map<String, Object> config) {
+            try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+                consumer.subscribe(List.of(topic), this);
+                while (!closed) {
+                    consumer.poll(Duration.ofMillis(200))
+                            .forEach(each -> read.add(each.partition() + " " + each.offset()));
+                }
+            } catch (KafkaException e) {
+                failures.add(e.toString());
+            }
+        }
+
+        @Override
+        public void onPartitionsAssigned(Collection<TopicPartition> partitions) {}
+
+        @Override
+        public void onPartitionsRevoked(Collection<TopicPartition> partitions) {}
+
+        @Override
+        public void onPartitionsLost(Collection<TopicPartition> partitions) {
+            lost.addAndGet(partitions.size());
+        }
+
+        @Override
+        public List<String> read() {
+            return List.copyOf(read);
+        }
+
+        @Override
+        public int lost() {
+            return lost.get();
+        }
+
+        @Override
+        public List<String> failures() {
+            return List.copyOf(failures);
+        }
+
+        @Override
+        public void close() {
+            closed = true;
+            running.join();
+        }
+    }
+}
