@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Holds admin.proto to every release and to its reference page. */
+/** Holds admin.proto to every release and to the table of calls in the docs. */
 class AdminApiTest {
     private static final Path PROTO = Path.of("src/main/proto/admin.proto");
     private static final Path RELEASES = Path.of("src/test/resources/admin-api");
@@ -83,11 +83,11 @@ class AdminApiTest {
     }
 
     @Test
-    void referencePage_isWhatTheProtoSays() throws Exception {
+    void tableOfCalls_isWhatTheProtoSays() throws Exception {
         String written = Files.readString(PAGE);
         String page = written.substring(0, written.indexOf(MARK))
                 + MARK
-                + ApiReference.of(compile(Files.readString(PROTO)).toProto());
+                + ApiReference.of(compile(Files.readString(PROTO)).findServiceByName("AdminService"));
         if (Boolean.getBoolean("golden.update")) {
             Files.writeString(PAGE, page);
         }
