@@ -15,6 +15,12 @@ public final class Callers {
         return Context.current().withValue(CALLER, caller);
     }
 
+    /** Whether the caller's certificate is limited to groups. Needs the call's gRPC context. */
+    public static boolean isLimited() {
+        ClusterTls.Caller caller = CALLER.get();
+        return caller != null && caller.role().isLimited();
+    }
+
     /** The groups that the caller may see. Needs the call's gRPC context. */
     public static GroupScope groups() {
         ClusterTls.Caller caller = CALLER.get();

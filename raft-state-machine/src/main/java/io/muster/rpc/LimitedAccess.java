@@ -32,6 +32,7 @@ enum LimitedAccess {
                     "InspectGroup",
                     "WatchGroup",
                     "DescribeGroupConfigs",
+                    "AlterGroupConfigs",
                     "GroupHistory",
                     "GroupLag",
                     "ExplainGroup",

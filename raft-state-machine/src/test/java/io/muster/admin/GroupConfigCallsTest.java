@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.muster.core.GroupStory;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.streams.StreamsStoryScript;
+import io.muster.rpc.proto.AdminWire.AlterGroupConfigsRequest;
 import io.muster.rpc.proto.AdminWire.DescribeGroupConfigsResponse.Config;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
 import java.io.IOException;
@@ -15,8 +16,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** A client of node a reads the configs of a group that the real core decides at node b. */
+/** A client of node a reads and alters the configs of a group that the real core decides at node b. */
 class GroupConfigCallsTest {
     private final StreamsStoryScript script = new StreamsStoryScript();
     private AdminNode a;
@@ -71,6 +74,67 @@ class GroupConfigCallsTest {
     void groupWithoutAnId_isRefused() {
         assertThatThrownBy(() -> a.stub().describeGroupConfigs(GroupRequest.getDefaultInstance()))
                 .hasMessageContaining("INVALID_ARGUMENT");
+    }
+
+    @Test
+    void alter_beforeTheFirstMember_setsAndDeletes() {
+        alter("consumer.session.timeout.ms=50000", "streams.num.standby.replicas=1");
+        alter("consumer.session.timeout.ms", "streams.rack.aware.assignment.tags=");
+
+        assertThat(describe())
+                .filteredOn(Config::getSetOnGroup)
+                .extracting(Config::getName, Config::getValue)
+                .containsExactly(
+                        tuple(GroupConfigs.STREAMS_NUM_STANDBY_REPLICAS, "1"),
+                        tuple(GroupConfigs.STREAMS_RACK_AWARE_TAGS, ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "consumer.unknown=1, Unknown group config name",
+        "consumer.unknown, Unknown group config name",
+        "consumer.session.timeout.ms=soon, Not a number",
+        "consumer.session.timeout.ms=1, must be in the range",
+        "consumer.load.balancing.enable=true, needs feature level 10",
+        "share.auto.offset.reset=earliest, The brokers keep others",
+        "streams.num.standby.replicas=2, named more than once",
+        "streams.num.standby.replicas, named more than once"
+    })
+    void alter_withOneInvalidChange_changesNothing(String change, String message) {
+        synchronized (script.story()) {
+            script.story().featureLevel(9);
+        }
+
+        assertThatThrownBy(() -> alter("streams.num.standby.replicas=1", change))
+                .hasMessageContainingAll("INVALID_ARGUMENT", message);
+        assertThat(describe()).noneMatch(Config::getSetOnGroup);
+    }
+
+    @Test
+    void alter_withoutChanges_isRefused() {
+        assertThatThrownBy(() -> alter()).hasMessageContaining("at least one config");
+    }
+
+    @Test
+    void value_thatKafkasProtocolCannotCarry_isRefused() {
+        String longest = "streams.rack.aware.assignment.tags=" + "x".repeat(Short.MAX_VALUE);
+        alter(longest);
+
+        assertThatThrownBy(() -> alter(longest + "x")).hasMessageContaining("STRING_BYTES");
+    }
+
+    /** Sets each {@code name=value}, and deletes each bare name. */
+    private void alter(String... changes) {
+        AlterGroupConfigsRequest.Builder request =
+                AlterGroupConfigsRequest.newBuilder().setGroupId(GroupStory.GROUP);
+        for (String text : changes) {
+            String[] parts = text.split("=", 2);
+            var change = request.addChangesBuilder().setName(parts[0]);
+            if (parts.length == 2) {
+                change.setValue(parts[1]);
+            }
+        }
+        var unused = a.stub().alterGroupConfigs(request.build());
     }
 
     private List<Config> describe() {
