@@ -183,6 +183,11 @@ class GroupsOnKafka44Test {
                     .atMost(LIMIT)
                     .untilAsserted(
                             () -> assertThat(sessionTimeout(atBrokers, id)).isEqualTo("50000"));
+            assertThat(muster.nodes()
+                            .get(0)
+                            .run("groups config " + id + " --set consumer.session.timeout.ms=51000")
+                            .output())
+                    .contains("no members in Muster", "kafka-configs.sh");
             assertThat(sessionTimeout(atGateway, id)).isEqualTo("50000");
         }
         setSessionTimeout(id, "55000");

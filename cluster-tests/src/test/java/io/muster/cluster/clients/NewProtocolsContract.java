@@ -95,6 +95,29 @@ abstract class NewProtocolsContract {
     }
 
     @Test
+    void configCommand_beforeTheFirstMember_changesWhatKafkasClientsSee() throws Exception {
+        // Given
+        ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, "configured");
+        configure(group.name(), "streams.num.standby.replicas", "1");
+
+        // When
+        var run = muster.nodes()
+                .get(0)
+                .run("groups config configured --delete streams.num.standby.replicas"
+                        + " --set streams.rack.aware.assignment.tags=zone,rack --set streams.session.timeout.ms=50000");
+
+        // Then
+        assertThat(run.exit()).as(run.output()).isZero();
+        assertThat(run.output())
+                .containsPattern("streams.session.timeout.ms +50000 +group +45000")
+                .contains("no members in Muster");
+        assertThat(configOf(group, "streams.rack.aware.assignment.tags")).isEqualTo("zone,rack");
+        assertThat(configOf(group, "streams.num.standby.replicas")).isEqualTo("0");
+        assertThat(muster.nodes().get(0).run("groups config configured -o json").output())
+                .contains("\"members\" : 0", "\"value\" : \"zone,rack\"", "\"setOnGroup\" : true");
+    }
+
+    @Test
     void streams_withStandbys_countExactlyOnce_andAnswerQueries(@TempDir Path stateDir) throws Exception {
         // Given
         CountingInstance.Application application = new CountingInstance.Application(

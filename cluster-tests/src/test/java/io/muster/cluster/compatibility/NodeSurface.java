@@ -87,6 +87,7 @@ final class NodeSurface {
     private void addChanges(CommandSurface commands) throws Exception {
         commands.addOnceDone("cluster snapshot");
         commands.addOnceDone("cluster raise-level");
+        commands.addOnceDone("groups config missing --set consumer.stuck.after.ms=1000");
         commands.addOnce("backup", "", directory.resolve("backup"));
         commands.addOnceDone("members remove " + CONSUMERS + " --instance " + SampleGroups.INSTANCE);
         commands.addOnceDone("members remove " + STREAMS + " " + SampleGroups.MEMBER);

@@ -240,6 +240,7 @@ class LimitedCertificateTest {
                             "groups describe %s",
                             "groups history %s",
                             "groups lag %s",
+                            "groups config %s --set consumer.stuck.after.ms=600000",
                             "groups load %s",
                             "groups explain %s",
                             "groups refusals %s",
@@ -260,6 +261,18 @@ class LimitedCertificateTest {
         }
         assertThat(succeed(app, List.of(), "groups release --all --wait")).contains("Released 1 of 1");
         assertThat(node.run("groups list").output()).contains(stranger);
+    }
+
+    @Test
+    void config_thatDelaysOtherGroups_needsACertificateWithoutALimit() {
+        for (String name : List.of("consumer.assignor.offload.enable", "streams.assignor.offload.enable")) {
+            String command = "groups config limited-team-1 ";
+            String turnOff = command + "--set " + name + "=FALSE";
+
+            assertThat(team.run(node.adminAddress(), turnOff).output()).contains("may not turn off " + name);
+            assertThat(node.run(turnOff).exit()).isZero();
+            assertThat(succeed(team, List.of(), command + "--delete " + name)).doesNotContain("FALSE", "Note:");
+        }
     }
 
     @Test

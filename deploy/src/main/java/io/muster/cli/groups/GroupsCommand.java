@@ -27,6 +27,7 @@ import picocli.CommandLine.Parameters;
         name = "groups",
         description = "Shows, explains and steers groups.",
         subcommands = {
+            GroupConfigCommand.class,
             PauseCommand.class,
             ResumeCommand.class,
             SeekCommand.class,
