@@ -102,7 +102,8 @@ class SampledLoadTest {
                     .matches(
                             "Member bench \\(slow at 127.0.0.1\\) is overloaded: it gets 80 records a second and handles 50\\."
                                     + " Moving \\d partitions \\(orders-.*\\) would take its load from 160% to \\d+% of its capacity\\.");
-            assertThat(finding.getAdvice()).endsWith("g --alter --add-config consumer.load.balancing.enable=true");
+            assertThat(finding.getAdvice())
+                    .endsWith(": muster groups config g --set consumer.load.balancing.enable=true");
             assertThat(finding.getMemberIdsList()).containsExactly("slow");
         });
         assertThat(health().getMembersNeeded())

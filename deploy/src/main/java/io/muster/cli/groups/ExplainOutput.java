@@ -79,7 +79,7 @@ final class ExplainOutput {
 
     /** A command in the advice gets a line of its own, so that it can be copied. */
     static String advice(String label, String advice) {
-        String[] adviceAndCommand = Printable.line(advice).split("(?<=:) (?=muster |kafka-configs\\.sh )", 2);
+        String[] adviceAndCommand = Printable.line(advice).split("(?<=:) (?=muster )", 2);
         return wrap(label, adviceAndCommand[0])
                 + (adviceAndCommand.length == 1 ? "" : NL + " ".repeat(label.length() + 2) + adviceAndCommand[1]);
     }

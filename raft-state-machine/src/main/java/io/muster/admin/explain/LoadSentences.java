@@ -211,8 +211,8 @@ final class LoadSentences {
                 ? "Assignment by load needs feature level " + FeatureLevel.LOAD_PLANS + ". "
                 : "";
         return (blocked.isEmpty() ? "" : blocked + " ") + level
-                + "To turn on assignment by load: kafka-configs.sh --bootstrap-server GATEWAY:PORT --entity-type groups --entity-name "
-                + ClientText.shellWord(snapshot.group().id()) + " --alter --add-config "
+                + "To turn on assignment by load: muster groups config "
+                + ClientText.shellWord(snapshot.group().id()) + " --set "
                 + GroupConfigs.loadBalancing(snapshot.group()) + "=true";
     }
 
