@@ -58,6 +58,12 @@ final class QuickstartCommand implements Callable<Integer> {
                     "Instead of the word count, run three consumers of which one is too slow, and show how Muster relieves it.")
     private boolean loadBalancing;
 
+    @Option(
+            names = "--direct-records",
+            description =
+                    "Instead of the word count, send records straight to a second broker, and kill all nodes while a consumer reads them.")
+    private boolean directRecords;
+
     @Spec
     private CommandSpec spec;
 
@@ -72,8 +78,14 @@ final class QuickstartCommand implements Callable<Integer> {
             err.println("muster quickstart: --load-balancing cannot be combined with --once or --no-demo");
             return ExitCode.USAGE;
         }
+        if (directRecords && (noDemo || loadBalancing || secure || data != null)) {
+            err.println(
+                    "muster quickstart: --direct-records cannot be combined with --no-demo, --load-balancing, --secure or --data");
+            return ExitCode.USAGE;
+        }
+        boolean wordCount = !noDemo && !loadBalancing && !directRecords;
         QuickstartOptions options =
-                new QuickstartOptions(port, data, release, !noDemo && !loadBalancing, secure, once, loadBalancing);
+                new QuickstartOptions(port, data, release, wordCount, secure, once, loadBalancing, directRecords);
         return new Quickstart(options, spec.commandLine().getOut(), Main::execute).run(err);
     }
 }

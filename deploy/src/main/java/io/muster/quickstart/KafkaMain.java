@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import kafka.Kafka;
 import kafka.tools.StorageTool;
-import org.apache.kafka.common.Uuid;
 
 /** The broker's process, which formats a new data directory first. It uses only what every {@link KafkaRelease} has. */
 public final class KafkaMain {
@@ -18,7 +17,7 @@ public final class KafkaMain {
     /**
      * Runs the broker until SIGTERM.
      *
-     * @param args the broker's configuration file, its data directory, and further options for formatting
+     * @param args the broker's configuration file, its data directory, and the options for formatting, with the cluster's id
      */
     public static void main(String[] args) {
         if (!Files.exists(Path.of(args[1], "meta.properties"))) {
@@ -29,8 +28,7 @@ public final class KafkaMain {
 
     private static void format(String properties, List<String> options) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
-        List<String> args = new ArrayList<>(List.of(
-                "format", "--cluster-id", Uuid.randomUuid().toString(), "--config", properties, "--standalone"));
+        List<String> args = new ArrayList<>(List.of("format", "--config", properties));
         args.addAll(options);
         if (StorageTool.execute(args.toArray(String[]::new), new PrintStream(output, true, StandardCharsets.UTF_8))
                 != 0) {

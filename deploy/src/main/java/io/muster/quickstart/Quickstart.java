@@ -74,11 +74,13 @@ public final class Quickstart {
 
     private void runIn(Path directory) throws QuickstartException, IOException, InterruptedException {
         QuickstartLayout layout = QuickstartLayout.of(directory, options.port(), options.secure());
+        if (options.directRecords()) {
+            new DirectPorts(options.port()).requireFree(layout.nodes());
+        }
         QuickstartFile.forget(directory);
         layout.security().prepare(layout.nodes());
         out.println("Starting Apache Kafka " + options.release() + " and three Muster nodes in " + directory + " ...");
-        try (QuickstartKafka kafka = QuickstartKafka.start(
-                        directory.resolve("kafka"), layout.kafkaPort(), layout.controllerPort(), options);
+        try (QuickstartKafka kafka = QuickstartKafka.start(layout, options);
                 QuickstartNodes nodes = QuickstartNodes.start(layout, kafka.bootstrap(), options);
                 QuickstartAdmin admin = new QuickstartAdmin(layout)) {
             kafka.awaitReady(waiter);
@@ -91,6 +93,8 @@ public final class Quickstart {
                     announce(cluster, "explain " + LoadBalancingDemo.GROUP);
                     demo.run(out, this::isStopRequested);
                 }
+            } else if (options.directRecords()) {
+                runDirectRecords(cluster);
             } else {
                 announce(cluster, "list");
                 stopRequested.await();
@@ -117,6 +121,22 @@ public final class Quickstart {
                 cluster.nodes().awaitReady(waiter);
                 announce(cluster, "describe " + WordCount.GROUP);
                 runUntilStopped(cluster.nodes(), demo);
+            }
+        }
+    }
+
+    private void runDirectRecords(QuickstartCluster cluster)
+            throws QuickstartException, IOException, InterruptedException {
+        String bootstrap = new DirectPorts(options.port()).bootstrap();
+        try (DirectRecordsDemo demo = new DirectRecordsDemo(cluster, bootstrap, waiter, out)) {
+            demo.addBroker(options);
+            demo.run();
+            if (!options.once()) {
+                out.println();
+                announce(cluster, "describe " + DirectRecordsDemo.GROUP);
+                out.println("For direct records, use bootstrap.servers=" + bootstrap
+                        + ". Those clients need node-1 to join and commit.");
+                demo.runUntilStopped();
             }
         }
     }

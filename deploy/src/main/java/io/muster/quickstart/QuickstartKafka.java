@@ -9,14 +9,18 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
- * A single-broker Apache Kafka (KRaft) as a child process ({@link KafkaMain}).
+ * A broker of Apache Kafka (KRaft) as a child process ({@link KafkaMain}).
  */
 final class QuickstartKafka implements AutoCloseable {
-    /** The only broker's id; gateways show it at their base port plus this. */
+    /** The id of the first broker, which is also the controller; gateways show it at their base port plus this. */
     static final int BROKER_ID = 0;
+
+    /** The broker that only {@link DirectRecordsDemo} has. */
+    static final int SECOND_BROKER_ID = 1;
 
     private final ChildJvm process;
     private final int port;
@@ -26,22 +30,35 @@ final class QuickstartKafka implements AutoCloseable {
         this.port = port;
     }
 
-    /** Starts the broker; returns before it is ready. */
-    static QuickstartKafka start(Path dir, int port, int controllerPort, QuickstartOptions options)
+    /** Starts the first broker; returns before it is ready. */
+    static QuickstartKafka start(QuickstartLayout layout, QuickstartOptions options)
             throws IOException, QuickstartException, InterruptedException {
+        return start(BROKER_ID, Uuid.randomUuid().toString(), layout, options);
+    }
+
+    /** Starts a broker; returns before it is ready. */
+    static QuickstartKafka start(int id, String clusterId, QuickstartLayout layout, QuickstartOptions options)
+            throws IOException, QuickstartException, InterruptedException {
+        boolean first = id == BROKER_ID;
+        Path dir = layout.directory().resolve(first ? "kafka" : "kafka-" + id);
+        int port = first ? layout.kafkaPort() : new DirectPorts(options.port()).secondBroker();
         Path data = dir.resolve("data");
         Files.createDirectories(dir);
         options.release().reserve(dir);
         Path properties = dir.resolve("server.properties");
-        Files.writeString(properties, properties(data, port, controllerPort));
+        Files.writeString(properties, properties(id, data, port, layout.controllerPort(), options));
         List<String> jvmOptions = new ArrayList<>(ChildJvm.QUICK_START);
         jvmOptions.add("-Xmx512m");
         List<String> command =
                 new ArrayList<>(List.of(KafkaMain.class.getName(), properties.toString(), data.toString()));
+        command.addAll(List.of("--cluster-id", clusterId));
+        if (first) {
+            command.add("--standalone");
+        }
         switch (options.release()) {
             case V4_4 -> {
                 jvmOptions.add("-Dlogback.configurationFile=io/muster/quickstart/logback-kafka.xml");
-                jvmOptions.addAll(ClassArchives.ofThisRun().useOrWrite("kafka", BROKER_ID));
+                jvmOptions.addAll(ClassArchives.ofThisRun().useOrWrite("kafka", id));
                 // Nothing but Muster shall answer the new group protocols.
                 command.addAll(List.of("--feature", "group.version=0", "--feature", "streams.version=0"));
             }
@@ -61,16 +78,23 @@ final class QuickstartKafka implements AutoCloseable {
         }
     }
 
-    private static String properties(Path data, int port, int controllerPort) {
+    private static String properties(int id, Path data, int port, int controllerPort, QuickstartOptions options) {
+        String advertised = "PLAINTEXT://127.0.0.1:" + port;
+        String listeners = advertised + (id == BROKER_ID ? ",CONTROLLER://127.0.0.1:" + controllerPort : "");
+        if (options.directRecords()) {
+            DirectPorts direct = new DirectPorts(options.port());
+            listeners += "," + direct.listener(id);
+            advertised += "," + direct.advertisedListener(id);
+        }
         return """
-                process.roles=broker,controller
-                node.id=%1$d
-                controller.quorum.bootstrap.servers=127.0.0.1:%3$d
-                listeners=PLAINTEXT://127.0.0.1:%2$d,CONTROLLER://127.0.0.1:%3$d
-                advertised.listeners=PLAINTEXT://127.0.0.1:%2$d
+                process.roles=%s
+                node.id=%d
+                controller.quorum.bootstrap.servers=127.0.0.1:%d
+                listeners=%s
+                advertised.listeners=%s
                 controller.listener.names=CONTROLLER
-                listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT
-                log.dirs=%4$s
+                listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,DIRECT:PLAINTEXT
+                log.dirs=%s
                 offsets.topic.num.partitions=1
                 offsets.topic.replication.factor=1
                 transaction.state.log.num.partitions=1
@@ -79,7 +103,8 @@ final class QuickstartKafka implements AutoCloseable {
                 share.coordinator.state.topic.replication.factor=1
                 share.coordinator.state.topic.min.isr=1
                 group.initial.rebalance.delay.ms=0
-                """.formatted(BROKER_ID, port, controllerPort, data);
+                """.formatted(
+                id == BROKER_ID ? "broker,controller" : "broker", id, controllerPort, listeners, advertised, data);
     }
 
     /** Waits until the broker accepts connections. */

@@ -46,9 +46,23 @@ final class QuickstartNodeConfig {
                         members,
                         node.gatewayPort(),
                         node.brokerPort() - QuickstartKafka.BROKER_ID,
-                        layout.security().gatewayKey(node.name()),
+                        options.directRecords()
+                                ? directRecords(node, options)
+                                : layout.security().gatewayKey(node.name()),
                         upstream,
                         node.consolePort(),
                         options.demo() ? DEMO_TIMING : "");
+    }
+
+    /** The gateway's last keys, and the section with which the demo can read its counters. */
+    private static String directRecords(QuickstartLayout.NodeLayout node, QuickstartOptions options) {
+        return """
+                directListener: %s
+                  directBasePort: %d
+                monitoring:
+                  port: %d""".formatted(
+                        new DirectPorts(options.port()).advertisedListener(QuickstartKafka.BROKER_ID),
+                        DirectPorts.gateway(node),
+                        DirectPorts.metrics(node));
     }
 }

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param data null for a temporary directory, which is removed at the end
  * @param demo whether the word-count application runs
  * @param loadBalancing whether the consumers of {@link LoadBalancingDemo} run in its place
+ * @param directRecords whether {@link DirectRecordsDemo} runs in its place
  */
 public record QuickstartOptions(
         int port,
@@ -17,7 +18,8 @@ public record QuickstartOptions(
         boolean demo,
         boolean secure,
         boolean once,
-        boolean loadBalancing) {
+        boolean loadBalancing,
+        boolean directRecords) {
     boolean keepsData() {
         return data != null;
     }

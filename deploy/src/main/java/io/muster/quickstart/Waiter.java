@@ -14,7 +14,7 @@ record Waiter(BooleanSupplier stopRequested, Duration limit) {
 
     /** One check; throws if there is no point in waiting longer. */
     interface Check<T> {
-        T run() throws QuickstartException;
+        T run() throws QuickstartException, InterruptedException;
     }
 
     /** @param what completes "waiting for" */

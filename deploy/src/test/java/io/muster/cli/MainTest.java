@@ -157,6 +157,16 @@ class MainTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"--no-demo", "--load-balancing", "--secure", "--data=target/unused"})
+    @Timeout(60)
+    void quickstart_directRecordsWithAnUnsupportedOption_isWrongUsage(String option) {
+        int exit = Main.execute("quickstart", "--direct-records", option);
+
+        assertThat(exit).isEqualTo(2);
+        assertThat(said()).contains("--direct-records cannot be combined");
+    }
+
+    @ParameterizedTest
     @CsvSource({"coordinator, 1", "gateway, 0"})
     @Timeout(60)
     void skipEntry_ofALogThatTheNodeLacks_isRefused(String role, int shard, @TempDir Path directory)

@@ -29,7 +29,7 @@ class QuickstartSecurityTest {
                         layout,
                         node,
                         "kafka:1",
-                        new QuickstartOptions(0, directory, KafkaRelease.V4_4, true, secure, false, false))));
+                        new QuickstartOptions(0, directory, KafkaRelease.V4_4, true, secure, false, false, false))));
 
         assertThat(config.cluster().credentials()).isInstanceOf(secure ? ClusterTls.class : ClusterSecret.class);
         assertThat(security.adminCredentials()).isInstanceOf(secure ? ClusterTls.class : ClusterSecret.class);
