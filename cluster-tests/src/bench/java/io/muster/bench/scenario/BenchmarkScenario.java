@@ -22,6 +22,7 @@ public interface BenchmarkScenario {
                 new FailoverScenario(),
                 new NeighboursScenario(),
                 new SamplingScenario(),
+                new DirectRecordsScenario(),
                 new PatternsScenario(),
                 new LoadScenario());
     }

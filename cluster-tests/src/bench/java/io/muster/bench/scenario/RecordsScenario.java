@@ -23,8 +23,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** What the gateway costs the clients that only produce and fetch. */
 final class RecordsScenario implements BenchmarkScenario {
-    private static final int PARTITIONS = 6;
-    private static final int RECORD_BYTES = 1000;
+    static final int PARTITIONS = 6;
+    static final int RECORD_BYTES = 1000;
     private static final int WARM_UP_ROUNDS = 3;
 
     @Override
@@ -78,8 +78,7 @@ final class RecordsScenario implements BenchmarkScenario {
         }
     }
 
-    private static long produceFor(
-            KafkaProducer<byte[], byte[]> producer, String topic, byte[] value, Duration duration) {
+    static long produceFor(KafkaProducer<byte[], byte[]> producer, String topic, byte[] value, Duration duration) {
         AtomicLong stored = new AtomicLong();
         long sent = 0;
         for (long end = System.nanoTime() + duration.toNanos(); System.nanoTime() - end < 0; sent++) {
@@ -110,7 +109,7 @@ final class RecordsScenario implements BenchmarkScenario {
     }
 
     /** Reads the whole topic again and again, from the page cache. */
-    private static long fetchFor(KafkaConsumer<byte[], byte[]> consumer, long records, Duration duration) {
+    static long fetchFor(KafkaConsumer<byte[], byte[]> consumer, long records, Duration duration) {
         long read = 0;
         for (long end = System.nanoTime() + duration.toNanos(); System.nanoTime() - end < 0; ) {
             consumer.assignment().forEach(partition -> consumer.seek(partition, 0));

@@ -1,6 +1,7 @@
 package io.muster.bench.servers;
 
 import io.muster.cluster.clients.GroupView;
+import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
@@ -17,9 +18,9 @@ public final class MeasuredMuster implements AutoCloseable {
     private final List<MusterNode> addedGateways = new ArrayList<>();
     private MusterNode leader;
 
-    MeasuredMuster(String name, MeasuredKafka kafka, Consumer<MusterNode> prepare) {
+    public MeasuredMuster(String name, KafkaBrokers brokers, Consumer<MusterNode> prepare) {
         this.name = name;
-        cluster = MusterCluster.startPinned(kafka.brokers(), prepare);
+        cluster = MusterCluster.startPinned(brokers, prepare);
         leader = cluster.awaitLeader(cluster.nodes());
     }
 

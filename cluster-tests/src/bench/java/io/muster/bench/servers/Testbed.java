@@ -86,7 +86,7 @@ public final class Testbed implements AutoCloseable {
         if (muster == null) {
             MeasuredKafka kafka = oneBroker();
             progress.say("starting three Muster nodes");
-            muster = new MeasuredMuster(Contender.MUSTER, kafka, node -> {});
+            muster = new MeasuredMuster(Contender.MUSTER, kafka.brokers(), node -> {});
             progress.say(muster.addresses());
         }
         return muster;
@@ -102,7 +102,7 @@ public final class Testbed implements AutoCloseable {
             PreviousRelease release = new PreviousRelease(Objects.requireNonNull(otherDistribution));
             MeasuredKafka kafka = oneBroker();
             progress.say("starting three nodes of " + release.home());
-            otherMuster = new MeasuredMuster(Contender.OTHER_MUSTER, kafka, node -> node.install(release));
+            otherMuster = new MeasuredMuster(Contender.OTHER_MUSTER, kafka.brokers(), node -> node.install(release));
         }
         return otherMuster;
     }
