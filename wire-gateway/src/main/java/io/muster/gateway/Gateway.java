@@ -85,7 +85,7 @@ public final class Gateway implements AutoCloseable {
     private final SharedPort sharedPort;
     private final BootstrapBrokerSelector bootstrap;
     private final BrokerWatch watch;
-    private final Optional<DirectPorts> direct;
+    private final Optional<CoordinatorListeners> direct;
     private final GatewayWarnings warnings;
     private final Advertisement advertisement;
     private final Serving serving;
@@ -172,7 +172,7 @@ public final class Gateway implements AutoCloseable {
                 new LongAdder());
 
         this.watch = new BrokerWatch(client, brokers, versions, warnings);
-        this.direct = config.direct().map(listener -> new DirectPorts(listener, coordinator));
+        this.direct = config.direct().map(listener -> new CoordinatorListeners(listener, coordinator));
         this.meters = meters.map(
                 target -> new GatewayMeters(target, services.timeouts().request()));
         meters.ifPresent(this::publishGauges);
@@ -390,12 +390,12 @@ public final class Gateway implements AutoCloseable {
     }
 
     /** The ports that coordinator brokers advertise on the direct listener (ADR 32). */
-    private final class DirectPorts implements LayoutWatch.CoordinatorPorts {
+    private final class CoordinatorListeners implements LayoutWatch.CoordinatorPorts {
         private final Map<Integer, Channel> byBroker = new ConcurrentHashMap<>();
         private final LayoutWatch layout;
         private final GatewayServices ofPorts;
 
-        DirectPorts(DirectListener listener, Coordinator coordinator) {
+        CoordinatorListeners(DirectListener listener, Coordinator coordinator) {
             ListenerProtocols protocols =
                     ListenerProtocols.of(client.config(), config.tls().isPresent());
             this.layout =
