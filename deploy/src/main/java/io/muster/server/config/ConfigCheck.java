@@ -116,6 +116,14 @@ public record ConfigCheck(
                 warnings.add("gateway.basePort: broker " + brokerId + " needs port " + port + ", which is " + key);
             }
         }
+        ownPorts(config).forEach((port, key) -> {
+            if (config.gateway()
+                    .direct()
+                    .filter(listener -> listener.listensOn(port))
+                    .isPresent()) {
+                warnings.add("gateway.directListener needs port " + port + ", which is " + key);
+            }
+        });
         return warnings;
     }
 

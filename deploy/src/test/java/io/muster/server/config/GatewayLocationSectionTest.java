@@ -70,10 +70,17 @@ class GatewayLocationSectionTest {
                 "directListener: 'D://lb:9-8' | a rising range",
                 "directListener: 'D://lb:8-9', directBasePort: 65535 | gateway.directBasePort must",
                 "directListener: 'D://lb:19090-19092' | ports of its own",
+                "directListener: 'D://0.0.0.0:9' | by which clients reach",
                 "directBasePort: 7 | needs gateway.directListener"
             })
     void directListener_thatCannotWork_isRefused(String keys, String reason) {
         assertThatThrownBy(() -> read(keys)).hasMessageContaining(reason);
+    }
+
+    @Test
+    void directListener_onAPortOfTheNode_isWarnedOf() throws Exception {
+        assertThat(ConfigCheck.portWarnings(read("directListener: 'D://lb:7069-7070'"), List.of(1)))
+                .containsExactly("gateway.directListener needs port 7070, which is this node's rpc port");
     }
 
     private GatewayLocation location(String keys) throws Exception {

@@ -25,7 +25,8 @@ final class LayoutChecks {
             if (finding.startsWith(ConnectedGateways.WRONG_LAYOUT)) {
                 results.problem(
                         finding,
-                        "muster check-broker with a node's file prints the brokers' settings and the reassignment."
+                        "Run muster check-broker with the node's file on its machine, which prints any settings and reassignment."
+                                + " A gateway closes the port of a broker that it does not reach; then check the firewall."
                                 + seen);
             } else {
                 results.warning(

@@ -20,6 +20,9 @@ public record DirectListener(String name, String host, int firstPort, int lastPo
 
     /** @throws IllegalArgumentException with the rest of a sentence about the setting */
     public DirectListener {
+        if (host.matches("[0.:]+")) {
+            throw new IllegalArgumentException("must give the host by which clients reach the gateways, not " + host);
+        }
         if (firstPort < 1
                 || lastPort < firstPort
                 || Math.max(firstPort, basePort) + lastPort - firstPort > GatewayLocation.HIGHEST_PORT) {

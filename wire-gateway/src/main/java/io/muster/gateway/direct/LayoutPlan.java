@@ -50,7 +50,8 @@ public record LayoutPlan(Map<Integer, List<String>> settings, Map<Integer, List<
         }
         if (layout.brokers().values().stream()
                 .anyMatch(broker -> broker.settings().isInternal())) {
-            return Optional.of("The direct listener needs another name");
+            return Optional.of(
+                    "Give the direct listener a new name, and let Muster and this check bootstrap at another listener");
         }
         if (chosen.isEmpty()) {
             return Optional.of("Choose the brokers for the offsets with --coordinator-brokers");
@@ -126,7 +127,9 @@ public record LayoutPlan(Map<Integer, List<String>> settings, Map<Integer, List<
                     ? now.advertised()
                             .filter(at -> !goal.listener().includes(at))
                             .orElse(bound)
-                    : new BrokerAddress(goal.listener().host(), musterPort);
+                    : now.advertised()
+                            .filter(at -> goal.listener().includes(at) && at.port() == musterPort)
+                            .orElse(new BrokerAddress(goal.listener().host(), musterPort));
             String protocol = musterPort == null
                     ? goal.protocols().ofOthers()
                     : goal.protocols().ofCoordinators();

@@ -50,7 +50,7 @@ class BrokerLayoutTest {
     void plan_movesOnlyMisplacedPartitions_acrossRacks() {
         addBroker(1, "a", "lb:1");
         addBroker(2, "a", "lb:2");
-        addBroker(3, "b", "lb:3");
+        addBroker(3, "b", "LB:3");
         addBroker(4, "b", "kafka4:9094");
         addPartition(4, 1);
         addPartition(1, 2, 4);
