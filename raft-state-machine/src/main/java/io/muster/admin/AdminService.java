@@ -67,7 +67,7 @@ public final class AdminService implements BindableService, AutoCloseable {
 
         LocalGroups local = new LocalGroups(node, leaders);
         StartOffsets startOffsets = new StartOffsets(
-                local, environment.offsets(), new FirstCommits(shards, gateways.upstreamClaims()), threads);
+                local, new FirstCommits(shards, gateways.upstreamClaims()), threads);
         GroupCalls groups = new GroupCalls(self.nodeId(), local, leaders, startOffsets, threads);
         Executor explainThread = pool("admin-explain", 1);
         TopicDriftCalls drifts = new TopicDriftCalls(environment.topicSettings(), explainThread);

@@ -68,7 +68,7 @@ record FirstCommits(LocalShards shards, UpstreamClaims brokers) {
         Map<String, List<Integer>> numbers = offsets.keySet().stream()
                 .collect(Collectors.groupingBy(
                         TopicPartition::topic, Collectors.mapping(TopicPartition::partition, Collectors.toList())));
-        return read(groupId, PartitionScope.of(Partitions.copyOf(numbers)), true)
+        return read(groupId, ClaimOperation.ReadOffsets.stable(PartitionScope.of(Partitions.copyOf(numbers))))
                 .thenApply(partitions -> partitions.stream()
                         .filter(FirstCommits::isNeeded)
                         .map(each -> new OffsetMove(
@@ -94,9 +94,8 @@ record FirstCommits(LocalShards shards, UpstreamClaims brokers) {
         var unused = shards.submit(new CommitCommand.Settled(admit.groupId(), admit.admissionId(), false));
     }
 
-    /** Reads by way of a gateway. Fails unless Muster's principal may commit the partitions. */
-    CompletableFuture<List<PartitionOffsets>> read(String groupId, PartitionScope scope, boolean requireStable) {
-        return ask(groupId, new ClaimOperation.ReadOffsets("", scope, PartitionOffsets.NONE, requireStable))
+    CompletableFuture<List<PartitionOffsets>> read(String groupId, ClaimOperation.ReadOffsets read) {
+        return ask(groupId, read)
                 .thenApply(outcome -> ((ClaimOutcome.OffsetsRead) outcome).partitions());
     }
 

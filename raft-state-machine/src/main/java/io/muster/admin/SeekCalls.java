@@ -86,7 +86,7 @@ record SeekCalls(LocalGroups groups, StartOffsets startOffsets, UpstreamClaims b
                     position.timestampMillis(),
                     false,
                     hasLevel ? position.skippedOffset() : PartitionOffsets.NONE,
-                    searchMillis(position, timeoutMillis, left.getAsLong(), FIRST_COUNT_PERCENT));
+                    searchMillis(position, timeoutMillis, left.getAsLong(), FIRST_COUNT_PERCENT), false);
             return read(group.id(), read)
                     .thenComposeAsync(
                             offsets -> {

@@ -1,5 +1,7 @@
 package io.muster.admin;
 
+import io.muster.core.message.ClaimOperation;
+
 import static io.muster.core.value.steering.PartitionOffsets.NONE;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -26,10 +28,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Keeps an operator's command from losing the records of partitions without a committed offset, whose next owner would apply its
  * {@code auto.offset.reset} again (ADR 23). Commits an offset where all policies agree or the operator has chosen, and reports the rest.
- *
- * @param offsets empty if this node knows no brokers
  */
-record StartOffsets(LocalGroups groups, Optional<BrokerOffsets> offsets, FirstCommits commits, Executor thread) {
+record StartOffsets(LocalGroups groups, FirstCommits commits, Executor thread) {
     /** The command must also work while the brokers do not. */
     private static final long TIMEOUT_MILLIS = 5_000;
 
@@ -75,28 +75,11 @@ record StartOffsets(LocalGroups groups, Optional<BrokerOffsets> offsets, FirstCo
                         thread);
     }
 
-    /** The node's own reader needs no READ on the topics, but only a gateway can list the partitions of an empty group. */
+    /** An empty group's partitions are those that the operator has named, so they must be checked. */
     private CompletableFuture<List<PartitionOffsets>> read(AffectedPartitions affected) {
         Group group = affected.group();
         PartitionScope scope = affected.toRead();
-        if (scope.isEmpty()) {
-            return completedFuture(List.of());
-        }
-        if (offsets.isEmpty() || group.typed().isEmpty()) {
-            return commits.read(group.id(), scope, false);
-        }
-        return offsets.get()
-                .read(group.id(), scope.partitions())
-                .thenApply(reading -> reading.partitions().stream()
-                        .map(each -> new PartitionOffsets(
-                                each.topic(),
-                                each.partition(),
-                                each.committed().orElse(NONE),
-                                each.logStart().orElse(NONE),
-                                each.end().orElse(NONE),
-                                NONE,
-                                each.lastStable().orElse(NONE)))
-                        .toList());
+        return scope.isEmpty() ? completedFuture(List.of()) : commits.read(group.id(), ClaimOperation.ReadOffsets.current(scope, group.typed().isPresent()));
     }
 
     private CompletableFuture<UncommittedPartitions> store(

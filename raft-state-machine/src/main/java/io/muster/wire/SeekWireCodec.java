@@ -20,7 +20,7 @@ final class SeekWireCodec {
                 .setTimestampMillis(read.timestampMillis())
                 .setRequireStable(read.requireStable())
                 .setSkippedOffset(read.skippedOffset())
-                .setSearchMillis(read.searchMillis())
+                .setSearchMillis(read.searchMillis()).setBestEffort(read.bestEffort())
                 .build();
     }
 
@@ -31,7 +31,7 @@ final class SeekWireCodec {
                 message.getTimestampMillis(),
                 message.getRequireStable(),
                 message.hasSkippedOffset() ? message.getSkippedOffset() : PartitionOffsets.NONE,
-                message.getSearchMillis());
+                message.getSearchMillis(), message.getBestEffort());
     }
 
     static Wire.SetOffsets encode(ClaimOperation.SetOffsets set) {

@@ -1,5 +1,14 @@
 package io.muster.cluster.claim;
 
+import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.ClaimOutcome;
+import io.muster.core.value.steering.PartitionOffsets;
+import io.muster.core.value.steering.PartitionScope;
+import io.muster.core.collection.Partitions;
+import org.junit.jupiter.api.Test;
+
+import static io.muster.core.value.steering.PartitionOffsets.NONE;
+import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.cluster.kafka.KafkaVersion;
 import org.junit.jupiter.api.Tag;
 
@@ -7,5 +16,23 @@ import org.junit.jupiter.api.Tag;
 class ClaimOnKafka39Test extends ClaimContract {
     ClaimOnKafka39Test() {
         super(KafkaVersion.V3_9);
+    }
+
+    @Test
+    void bestEffortRead_givesWhatCanBeRead_whereACheckedOneIsRefused() throws InterruptedException {
+        // Given
+        blue().take("best-effort");
+        PartitionScope scope = PartitionScope.of(Partitions.of(Offsets.TOPIC, 0).plus(Partitions.of("deleted", 0)));
+
+        // When
+        ClaimOutcome checked = blue().run("best-effort", ClaimOperation.ReadOffsets.current(scope, false)).outcome();
+        ClaimOutcome bestEffort = blue().run("best-effort", ClaimOperation.ReadOffsets.current(scope, true)).outcome();
+
+        // Then
+        assertThat(checked).isEqualTo(new ClaimOutcome.OffsetsRefused("There is no topic deleted."));
+        assertThat(((ClaimOutcome.OffsetsRead) bestEffort).partitions())
+                .containsExactlyInAnyOrder(
+                        new PartitionOffsets(Offsets.TOPIC, 0, NONE, 0, 0, NONE, 0),
+                        new PartitionOffsets("deleted", 0, NONE, NONE, NONE, NONE, NONE));
     }
 }

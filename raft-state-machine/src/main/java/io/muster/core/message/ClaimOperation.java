@@ -225,7 +225,7 @@ public sealed interface ClaimOperation {
     }
 
     /**
-     * Reads what a seek or its preview needs. Reports {@link ClaimOutcome.OffsetsRead} or {@link ClaimOutcome.OffsetsRefused}.
+     * Reads a group's offsets, and those of its partitions' logs. Reports {@link ClaimOutcome.OffsetsRead} or {@link ClaimOutcome.OffsetsRefused}.
      *
      * @param seekId matches a report to its seek
      * @param scope all partitions stands for the topics that the group has offsets of
@@ -233,6 +233,8 @@ public sealed interface ClaimOperation {
      * @param requireStable whether it fails while an open transaction has an offset of the partitions
      * @param skippedOffset the record whose preceding ones are counted, in the scope's only partition; {@link PartitionOffsets#NONE} for none
      * @param searchMillis how long the brokers may search for the time, or a quota may delay the count; 0 for the default
+     * @param bestEffort whether the scope's single partitions are read unchecked, and those whose logs cannot be read get
+     *     {@link PartitionOffsets#NONE}. Otherwise, and at a gateway of 0.4.0, all must exist and Muster must have READ on them
      */
     record ReadOffsets(
             String seekId,
@@ -240,10 +242,16 @@ public sealed interface ClaimOperation {
             long timestampMillis,
             boolean requireStable,
             long skippedOffset,
-            int searchMillis)
+            int searchMillis, boolean bestEffort)
             implements ClaimOperation {
-        public ReadOffsets(String seekId, PartitionScope scope, long timestampMillis, boolean requireStable) {
-            this(seekId, scope, timestampMillis, requireStable, PartitionOffsets.NONE, 0);
+        /** For partitions that are about to get a first commit. */
+        public static ReadOffsets stable(PartitionScope scope) {
+            return new ReadOffsets("", scope, PartitionOffsets.NONE, true, PartitionOffsets.NONE, 0, false);
+        }
+
+        /** For finding those partitions. */
+        public static ReadOffsets current(PartitionScope scope, boolean bestEffort) {
+            return new ReadOffsets("", scope, PartitionOffsets.NONE, false, PartitionOffsets.NONE, 0, bestEffort);
         }
 
         @Override
