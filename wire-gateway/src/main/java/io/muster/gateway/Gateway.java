@@ -1,6 +1,7 @@
 package io.muster.gateway;
 
 import io.muster.core.value.CoordinatorConfig;
+import io.muster.gateway.advertisement.Advertisement;
 import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.metadata.BacklogReader;
 import io.muster.gateway.broker.metadata.BrokerGroupReader;
@@ -39,6 +40,11 @@ import io.muster.gateway.kafka.offsets.TopicNames;
 import io.muster.gateway.kafka.permissions.PermissionMemory;
 import io.muster.gateway.kafka.permissions.PermissionRefresh;
 import io.muster.gateway.metrics.Meters;
+import io.muster.gateway.ports.AwaitBrokerHandler;
+import io.muster.gateway.ports.BootstrapBrokerSelector;
+import io.muster.gateway.ports.BrokerSelector;
+import io.muster.gateway.ports.GatewayPorts;
+import io.muster.gateway.ports.SharedPort;
 import io.muster.gateway.proxy.BrokerHealthProbe;
 import io.muster.gateway.tls.ClientTls;
 import io.muster.gateway.tls.ScramLogin;
@@ -132,7 +138,7 @@ public final class Gateway implements AutoCloseable {
         this.ports = new GatewayPorts(config, transport, loopClock, this::accept);
         this.warnings = new GatewayWarnings(coordinator::setWarnings);
         VirtualBrokers brokers =
-                new VirtualBrokers(ports.table()::addressOf, new BrokerListeners(), warnings::onBrokersLeftOut);
+                new VirtualBrokers(ports::addressOf, new BrokerListeners(), warnings::onBrokersLeftOut);
         UpstreamVersions versions = new UpstreamVersions();
         ReplyMemory replies = new ReplyMemory(config.limits().replyMemoryBytes(), System::nanoTime);
         BrokerConnectors connectors = new BrokerConnectors(transport, names, UpstreamTls.of(upstream), replies);
@@ -142,7 +148,7 @@ public final class Gateway implements AutoCloseable {
         this.sharedPort = new SharedPort(config.location().addresses(), brokers, bootstrap);
         this.quota = new ConnectionQuota(config.limits().connections());
         this.limits = new LimitWatch(coordinator.limits(), quota);
-        this.advertisement = new Advertisement(config, ports, brokers, coordinator);
+        this.advertisement = new Advertisement(config, ports::addresses, ports::bootstrapPort, brokers, coordinator);
         this.serving = new Serving(config, client, brokers, advertisement, warnings, unfinished);
         this.services = new GatewayServices(
                 ApiRegistry.all(

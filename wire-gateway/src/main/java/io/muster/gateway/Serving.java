@@ -1,5 +1,6 @@
 package io.muster.gateway;
 
+import io.muster.gateway.advertisement.Advertisement;
 import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.KnownBrokers;
 import io.muster.gateway.config.GatewayConfig;

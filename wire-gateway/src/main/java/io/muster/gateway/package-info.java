@@ -1,6 +1,6 @@
 /**
- * The gateway as a whole: its ports, the choice of a broker for each new connection, and what it advertises to other
- * gateways. A reader starts at {@code Gateway}.
+ * The gateway as a whole: it joins the packages below, limits and logs its connections, and collects its warnings. A
+ * reader starts at {@code Gateway}.
  */
 @NullMarked
 package io.muster.gateway;

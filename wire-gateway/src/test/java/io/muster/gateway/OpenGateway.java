@@ -45,7 +45,7 @@ public final class OpenGateway implements AutoCloseable {
         return at(freePorts(), broker, groups, changed);
     }
 
-    static OpenGateway at(int basePort, StandInBroker broker, Coordinator groups, UnaryOperator<GatewayConfig> changed)
+    public static OpenGateway at(int basePort, StandInBroker broker, Coordinator groups, UnaryOperator<GatewayConfig> changed)
             throws Exception {
         AtomicLong loopNanos = new AtomicLong();
         UpstreamConfig upstream = new UpstreamConfig(List.of("127.0.0.1:" + broker.port()), "test", Map.of());
@@ -108,18 +108,23 @@ public final class OpenGateway implements AutoCloseable {
         return gateway;
     }
 
+    /** See {@link Gateway#drain(Duration, Duration)}. */
+    public void drain(Duration timeout, Duration maxStep) {
+        gateway.drain(timeout, maxStep);
+    }
+
     @Override
     public void close() {
         gateway.close();
     }
 
     /** The first of three ports in a row that nobody listens on. */
-    static int freePorts() {
+    public static int freePorts() {
         return TestPorts.findRange(3);
     }
 
     /** Occupies a port. */
-    static ServerSocket listening(int port) throws IOException {
+    public static ServerSocket listening(int port) throws IOException {
         ServerSocket socket = new ServerSocket();
         try {
             socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));

@@ -56,7 +56,7 @@ public final class RawClient implements AutoCloseable {
     }
 
     /** The body of the next response, which must be one to such a request. */
-    ApiMessage receive(ApiKeys api, int version) throws IOException {
+    public ApiMessage receive(ApiKeys api, int version) throws IOException {
         ByteBuffer response = receive();
         KafkaFrames.skipResponseHeader(response, api, (short) version);
         return KafkaFrames.readResponse(response, api, (short) version);

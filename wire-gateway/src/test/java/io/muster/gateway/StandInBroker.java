@@ -140,7 +140,7 @@ public final class StandInBroker implements AutoCloseable {
         return answer;
     }
 
-    MetadataResponseData metadata() {
+    public MetadataResponseData metadata() {
         MetadataResponseData answer = new MetadataResponseData();
         ports.forEach((id, port) -> answer.brokers()
                 .add(new MetadataResponseBroker()

@@ -55,7 +55,7 @@ public final class TlsFixture {
         return (SSLSocket) clientContext().getSocketFactory().createSocket("127.0.0.1", port);
     }
 
-    SSLContext clientContext() throws Exception {
+    public SSLContext clientContext() throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, authority.toTrustManagerFactory().getTrustManagers(), null);
         return context;

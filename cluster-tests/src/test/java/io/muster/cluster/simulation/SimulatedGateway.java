@@ -3,7 +3,6 @@ package io.muster.cluster.simulation;
 import io.grpc.stub.ClientResponseObserver;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
-import io.muster.gateway.DrivenAdvertisement;
 import io.muster.gateway.broker.ClusterView;
 import io.muster.gateway.broker.KnownBrokers;
 import io.muster.gateway.broker.claim.BrokerClaimExecutor;
@@ -85,7 +84,7 @@ final class SimulatedGateway {
                 this::dial,
                 this::startClaim);
         this.brokers = new VirtualBrokers(
-                host, DrivenAdvertisement.BASE_PORT, id -> CompletableFuture.completedFuture(null), warnings -> {});
+                host, SimulatedServing.BASE_PORT, id -> CompletableFuture.completedFuture(null), warnings -> {});
         this.dispatcher = ApiRegistry.all(
                 coordinator,
                 new LiveBrokers(brokers, brokerId -> false),

@@ -1,8 +1,9 @@
 package io.muster.cluster.simulation;
 
-import io.muster.gateway.DrivenAdvertisement;
+import io.muster.gateway.advertisement.Advertisement;
 import io.muster.gateway.broker.BrokerNetwork;
 import io.muster.gateway.broker.KnownBrokers;
+import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.serving.BrokerProbes;
@@ -10,13 +11,17 @@ import io.muster.gateway.serving.ServingCheck;
 import io.muster.gateway.serving.Shortfall;
 import io.muster.gateway.serving.SilentClients;
 import io.muster.gateway.serving.WitnessGroup;
+import io.muster.session.AddressScheme;
 import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
 /** Stands in for {@code Serving} and {@code ClientHosts}, which need sockets. The product decides when to step aside (ADR 27). */
 final class SimulatedServing implements SilentClients.Addresses {
+    static final int BASE_PORT = 9000;
+
     private static final Duration ANNOUNCEMENT_TIME = Duration.ofMillis(100);
     private static final Duration METADATA_TIME = Duration.ofMillis(700);
 
@@ -26,7 +31,7 @@ final class SimulatedServing implements SilentClients.Addresses {
     private final SimulatedCluster cluster;
     private final String host;
     private final Coordinator coordinator;
-    private final DrivenAdvertisement advertisement;
+    private final Advertisement advertisement;
     private final Set<GatewayConnection> connections = new LinkedHashSet<>();
     private Shortfall shortfall = Shortfall.NONE;
     private boolean warns;
@@ -36,7 +41,12 @@ final class SimulatedServing implements SilentClients.Addresses {
         this.cluster = cluster;
         this.host = host;
         this.coordinator = coordinator;
-        this.advertisement = new DrivenAdvertisement(host, brokers, coordinator);
+        this.advertisement = new Advertisement(
+                GatewayConfig.of("127.0.0.1", host, BASE_PORT),
+                () -> new AddressScheme(host, BASE_PORT, Map.of()),
+                () -> 0,
+                brokers,
+                coordinator);
     }
 
     void start(BrokerNetwork network, KnownBrokers known) {

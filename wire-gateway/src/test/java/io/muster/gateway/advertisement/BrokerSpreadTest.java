@@ -1,4 +1,4 @@
-package io.muster.gateway;
+package io.muster.gateway.advertisement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +14,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class BrokerSpreadTest {
+    @Test
+    void sharedPort_isAdvertisedUnderTheBrokersName() {
+        GatewayPresence presence = new GatewayPresence("b-{id}.muster.test", 9092, Set.of(100_000), false);
+
+        assertThat(BrokerSpread.over(List.of(presence)))
+                .containsEntry(100_000, new BrokerAddress("b-100000.muster.test", 9092));
+    }
+
     @Test
     void threeBrokers_getOneOfThreeGatewaysEach_whateverTheirNamesAndOrder() {
         for (int i = 0; i < 100; i++) {

@@ -1,4 +1,4 @@
-package io.muster.gateway;
+package io.muster.gateway.advertisement;
 
 import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.config.GatewayLocation;
@@ -17,15 +17,18 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Announces a gateway's open ports to the other gateways, and advertises theirs to its clients. Does nothing under {@code advertise: self}. */
-final class Advertisement implements AdvertisedGateway {
+public final class Advertisement implements AdvertisedGateway {
     private static final Logger LOG = LoggerFactory.getLogger(Advertisement.class);
 
     private final GatewayConfig config;
-    private final GatewayPorts ports;
+    private final Supplier<AddressScheme> addresses;
+    private final IntSupplier bootstrapPort;
     private final VirtualBrokers brokers;
     private final Coordinator coordinator;
     private volatile boolean withdrawn;
@@ -35,34 +38,41 @@ final class Advertisement implements AdvertisedGateway {
     /** The other gateways of the last list that had one that served. A gateway that is cut off from all nodes sends its clients there. */
     private volatile List<GatewayPresence> lastOthers = List.of();
 
-    Advertisement(GatewayConfig config, GatewayPorts ports, VirtualBrokers brokers, Coordinator coordinator) {
+    /** @param bootstrapPort gives 0 unless one is open */
+    public Advertisement(
+            GatewayConfig config,
+            Supplier<AddressScheme> addresses,
+            IntSupplier bootstrapPort,
+            VirtualBrokers brokers,
+            Coordinator coordinator) {
         this.config = config;
-        this.ports = ports;
+        this.addresses = addresses;
+        this.bootstrapPort = bootstrapPort;
         this.brokers = brokers;
         this.coordinator = coordinator;
     }
 
-    void announce() {
+    public void announce() {
         if (config.advertise() == GatewayConfig.Advertise.ALL) {
             coordinator.advertise(this);
         }
     }
 
     /** Makes all gateways stop advertising this one. */
-    void withdraw() {
+    public void withdraw() {
         withdrawn = true;
         announce();
     }
 
     /** Makes all gateways advertise others for what this one cannot serve. */
-    void onShortfall(Shortfall next) {
+    public void onShortfall(Shortfall next) {
         shortfall = next;
         announce();
         spread();
     }
 
     /** Whether this gateway's responses can lead clients to another. */
-    boolean knowsOthers() {
+    public boolean knowsOthers() {
         return !lastOthers.isEmpty();
     }
 
@@ -72,12 +82,12 @@ final class Advertisement implements AdvertisedGateway {
     }
 
     /** The open ports, by broker id. */
-    SortedMap<Integer, Integer> brokerPorts() {
+    public SortedMap<Integer, Integer> brokerPorts() {
         return offer(brokers.ids(), false).brokerPorts();
     }
 
     /** The nodes may not list this gateway yet, or list it as it was before a restart. */
-    String bootstrapServers() {
+    public String bootstrapServers() {
         GatewayPresence own = presence(false);
         List<GatewayPresence> gateways = new ArrayList<>(live);
         gateways.removeIf(gateway -> gateway.address().equals(own.address()));
@@ -87,8 +97,7 @@ final class Advertisement implements AdvertisedGateway {
 
     private GatewayPresence offer(Set<Integer> brokerIds, boolean cutOff) {
         GatewayLocation location = config.location();
-        AddressScheme addresses = ports.table().addresses();
-        Map<Integer, Integer> spare = new TreeMap<>(addresses.sparePorts());
+        Map<Integer, Integer> spare = new TreeMap<>(addresses.get().sparePorts());
         spare.keySet().retainAll(brokerIds);
         Set<Integer> inRack = new TreeSet<>(brokerIds);
         inRack.removeIf(id -> !brokers.isInRack(id, location.rack()));
@@ -97,7 +106,7 @@ final class Advertisement implements AdvertisedGateway {
                 location.basePort(),
                 brokerIds,
                 cutOff,
-                Optional.of(new GatewayPresence.Details(ports.bootstrapPort(), spare, location.rack(), inRack)));
+                Optional.of(new GatewayPresence.Details(bootstrapPort.getAsInt(), spare, location.rack(), inRack)));
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.muster.gateway;
+package io.muster.gateway.advertisement;
 
 import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.session.GatewayPresence;

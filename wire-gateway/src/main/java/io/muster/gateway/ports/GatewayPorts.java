@@ -1,4 +1,4 @@
-package io.muster.gateway;
+package io.muster.gateway.ports;
 
 import io.muster.gateway.channel.ClockedLoops;
 import io.muster.gateway.channel.LoopClock;
@@ -8,6 +8,7 @@ import io.muster.gateway.config.GatewayLocation;
 import io.muster.gateway.config.GatewayLocation.BootstrapPort;
 import io.muster.gateway.connection.FreshnessGuard;
 import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.session.AddressScheme;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -47,7 +48,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The listening sockets of a gateway, and its event loops. Thread-safe. */
-final class GatewayPorts implements AutoCloseable {
+public final class GatewayPorts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayPorts.class);
     private static final int BACKLOG = 1024;
     private static final long CLOSE_SECONDS = 5;
@@ -76,7 +77,7 @@ final class GatewayPorts implements AutoCloseable {
     private volatile int bootstrapPort;
 
     /** @param accept takes a new connection, and the way to find its broker */
-    GatewayPorts(
+    public GatewayPorts(
             GatewayConfig config,
             NettyTransport transport,
             LongSupplier nanoClock,
@@ -95,26 +96,31 @@ final class GatewayPorts implements AutoCloseable {
                 Runtime.getRuntime().availableProcessors(), new DefaultThreadFactory("gateway"), workerClocks);
     }
 
-    boolean hasAddress() {
+    public boolean hasAddress() {
         return !bindAddress.isUnresolved();
     }
 
     /** The brokers' ports, whether they are open or not. */
-    PortTable table() {
-        return table;
+    public AddressScheme addresses() {
+        return table.addresses();
+    }
+
+    /** The advertised address of a broker whose port is open. */
+    public BrokerAddress addressOf(int brokerId) {
+        return table.addressOf(brokerId);
     }
 
     /** 0 unless one is open. */
-    int bootstrapPort() {
+    public int bootstrapPort() {
         return bootstrapPort;
     }
 
-    EventLoop nextLoop() {
+    public EventLoop nextLoop() {
         return workers.next();
     }
 
     /** Must be called once for a new connection, while it is taken. */
-    FreshnessGuard freshnessOf(Channel client) {
+    public FreshnessGuard freshnessOf(Channel client) {
         return new FreshnessGuard(
                 client,
                 workerClocks.clockOf(client.eventLoop()),
@@ -122,7 +128,7 @@ final class GatewayPorts implements AutoCloseable {
     }
 
     /** All event loops, the one that accepts connections first. */
-    List<EventExecutor> loops() {
+    public List<EventExecutor> loops() {
         List<EventExecutor> all = new ArrayList<>();
         acceptors.forEach(all::add);
         workers.forEach(all::add);
@@ -130,7 +136,7 @@ final class GatewayPorts implements AutoCloseable {
     }
 
     /** Where this process reaches a broker's port. TLS sends the address's name, which chooses the broker on a shared port. */
-    InetSocketAddress localAddress(int brokerId) throws IOException {
+    public InetSocketAddress localAddress(int brokerId) throws IOException {
         InetAddress host = bindAddress.getAddress().isAnyLocalAddress()
                 ? InetAddress.getLoopbackAddress()
                 : bindAddress.getAddress();
@@ -141,7 +147,7 @@ final class GatewayPorts implements AutoCloseable {
     }
 
     /** @param shared is used if all brokers have one port */
-    CompletableFuture<Void> openPort(int brokerId, SharedPort shared) {
+    public CompletableFuture<Void> openPort(int brokerId, SharedPort shared) {
         GatewayLocation location = config.location();
         if (location.addresses().sharesPort()) {
             return shared.open(() -> listen(location.basePort(), "*", shared::brokerOf));
@@ -180,7 +186,7 @@ final class GatewayPorts implements AutoCloseable {
     }
 
     /** Fails only if the port is required. The default one is not tried again: its owner might only be restarting. */
-    CompletableFuture<Void> openBootstrapPort(BootstrapPort bootstrap, BrokerSelector choice) {
+    public CompletableFuture<Void> openBootstrapPort(BootstrapPort bootstrap, BrokerSelector choice) {
         return listen(bootstrap.port(), "any", choice)
                 .thenRun(() -> bootstrapPort = bootstrap.port())
                 .exceptionally(failure -> {
@@ -201,7 +207,7 @@ final class GatewayPorts implements AutoCloseable {
                 });
     }
 
-    void closePort(int brokerId) {
+    public void closePort(int brokerId) {
         Channel listener = byBroker.remove(brokerId);
         if (listener != null) {
             var unused = listener.close();
@@ -209,7 +215,7 @@ final class GatewayPorts implements AutoCloseable {
     }
 
     /** Closes all ports for good. Accepted connections go on. */
-    void stopListening() {
+    public void stopListening() {
         var unused = channels.close().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
     }
 
@@ -228,7 +234,7 @@ final class GatewayPorts implements AutoCloseable {
     }
 
     /** @param broker whose port it is, for people */
-    CompletableFuture<Channel> bind(int port, String broker, Consumer<SocketChannel> onClient) {
+    public CompletableFuture<Channel> bind(int port, String broker, Consumer<SocketChannel> onClient) {
         CompletableFuture<Channel> opened = new CompletableFuture<>();
         ChannelFuture bound = new ServerBootstrap()
                 .group(acceptors, workers)

@@ -1,4 +1,4 @@
-package io.muster.gateway;
+package io.muster.gateway.ports;
 
 import io.muster.core.collection.SafeCopies;
 import io.muster.gateway.channel.CloseReason;
@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * Finds a live broker for a client that bootstraps. Metadata lists a dead or hung broker for some time, so the brokers are probed one
  * after the other, and the first to answer is chosen. Each broker has at most one probe in flight. Thread-safe.
  */
-final class BootstrapBrokerSelector implements BrokerSelector {
+public final class BootstrapBrokerSelector implements BrokerSelector {
     /** The next broker is probed too if a probe takes this long. */
     private static final Duration NEXT_PROBE_DELAY = Duration.ofMillis(200);
 
@@ -42,7 +42,7 @@ final class BootstrapBrokerSelector implements BrokerSelector {
     }
 
     /** @param prober tells whether a broker answers on a new connection; must not block, and must complete normally */
-    BootstrapBrokerSelector(VirtualBrokers brokers, IntFunction<CompletableFuture<Boolean>> prober) {
+    public BootstrapBrokerSelector(VirtualBrokers brokers, IntFunction<CompletableFuture<Boolean>> prober) {
         this.brokers = brokers;
         this.prober = prober;
     }

@@ -1,4 +1,4 @@
-package io.muster.gateway;
+package io.muster.gateway.ports;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.gateway.channel.CloseReason;
@@ -15,7 +15,7 @@ import javax.net.ssl.SNIHostName;
 import org.jspecify.annotations.Nullable;
 
 /** One port for all brokers: the host name in a client's TLS handshake (SNI) chooses the broker. Thread-safe. */
-final class SharedPort {
+public final class SharedPort {
     private final AddressScheme scheme;
     private final VirtualBrokers brokers;
     private final BrokerSelector bootstrap;
@@ -23,7 +23,7 @@ final class SharedPort {
     @GuardedBy("this")
     private @Nullable CompletableFuture<Channel> bound;
 
-    SharedPort(AddressScheme scheme, VirtualBrokers brokers, BrokerSelector bootstrap) {
+    public SharedPort(AddressScheme scheme, VirtualBrokers brokers, BrokerSelector bootstrap) {
         this.scheme = scheme;
         this.brokers = brokers;
         this.bootstrap = bootstrap;

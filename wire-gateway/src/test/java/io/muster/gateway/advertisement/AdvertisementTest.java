@@ -1,8 +1,12 @@
-package io.muster.gateway;
+package io.muster.gateway.advertisement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.muster.gateway.NoGroups;
+import io.muster.gateway.OpenGateway;
+import io.muster.gateway.RawClient;
+import io.muster.gateway.StandInBroker;
 import io.muster.gateway.config.GatewayConfig.Advertise;
 import io.muster.gateway.config.GatewayLocation;
 import io.muster.gateway.config.GatewayLocation.BootstrapPort;
@@ -100,7 +104,7 @@ class AdvertisementTest {
 
             // When
             CompletableFuture<Void> drained =
-                    CompletableFuture.runAsync(() -> gateway.gateway().drain(Duration.ofHours(4), Duration.ofHours(1)));
+                    CompletableFuture.runAsync(() -> gateway.drain(Duration.ofHours(4), Duration.ofHours(1)));
 
             // Then
             await().until(() -> !isAnswered(one));

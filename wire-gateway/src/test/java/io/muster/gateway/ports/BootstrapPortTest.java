@@ -1,8 +1,13 @@
-package io.muster.gateway;
+package io.muster.gateway.ports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.muster.gateway.NoGroups;
+import io.muster.gateway.OpenGateway;
+import io.muster.gateway.RawClient;
+import io.muster.gateway.StandInBroker;
+import io.muster.gateway.TlsFixture;
 import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.config.GatewayLocation;
 import io.muster.gateway.config.GatewayLocation.BootstrapPort;

@@ -1,4 +1,4 @@
-package io.muster.gateway;
+package io.muster.gateway.ports;
 
 import io.muster.gateway.channel.CloseReason;
 import io.muster.gateway.channel.ReadGate;
@@ -18,7 +18,7 @@ import java.util.function.IntConsumer;
  * Keeps a new connection unread until its broker is chosen. It holds the bytes that came together with the end of a TLS handshake.
  * Confined to the client's event loop.
  */
-final class AwaitBrokerHandler extends ChannelInboundHandlerAdapter {
+public final class AwaitBrokerHandler extends ChannelInboundHandlerAdapter {
     private final Deque<Object> held = new ArrayDeque<>();
 
     private AwaitBrokerHandler() {}
@@ -27,7 +27,7 @@ final class AwaitBrokerHandler extends ChannelInboundHandlerAdapter {
      * @param chosen empty if there is no broker for the client; whoever found that closes the connection
      * @param serve adds the handlers for requests
      */
-    static void serve(
+    public static void serve(
             Channel client, CompletableFuture<OptionalInt> chosen, FreshnessGuard freshness, IntConsumer serve) {
         if (chosen.isDone()) {
             chosen.join().ifPresent(serve);

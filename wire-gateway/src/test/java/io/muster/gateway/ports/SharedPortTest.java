@@ -1,18 +1,20 @@
-package io.muster.gateway;
+package io.muster.gateway.ports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.muster.gateway.NoGroups;
+import io.muster.gateway.OpenGateway;
+import io.muster.gateway.RawClient;
+import io.muster.gateway.StandInBroker;
+import io.muster.gateway.TlsFixture;
 import io.muster.gateway.config.GatewayConfig;
-import io.muster.gateway.kafka.BrokerAddress;
-import io.muster.session.GatewayPresence;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
@@ -110,14 +112,6 @@ final class SharedPortTest {
                         .isNotInstanceOf(SocketTimeoutException.class);
             }
         }
-    }
-
-    @Test
-    void otherGateways_showTheSameNames() {
-        GatewayPresence presence = new GatewayPresence(HOST, port, Set.of(HIGH_ID), false);
-
-        assertThat(BrokerSpread.over(List.of(presence)))
-                .containsEntry(HIGH_ID, new BrokerAddress("b-100000.muster.test", port));
     }
 
     private static StandInBroker broker(int id) throws IOException {

@@ -1,4 +1,4 @@
-package io.muster.gateway;
+package io.muster.gateway.ports;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.gateway.config.DirectListener;
