@@ -92,6 +92,7 @@ final class ArchitectureTest {
             "gateway.frame gateway.kafka.api.classic gateway.kafka.api.configs gateway.kafka.api.groups"
                     + " gateway.kafka.api.heartbeat gateway.kafka.api.offsets gateway.kafka.api.proxy",
             "gateway.connection gateway.kafka.api",
+            "gateway.advertisement gateway.ports",
             "gateway",
             // The process, and the commands.
             "server.assignor server.config.yaml",
@@ -148,7 +149,8 @@ final class ArchitectureTest {
         checkUsers(
                 classes,
                 "io.netty..",
-                "rpc.transport gateway gateway.channel gateway.connection gateway.frame gateway.proxy gateway.tls");
+                "rpc.transport gateway gateway.channel gateway.connection gateway.frame gateway.ports gateway.proxy"
+                        + " gateway.tls");
         checkUsers(classes, "io.prometheus..", "server.monitoring");
         checkUsers(classes, "picocli..", "cli..");
     }
