@@ -21,6 +21,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
 /**
  * Distinguishes a silent broker from one slow request by probing it with ApiVersions on a separate connection. Any live broker answers
  * that immediately, without authentication. Probes are sent only while nothing else arrives from the broker. Thread-safe.
+ *
+ * <p>It cannot share the connections of {@code BrokerProbes}. Those stay open, so they must log in: a broker allows only one ApiVersions
+ * before SASL. This probe decides about clients' requests, so it must not wait for Muster's own login or quota.
  */
 public final class BrokerHealthProbe {
     private static final short VERSION = 0;
