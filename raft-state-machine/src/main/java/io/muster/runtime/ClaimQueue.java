@@ -2,8 +2,8 @@ package io.muster.runtime;
 
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.Effect;
-import io.muster.core.state.LeaderMemory.ClaimProgress;
-import io.muster.core.state.LeaderMemory.FirstJoin.Stage;
+import io.muster.core.state.ClaimProgress;
+import io.muster.core.state.ClaimProgress.FirstJoin.Stage;
 import io.muster.core.value.claim.Claim;
 import io.muster.runtime.mailbox.GroupMailbox;
 import io.muster.runtime.mailbox.GroupMailboxes;

@@ -18,6 +18,7 @@ import io.muster.core.message.MemberRequest;
 import io.muster.core.message.ObservedGroup;
 import io.muster.core.message.TargetComputation;
 import io.muster.core.state.CachedDerivation;
+import io.muster.core.state.ClaimListing;
 import io.muster.core.state.Decision;
 import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
@@ -324,7 +325,7 @@ public final class GroupStory {
     /** The fence that lists a group's partitions at the brokers would be part of every story. ListedPartitionsTest has it. */
     private static boolean bringsClaimForward(Decision decision, TimerChange change) {
         return change.key().kind() == TimerKey.Kind.CLAIM_HEARTBEAT
-                && decision.memory().claim().listing().update() == LeaderMemory.ClaimListing.Update.DUE;
+                && decision.memory().claim().listing().update() == ClaimListing.Update.DUE;
     }
 
     private DecisionContext context(LeaderMemory remembered) {

@@ -4,7 +4,7 @@ import io.muster.core.assignor.partition.PartitionAssignors;
 import io.muster.core.assignor.task.TaskAssignors;
 import io.muster.core.message.GroupDescription;
 import io.muster.core.state.GroupConfigs;
-import io.muster.core.state.LeaderMemory.LargeTarget;
+import io.muster.core.state.LargeTarget;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.assignment.Assignor;

@@ -1,7 +1,7 @@
 package io.muster.admin.explain;
 
 import io.muster.core.message.ClaimOutcome.Occupants;
-import io.muster.core.state.LeaderMemory.ClaimFailures;
+import io.muster.core.state.ClaimFailures;
 import io.muster.rpc.proto.AdminWire.Finding;
 import io.muster.runtime.query.LeaderSnapshot;
 import java.util.Optional;

@@ -13,7 +13,7 @@ import io.muster.core.message.GroupDescription.DescribedStreamsMember;
 import io.muster.core.message.Response;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupMember;
-import io.muster.core.state.LeaderMemory;
+import io.muster.core.state.LargeTarget;
 import io.muster.core.state.Turnover;
 import io.muster.core.streams.TaskFootprints;
 import io.muster.core.value.Durations;
@@ -149,7 +149,7 @@ record WaitFindings(GroupFacts facts) {
                     + " for more members before its first assignment (" + GroupConfigs.STREAMS_INITIAL_REBALANCE_DELAY
                     + ")."));
         }
-        LeaderMemory.LargeTarget large = facts.snapshot().context().memory().largeTarget();
+        LargeTarget large = facts.snapshot().context().memory().largeTarget();
         if (large.failedEpoch() == facts.typed().groupEpoch()) {
             return Optional.of(FindingKind.TARGET
                     .problem(

@@ -1,8 +1,8 @@
 package io.muster.core.claim;
 
+import io.muster.core.state.ClaimProgress.Wanted;
 import io.muster.core.state.CommitLedger;
 import io.muster.core.state.GroupDraft;
-import io.muster.core.state.LeaderMemory.ClaimProgress.Wanted;
 import io.muster.core.value.TimerChange;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.claim.Claim;

@@ -2,10 +2,10 @@ package io.muster.core.claim;
 
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.Effect;
+import io.muster.core.state.ClaimFailures;
+import io.muster.core.state.ClaimProgress;
+import io.muster.core.state.ClaimProgress.Wanted;
 import io.muster.core.state.GroupDraft;
-import io.muster.core.state.LeaderMemory.ClaimFailures;
-import io.muster.core.state.LeaderMemory.ClaimProgress;
-import io.muster.core.state.LeaderMemory.ClaimProgress.Wanted;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.claim.Claim;
 import io.muster.support.Backoff;

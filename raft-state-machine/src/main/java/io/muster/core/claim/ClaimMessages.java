@@ -5,10 +5,11 @@ import io.muster.core.message.ClaimOutcome.Occupants;
 import io.muster.core.message.Command;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.state.ClaimFailures;
+import io.muster.core.state.ClaimProgress;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.LeaderMemory;
-import io.muster.core.state.LeaderMemory.ClaimProgress;
 import io.muster.core.value.claim.Claim;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.ClaimMarks;
@@ -20,7 +21,7 @@ final class ClaimMessages {
     /** Why a member may not join a group that others live in upstream: with Kafka's message where Kafka refuses it too. */
     static String occupied(GroupDraft draft, Command join) {
         String id = draft.group().id();
-        LeaderMemory.ClaimFailures failures = ClaimDraft.of(draft).failures();
+        ClaimFailures failures = ClaimDraft.of(draft).failures();
         Occupants occupants = failures.occupants().orElse(Occupants.CONSUMERS);
         if (join instanceof StreamsHeartbeat && occupants != Occupants.OTHER_CLUSTER) {
             return "Group " + id + " is not a streams group."
@@ -73,7 +74,7 @@ final class ClaimMessages {
         if (group.claim() instanceof Claim.Held && !memory.commits().known()) {
             text.append("; hand-overs need a fence first");
         }
-        LeaderMemory.ClaimFailures failures = memory.claim().failures();
+        ClaimFailures failures = memory.claim().failures();
         if (failures.count() > 0) {
             text.append("; failed ")
                     .append(failures.count())

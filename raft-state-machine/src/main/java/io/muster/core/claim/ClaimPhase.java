@@ -1,13 +1,13 @@
 package io.muster.core.claim;
 
 import io.muster.core.message.ClaimOperation;
+import io.muster.core.state.ClaimListing.Update;
+import io.muster.core.state.ClaimProgress;
+import io.muster.core.state.ClaimProgress.Wanted;
 import io.muster.core.state.CommitLedger;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.LeaderMemory;
-import io.muster.core.state.LeaderMemory.ClaimListing.Update;
-import io.muster.core.state.LeaderMemory.ClaimProgress;
-import io.muster.core.state.LeaderMemory.ClaimProgress.Wanted;
 import io.muster.core.value.claim.Claim;
 
 /**

@@ -1,6 +1,7 @@
 package io.muster.core.claim;
 
 import io.muster.core.message.ClaimOperation;
+import io.muster.core.state.ClaimProgress;
 import io.muster.core.state.Group;
 import io.muster.core.state.LeaderMemory;
 import io.muster.core.value.claim.Claim;
@@ -17,9 +18,9 @@ public enum ClaimStatus {
 
     /** The status by the log and by what the shard's leader remembers. */
     public static ClaimStatus of(Group group, LeaderMemory memory) {
-        LeaderMemory.ClaimProgress progress = memory.claim();
+        ClaimProgress progress = memory.claim();
         boolean held = group.claim() instanceof Claim.Held;
-        boolean joining = progress.wanted() == LeaderMemory.ClaimProgress.Wanted.JOIN
+        boolean joining = progress.wanted() == ClaimProgress.Wanted.JOIN
                 || progress.operation().filter(ClaimOperation::isFirstJoin).isPresent();
         if (!held && !joining && group.typed().isEmpty()) {
             return NONE;

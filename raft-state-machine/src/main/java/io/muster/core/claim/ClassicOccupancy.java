@@ -2,9 +2,9 @@ package io.muster.core.claim;
 
 import io.muster.core.message.ClaimOutcome.Occupants;
 import io.muster.core.message.FeatureLevel;
+import io.muster.core.state.ClaimFailures;
+import io.muster.core.state.ClaimProgress.Wanted;
 import io.muster.core.state.GroupDraft;
-import io.muster.core.state.LeaderMemory.ClaimFailures;
-import io.muster.core.state.LeaderMemory.ClaimProgress.Wanted;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.member.ClientInfo;
 import java.util.Optional;

@@ -3,9 +3,9 @@ package io.muster.core.claim;
 import io.muster.core.message.ClaimOperation;
 import io.muster.core.message.ClaimOutcome;
 import io.muster.core.message.Effect;
+import io.muster.core.state.ClaimProgress.FirstJoin;
+import io.muster.core.state.ClaimProgress.FirstJoin.Stage;
 import io.muster.core.state.GroupDraft;
-import io.muster.core.state.LeaderMemory.FirstJoin;
-import io.muster.core.state.LeaderMemory.FirstJoin.Stage;
 import io.muster.core.value.claim.Claim;
 import io.muster.core.value.claim.OffsetsDigest;
 

@@ -1,9 +1,9 @@
 package io.muster.core.claim;
 
 import io.muster.core.message.CommitCommand;
+import io.muster.core.state.ClaimProgress.RetentionRestart;
+import io.muster.core.state.ClaimProgress.Wanted;
 import io.muster.core.state.GroupDraft;
-import io.muster.core.state.LeaderMemory.ClaimProgress.Wanted;
-import io.muster.core.state.LeaderMemory.RetentionRestart;
 
 /**
  * Restarts the brokers' offset retention when offsets are set in a group that the claim has left (ADR 3). Kafka keeps a consumer

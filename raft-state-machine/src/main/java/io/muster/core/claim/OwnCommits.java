@@ -2,9 +2,9 @@ package io.muster.core.claim;
 
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.state.ClaimProgress.Wanted;
 import io.muster.core.state.CommitLedger;
 import io.muster.core.state.GroupDraft;
-import io.muster.core.state.LeaderMemory.ClaimProgress.Wanted;
 import io.muster.core.value.claim.Claim;
 import io.muster.core.value.claim.ClaimIdentity;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.muster.core.group;
 
 import io.muster.core.state.DecisionClock;
 import io.muster.core.state.GroupDraft;
-import io.muster.core.state.LeaderMemory.PatternRequest;
+import io.muster.core.state.PatternRequest;
 import java.util.Collections;
 import java.util.SortedSet;
 import java.util.function.Predicate;

@@ -256,7 +256,7 @@ public final class GroupDraft {
             history(HistoryEntry.Reason.DELETED, "", detail);
         }
         emit(new CommonRecord.GroupDeleted());
-        remember(memory.withLargeTarget(LeaderMemory.LargeTarget.NONE).withSeek(SeekProgress.IDLE));
+        remember(memory.withLargeTarget(LargeTarget.NONE).withSeek(SeekProgress.IDLE));
     }
 
     /** Only the leader checks the retention of a deleted group's history against its clock; replicas just apply the record. */

@@ -7,7 +7,7 @@ import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.CachedDerivation;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
-import io.muster.core.state.LeaderMemory.LargeTarget;
+import io.muster.core.state.LargeTarget;
 import io.muster.core.topology.ConfiguredTopology;
 import java.util.ArrayList;
 import java.util.Comparator;

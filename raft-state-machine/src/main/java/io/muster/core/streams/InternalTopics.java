@@ -4,7 +4,7 @@ import io.muster.core.limit.ClientText;
 import io.muster.core.message.StreamsCommand.InternalTopicsReported;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.LeaderMemory;
-import io.muster.core.state.LeaderMemory.TopicCreation;
+import io.muster.core.state.TopicCreation;
 import io.muster.core.topology.ConfiguredTopology;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.topology.Topology.InternalTopic;

@@ -11,7 +11,7 @@ import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.HistoryMessages;
-import io.muster.core.state.LeaderMemory.CopyProgress;
+import io.muster.core.state.StreamsMemory.CopyProgress;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.history.HistoryEntry.Reason;

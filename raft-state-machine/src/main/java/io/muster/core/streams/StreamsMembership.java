@@ -21,7 +21,7 @@ import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.state.KnownTopics;
-import io.muster.core.state.LeaderMemory;
+import io.muster.core.state.StreamsMemory;
 import io.muster.core.topology.TopologyConfiguration;
 import io.muster.core.topology.TopologyValidation;
 import io.muster.core.value.TimerKey;
@@ -216,7 +216,7 @@ record StreamsMembership(ClaimRules claims) {
         if (!draft.group().exists()) {
             int standbys = draft.config(GroupConfigs.STREAMS_NUM_STANDBY_REPLICAS);
             draft.emit(new GroupSet(1, 1, 0, -1, -1, standbys, StreamsGroupEpoch.assignmentConfigs(draft), ""));
-            draft.remember(draft.memory().withStreams(LeaderMemory.StreamsMemory.EMPTY));
+            draft.remember(draft.memory().withStreams(StreamsMemory.EMPTY));
         }
     }
 

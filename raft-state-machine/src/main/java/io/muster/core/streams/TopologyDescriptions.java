@@ -7,7 +7,7 @@ import io.muster.core.message.StreamsCommand.UpdateTopologyDescription;
 import io.muster.core.message.StreamsGroupRecord.TopologyDescriptionSet;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.GroupDraft;
-import io.muster.core.state.LeaderMemory.Describer;
+import io.muster.core.state.StreamsMemory.Describer;
 import io.muster.core.value.Bytes;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupState;

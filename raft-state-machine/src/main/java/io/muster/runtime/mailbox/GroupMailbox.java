@@ -3,6 +3,7 @@ package io.muster.runtime.mailbox;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.state.ClaimProgress.FirstJoin;
 import io.muster.core.state.Decision;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupWeight;
@@ -430,7 +431,7 @@ public final class GroupMailbox {
                 && group.claim() instanceof Claim.None
                 && group.typed().isEmpty()
                 && memory.claim().operation().isPresent()
-                && memory.claim().firstJoin().equals(LeaderMemory.FirstJoin.NONE)
+                && memory.claim().firstJoin().equals(FirstJoin.NONE)
                 && memory.claim().failures().count() == 0;
     }
 

@@ -4,10 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.muster.core.message.ClaimOperation;
-import io.muster.core.state.LeaderMemory.ClaimFailures;
-import io.muster.core.state.LeaderMemory.ClaimListing;
-import io.muster.core.state.LeaderMemory.ClaimProgress;
-import io.muster.core.state.LeaderMemory.FirstJoin;
+import io.muster.core.state.ClaimProgress.FirstJoin;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
