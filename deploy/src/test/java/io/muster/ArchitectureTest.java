@@ -50,6 +50,9 @@ final class ArchitectureTest {
             "core.state",
             "core.group core.topology",
             "core.migration core.versions",
+            "core.streams.state",
+            "core.streams.topology",
+            "core.streams.assignment",
             "core.claim core.consumer core.seek core.streams",
             "core",
             // A shard's leader, which knows neither disk nor network.

@@ -4,7 +4,7 @@ import io.muster.core.collection.Partitions;
 import io.muster.core.message.Command;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.state.Group;
-import io.muster.core.streams.TaskInputs;
+import io.muster.core.streams.state.TaskInputs;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.steering.PartitionScope;
 import io.muster.core.value.steering.Seek;

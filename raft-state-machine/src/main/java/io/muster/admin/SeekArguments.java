@@ -4,7 +4,7 @@ import io.muster.core.collection.Partitions;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.limit.ClientText;
 import io.muster.core.state.Group;
-import io.muster.core.streams.TaskInputs;
+import io.muster.core.streams.state.TaskInputs;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.steering.PartitionOffsets;
 import io.muster.core.value.steering.PartitionScope;

@@ -4,7 +4,7 @@ import io.muster.admin.explain.GroupFacts.MemberFacts;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.state.GroupMember;
-import io.muster.core.streams.TaskFootprints;
+import io.muster.core.streams.state.TaskFootprints;
 import io.muster.core.value.Durations;
 import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.member.MemberOrigin;

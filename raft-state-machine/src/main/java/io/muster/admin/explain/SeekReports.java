@@ -8,7 +8,7 @@ import io.muster.core.seek.SeekPlan;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupMember;
 import io.muster.core.state.HistoryMessages;
-import io.muster.core.streams.TaskInputs;
+import io.muster.core.streams.state.TaskInputs;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.member.MemberOrigin;
 import io.muster.core.value.steering.OffsetMove;

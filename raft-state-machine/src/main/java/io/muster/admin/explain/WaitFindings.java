@@ -15,7 +15,7 @@ import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupMember;
 import io.muster.core.state.LargeTarget;
 import io.muster.core.state.Turnover;
-import io.muster.core.streams.TaskFootprints;
+import io.muster.core.streams.state.TaskFootprints;
 import io.muster.core.value.Durations;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.TimerKey;

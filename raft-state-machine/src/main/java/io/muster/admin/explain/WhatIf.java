@@ -9,7 +9,7 @@ import io.muster.core.group.MemberSelection;
 import io.muster.core.load.Layout;
 import io.muster.core.load.LoadAdvice;
 import io.muster.core.state.GroupConfigs;
-import io.muster.core.streams.TaskFootprints;
+import io.muster.core.streams.state.TaskFootprints;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.assignment.Assignor;

@@ -1,5 +1,6 @@
 package io.muster.core.state;
 
+import io.muster.core.collection.Partitions;
 import io.muster.core.limit.ClientText;
 import io.muster.core.message.MemberProfile;
 import io.muster.core.value.history.HistoryDetail;
@@ -8,6 +9,7 @@ import io.muster.core.value.history.HistoryEntry;
 import io.muster.core.value.history.HistoryEntry.Reason;
 import io.muster.core.value.member.ClientInfo;
 import io.muster.core.value.topic.TopicInfo;
+import io.muster.core.value.topology.Topology.TaskId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -80,6 +82,11 @@ public final class HistoryMessages {
     /** As in {@code 3 classic members}. */
     public static String ofClassicMembers(int count) {
         return count + (count == 1 ? " classic member" : " classic members");
+    }
+
+    /** As in {@code tasks 0_1, 0_2}. */
+    public static String ofTasks(Partitions<String> tasks) {
+        return "tasks " + abbreviated(TaskId.of(tasks));
     }
 
     /** Why a member's session is over. */

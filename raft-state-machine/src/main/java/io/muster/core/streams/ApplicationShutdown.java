@@ -6,6 +6,9 @@ import io.muster.core.message.StreamsGroupRecord.ShutdownExemptionSet;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
+import io.muster.core.streams.assignment.StreamsGroupEpoch;
+import io.muster.core.streams.state.StreamsGroup;
+import io.muster.core.streams.state.StreamsMembers;
 import io.muster.core.value.history.HistoryDetail;
 import io.muster.core.value.history.HistoryEntry.Reason;
 import java.util.Objects;
@@ -50,7 +53,7 @@ final class ApplicationShutdown {
 
     /** Streams stops only once it is told to. A refusal would make it start another thread to ask again, without end. */
     static void stopSender(GroupDraft draft, int index, StreamsHeartbeat heartbeat) {
-        StreamsGroupEpoch.REMOVAL.remove(
+        StreamsRemoval.REMOVAL.remove(
                 draft,
                 draft.findMember(heartbeat.memberId()).stream().toList(),
                 Reason.LEFT,

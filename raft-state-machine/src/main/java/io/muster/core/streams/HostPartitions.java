@@ -5,6 +5,8 @@ import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response.EndpointPartitions;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.KnownTopics;
+import io.muster.core.streams.state.StreamsGroup;
+import io.muster.core.streams.state.StreamsMember;
 import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.member.Endpoint;
 import io.muster.core.value.topology.Topology;

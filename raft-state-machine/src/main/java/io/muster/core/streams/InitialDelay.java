@@ -3,6 +3,7 @@ package io.muster.core.streams;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.LeaderMemory;
+import io.muster.core.streams.state.StreamsGroup;
 import io.muster.core.value.TimerKey;
 
 /** The time that a group which was empty waits for more members before its first target. */

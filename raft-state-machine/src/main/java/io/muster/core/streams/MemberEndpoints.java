@@ -5,6 +5,7 @@ import io.muster.core.message.Response.EndpointPartitions;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.CachedDerivation;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.streams.state.StreamsGroup;
 import java.util.List;
 
 /**

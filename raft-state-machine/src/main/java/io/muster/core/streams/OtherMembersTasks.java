@@ -2,6 +2,7 @@ package io.muster.core.streams;
 
 import io.muster.core.collection.PersistentMap;
 import io.muster.core.message.StreamsGroupRecord.MemberSet;
+import io.muster.core.streams.state.StreamsGroup;
 import io.muster.core.topology.IndexedTopology;
 import io.muster.core.value.topology.Topology;
 import io.muster.core.value.topology.Topology.Subtopology;

@@ -3,6 +3,8 @@ package io.muster.core.streams;
 import io.muster.core.group.InstanceIds;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.streams.state.StreamsGroup;
+import io.muster.core.streams.state.StreamsMember;
 import io.muster.core.value.history.HistoryEntry.Reason;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +50,7 @@ final class ReplacedThreads {
     }
 
     private static void remove(GroupDraft draft, StreamsMember failed) {
-        StreamsGroupEpoch.REMOVAL.remove(draft, List.of(failed), Reason.LEFT, "its instance has a new thread");
+        StreamsRemoval.REMOVAL.remove(draft, List.of(failed), Reason.LEFT, "its instance has a new thread");
     }
 
     /** The members of the same instance, whose instance ids differ only in the thread's number; the highest first. */

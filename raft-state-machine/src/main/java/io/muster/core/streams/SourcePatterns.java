@@ -12,6 +12,8 @@ import io.muster.core.state.CachedDerivation;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.state.KnownTopics;
+import io.muster.core.streams.assignment.StreamsGroupEpoch;
+import io.muster.core.streams.state.StreamsGroup;
 import io.muster.core.topology.IndexedTopology;
 import io.muster.core.topology.Topologies;
 import io.muster.core.topology.TopologyValidation;

@@ -18,6 +18,18 @@ import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.KnownTopics;
 import io.muster.core.state.TypedGroup;
+import io.muster.core.streams.assignment.EndOffsets;
+import io.muster.core.streams.assignment.PendingMoves;
+import io.muster.core.streams.assignment.StreamsGroupEpoch;
+import io.muster.core.streams.assignment.StreamsLayout;
+import io.muster.core.streams.assignment.StreamsTargetAssignments;
+import io.muster.core.streams.state.StreamsGroup;
+import io.muster.core.streams.state.StreamsGroupEvolver;
+import io.muster.core.streams.state.StreamsParking;
+import io.muster.core.streams.topology.InternalTopics;
+import io.muster.core.streams.topology.TopologyDescriptions;
+import io.muster.core.streams.topology.TopologyReadiness;
+import io.muster.core.streams.topology.TopologyUpdates;
 import io.muster.core.topology.ConfiguredTopology;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
@@ -39,7 +51,7 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
     private final ClaimRules claims;
 
     public StreamsGroupLogic(ClaimRules claims) {
-        super(GroupType.STREAMS, StreamsGroupEpoch.REMOVAL, StreamsGroupEpoch.STEERING);
+        super(GroupType.STREAMS, StreamsRemoval.REMOVAL, StreamsGroupEpoch.STEERING);
         this.membership = new StreamsMembership(claims);
         this.claims = claims;
     }

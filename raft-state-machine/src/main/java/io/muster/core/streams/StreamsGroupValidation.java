@@ -5,6 +5,8 @@ import io.muster.core.group.GroupValidation;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.streams.state.StreamsGroup;
+import io.muster.core.streams.state.StreamsMember;
 import io.muster.core.topology.ConfiguredTopology;
 import io.muster.core.topology.TopologyValidation;
 import io.muster.core.value.GroupError;

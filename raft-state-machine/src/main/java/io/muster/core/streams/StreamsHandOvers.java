@@ -5,6 +5,7 @@ import io.muster.core.state.CachedDerivation;
 import io.muster.core.state.ClaimRules;
 import io.muster.core.state.CommitLedger;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.streams.state.StreamsGroup;
 import io.muster.core.topology.IndexedTopology;
 import io.muster.core.value.topology.Topology;
 import io.muster.core.value.topology.Topology.Subtopology;

@@ -22,6 +22,16 @@ import io.muster.core.state.GroupDraft;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.state.KnownTopics;
 import io.muster.core.state.StreamsMemory;
+import io.muster.core.streams.assignment.PendingMoves;
+import io.muster.core.streams.assignment.StreamsGroupEpoch;
+import io.muster.core.streams.assignment.TaskOffsets;
+import io.muster.core.streams.state.FormerProcesses;
+import io.muster.core.streams.state.InheritedTasks;
+import io.muster.core.streams.state.StreamsGroup;
+import io.muster.core.streams.state.StreamsMember;
+import io.muster.core.streams.state.StreamsParking;
+import io.muster.core.streams.state.TaskEpochs;
+import io.muster.core.streams.topology.TopologyEpochs;
 import io.muster.core.topology.TopologyConfiguration;
 import io.muster.core.topology.TopologyValidation;
 import io.muster.core.value.TimerKey;
@@ -313,7 +323,7 @@ record StreamsMembership(ClaimRules claims) {
             ApplicationShutdown.onHeartbeat(draft, heartbeat);
         }
         StreamsMember before = StreamsGroup.of(draft).members().get(heartbeat.memberId());
-        StreamsGroupEpoch.REMOVAL.leave(draft, heartbeat);
+        StreamsRemoval.REMOVAL.leave(draft, heartbeat);
         ReplacedThreads.onLeave(draft, before);
         draft.reply(index, StreamsHeartbeatResponse.left(heartbeat.memberId(), heartbeat.memberEpoch()));
     }

@@ -11,6 +11,7 @@ import io.muster.core.state.ClaimRules;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.KnownTopics;
+import io.muster.core.streams.state.StreamsGroup;
 import io.muster.core.topology.TopologyConfiguration;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.assignment.TaskAssignment;

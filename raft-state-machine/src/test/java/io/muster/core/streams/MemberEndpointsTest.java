@@ -11,6 +11,8 @@ import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.message.StreamsHeartbeat.OffsetReport;
 import io.muster.core.message.StreamsHeartbeat.ProcessDetails;
 import io.muster.core.state.GroupConfigs;
+import io.muster.core.streams.state.StreamsGroup;
+import io.muster.core.streams.state.StreamsMember;
 import io.muster.core.value.assignment.TaskOffset;
 import io.muster.core.value.member.Endpoint;
 import io.muster.core.value.topology.Topology;

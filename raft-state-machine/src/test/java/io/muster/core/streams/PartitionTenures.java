@@ -8,6 +8,8 @@ import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.state.Group;
+import io.muster.core.streams.state.StreamsGroup;
+import io.muster.core.streams.state.StreamsMember;
 import io.muster.core.value.topology.Topology;
 import java.util.HashMap;
 import java.util.Map;

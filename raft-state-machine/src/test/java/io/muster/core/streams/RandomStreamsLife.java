@@ -6,6 +6,7 @@ import io.muster.core.message.MemberHeartbeat.Sender;
 import io.muster.core.message.Response;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.message.StreamsHeartbeat.OwnedTasks;
+import io.muster.core.streams.state.StreamsGroup;
 import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.member.ClientInfo;
 import io.muster.core.value.topology.Topology;

@@ -7,6 +7,7 @@ import io.muster.core.limit.ClientLimit;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
 import io.muster.core.state.GroupConfigs;
+import io.muster.core.streams.state.StreamsGroup;
 import io.muster.core.value.topology.Topology;
 import java.util.Collection;
 import java.util.Map;

@@ -12,6 +12,7 @@ import io.muster.core.message.Response;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.message.Response.StreamsStatus;
 import io.muster.core.message.StreamsCommand.SourcePatternsResolved;
+import io.muster.core.streams.state.StreamsGroup;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;

@@ -17,6 +17,8 @@ import io.muster.core.message.StreamsGroupRecord.CurrentSet;
 import io.muster.core.message.StreamsGroupRecord.GroupSet;
 import io.muster.core.message.StreamsGroupRecord.MemberSet;
 import io.muster.core.state.Group;
+import io.muster.core.streams.state.StreamsGroup;
+import io.muster.core.streams.state.StreamsMembers;
 import io.muster.core.topology.Topologies;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.assignment.TaskAssignment;

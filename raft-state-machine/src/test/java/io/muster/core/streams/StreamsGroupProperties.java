@@ -6,6 +6,8 @@ import io.muster.core.ConstraintChecks;
 import io.muster.core.GroupStory;
 import io.muster.core.message.StreamsGroupRecord;
 import io.muster.core.state.Group;
+import io.muster.core.streams.state.StreamsGroup;
+import io.muster.core.streams.state.StreamsMember;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.topology.Topology;

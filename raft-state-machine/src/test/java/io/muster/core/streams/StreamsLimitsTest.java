@@ -23,6 +23,7 @@ import io.muster.core.message.StreamsHeartbeat.OwnedTasks;
 import io.muster.core.message.StreamsHeartbeat.ProcessDetails;
 import io.muster.core.message.StreamsLimits;
 import io.muster.core.state.GroupConfigs;
+import io.muster.core.streams.state.StreamsGroup;
 import io.muster.core.value.Bytes;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.assignment.TaskOffset;

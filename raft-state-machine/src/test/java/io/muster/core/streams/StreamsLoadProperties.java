@@ -9,6 +9,8 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.streams.RestoringApplication.Member;
+import io.muster.core.streams.state.StreamsGroup;
+import io.muster.core.streams.state.StreamsMember;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.assignment.TaskAssignment;

@@ -14,6 +14,7 @@ import io.muster.core.message.StreamsHeartbeat.OffsetReport;
 import io.muster.core.message.StreamsHeartbeat.ProcessDetails;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupWeight;
+import io.muster.core.streams.state.StreamsGroup;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.assignment.FormerTasks;
 import io.muster.core.value.assignment.TaskAssignment;

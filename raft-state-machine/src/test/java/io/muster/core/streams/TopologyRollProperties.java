@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.ConstraintChecks;
 import io.muster.core.message.StreamsGroupRecord;
 import io.muster.core.state.KnownTopics;
+import io.muster.core.streams.state.StreamsGroup;
+import io.muster.core.streams.topology.PartitionsWithoutReader;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.topic.TopicCatalogue;
 import io.muster.testing.PropertySeeds;

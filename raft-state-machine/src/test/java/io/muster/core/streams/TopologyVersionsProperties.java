@@ -7,6 +7,8 @@ import io.muster.core.limit.ClientLimit;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
 import io.muster.core.state.GroupConfigs;
+import io.muster.core.streams.state.StreamsGroup;
+import io.muster.core.streams.state.StreamsMember;
 import io.muster.core.topology.CanonicalTopology;
 import io.muster.core.topology.TopologyVersions;
 import io.muster.core.value.topology.Topology;

@@ -1,0 +1,114 @@
+package io.muster.core.streams.state;
+
+import io.muster.core.collection.Partitions;
+import io.muster.core.group.TargetParking;
+import io.muster.core.message.GroupRecord;
+import io.muster.core.message.StreamsGroupRecord;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.state.Group;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.GroupMember;
+import io.muster.core.topology.IndexedTopology;
+import io.muster.core.value.assignment.TaskAssignment;
+import io.muster.core.value.steering.Constraints;
+import io.muster.core.value.topic.TopicInfo;
+import io.muster.core.value.topology.Topology;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+
+/**
+ * Keeps the tasks that read a paused partition out of the targets of a Streams group, by each member's own topology. A paused task with
+ * state stays with its member as a standby. Otherwise the client would close its stores, and soon delete them.
+ */
+public final class StreamsParking implements TargetParking<TaskAssignment> {
+    private final Group group;
+    private final boolean hasPauses;
+    private final BiPredicate<String, Integer> paused;
+
+    public StreamsParking(Group group) {
+        this.group = group;
+        this.hasPauses = group.constraints().hasPauses();
+        this.paused = group.constraints().paused();
+    }
+
+    /** The group with the targets that the assignor gave, as if nothing were paused. Costs O(parked tasks). */
+    public static StreamsGroup withWholeTargets(Group group) {
+        StreamsGroup streams = StreamsGroup.of(group);
+        Constraints constraints = group.constraints();
+        if (constraints.parked().isEmpty()) {
+            return streams;
+        }
+        StreamsMembers members = streams.members();
+        for (String id : constraints.parked().keys()) {
+            members = members.withTarget(
+                    id, constraints.wholeTarget(id, members.get(id).target()));
+        }
+        return streams.withMembers(members);
+    }
+
+    /**
+     * Applies the pauses to a member that has rejoined, or has replaced a static member. Its topology may divide the partitions differently.
+     *
+     * @param constraints as they were before the join
+     */
+    public static void inherit(GroupDraft draft, StreamsHeartbeat join, StreamsMember before, Constraints constraints) {
+        if (constraints.hasPauses()) {
+            TaskAssignment whole =
+                    InheritedTasks.kept(draft, join, before, constraints.wholeTarget(before.id(), before.target()));
+            new StreamsParking(draft.group())
+                    .setTarget(draft, StreamsGroup.of(draft).members().get(join.memberId()), whole);
+        }
+    }
+
+    @Override
+    public TaskAssignment whole(GroupMember member) {
+        return group.constraints().wholeTarget(member.id(), ((StreamsMember) member).target());
+    }
+
+    @Override
+    public Split<TaskAssignment> split(GroupMember member, TaskAssignment whole) {
+        Partitions<String> parked = hasPauses ? reading(member, whole.active(), paused) : Partitions.none();
+        if (parked.isEmpty()) {
+            return new Split<>(whole, Partitions.none());
+        }
+        Set<String> stateful = topologyOf(member).stateful();
+        Partitions<String> standby = whole.standby().plus(parked.filter((id, partition) -> stateful.contains(id)));
+        return new Split<>(new TaskAssignment(whole.active().minus(parked), standby, whole.warmup()), parked);
+    }
+
+    @Override
+    public Partitions<String> heldAmong(GroupMember member, BiPredicate<String, Integer> partitions) {
+        return reading(member, ((StreamsMember) member).held().active(), partitions);
+    }
+
+    private Partitions<String> reading(
+            GroupMember member, Partitions<String> tasks, BiPredicate<String, Integer> test) {
+        Map<String, List<String>> sources = new HashMap<>();
+        Function<String, List<String>> sourcesOf = id -> topologyOf(member)
+                .topology()
+                .find(id)
+                .map(Topology.Subtopology::allSources)
+                .orElse(List.of());
+        return tasks.filter((id, partition) -> sources.computeIfAbsent(id, sourcesOf).stream()
+                .anyMatch(topic -> mayHave(topic, partition) && test.test(topic, partition)));
+    }
+
+    /** The sources of a subtopology may differ in their numbers of partitions. */
+    private boolean mayHave(String topic, int partition) {
+        TopicInfo known = group.topicBasis().get(topic);
+        return known == null || partition < known.partitions();
+    }
+
+    private IndexedTopology topologyOf(GroupMember member) {
+        return StreamsGroup.of(group).indexedTopologyOf(((StreamsMember) member).profile());
+    }
+
+    @Override
+    public GroupRecord targetRecord(String memberId, TaskAssignment target) {
+        return new StreamsGroupRecord.TargetSet(memberId, target);
+    }
+}

@@ -1,0 +1,93 @@
+package io.muster.core.streams.state;
+
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.StreamsGroupRecord.CurrentSet;
+import io.muster.core.message.StreamsHeartbeat;
+import io.muster.core.state.GroupDraft;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Keeps track of the member epoch since which a member has held each active task, for commits under an older epoch (KIP-1251). */
+public final class TaskEpochs {
+    private TaskEpochs() {}
+
+    /** The member's next record, with the epochs of its tasks. A step that changes nothing else returns the record that it has. */
+    public static CurrentSet afterStep(GroupDraft draft, CurrentSet before, CurrentSet after) {
+        return withoutEpochs(after).equals(withoutEpochs(before)) ? before : withEpochs(draft, before, after);
+    }
+
+    /**
+     * The record of a member that rejoins, or of a static member's successor. In another topology the same task may read other topics,
+     * so its epoch starts again.
+     */
+    public static CurrentSet afterJoin(GroupDraft draft, StreamsHeartbeat join, StreamsMember before, CurrentSet after) {
+        return Objects.requireNonNull(join.topology()).epoch()
+                        == before.profile().topologyEpoch()
+                ? afterStep(draft, before.current(), after)
+                : withEpochs(draft, withoutEpochs(before.current()), after);
+    }
+
+    /**
+     * The active tasks that the member has held without a break since this epoch. A record without epochs covers
+     * only the previous one: nobody else can have had one of the member's tasks within a single step.
+     */
+    static Partitions<String> heldSince(StreamsMember member, int epoch) {
+        CurrentSet current = member.current();
+        if (!current.heldSince().isEmpty()) {
+            return union(current.heldSince().headMap(epoch + 1).values());
+        }
+        int previous = current.previousMemberEpoch();
+        return previous > 0 && epoch >= previous ? member.held().active() : Partitions.none();
+    }
+
+    /** Takes one pass, however many parts there are. */
+    private static Partitions<String> union(Collection<Partitions<String>> parts) {
+        if (parts.size() == 1) {
+            return parts.iterator().next();
+        }
+        Map<String, List<Integer>> all = new HashMap<>();
+        parts.forEach(part -> part.byKey()
+                .forEach((subtopology, numbers) -> all.computeIfAbsent(subtopology, id -> new ArrayList<>())
+                        .addAll(numbers)));
+        return Partitions.copyOf(all);
+    }
+
+    /** A task that was pending revocation has been given up, so it counts as new if it comes back. */
+    private static CurrentSet withEpochs(GroupDraft draft, CurrentSet before, CurrentSet after) {
+        if (draft.context().featureLevel() < FeatureLevel.TASK_EPOCHS) {
+            return after;
+        }
+        Partitions<String> held =
+                after.assigned().active().plus(after.pendingRevocation().active());
+        Partitions<String> kept = held.intersect(before.assigned().active());
+        CurrentSet known = before.heldSince().isEmpty() ? asOfItsEpoch(before, after) : before;
+        SortedMap<Integer, Partitions<String>> since = known.heldSinceOf(kept);
+        Partitions<String> given = held.minus(kept);
+        if (!given.isEmpty()) {
+            since.merge(after.memberEpoch(), given, Partitions::plus);
+        }
+        return after.withHeldSince(since);
+    }
+
+    /** Dates the tasks of a record without epochs. Those of a returning static member wait until it has an epoch again. */
+    private static CurrentSet asOfItsEpoch(CurrentSet before, CurrentSet after) {
+        int epoch = before.memberEpoch() > 0 ? before.memberEpoch() : after.memberEpoch();
+        SortedMap<Integer, Partitions<String>> since = new TreeMap<>();
+        if (epoch > 0) {
+            since.put(epoch, before.assigned().active());
+        }
+        return before.withHeldSince(since);
+    }
+
+    private static CurrentSet withoutEpochs(CurrentSet set) {
+        return set.withHeldSince(Collections.emptySortedMap());
+    }
+}

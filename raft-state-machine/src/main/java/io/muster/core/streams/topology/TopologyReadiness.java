@@ -1,0 +1,84 @@
+package io.muster.core.streams.topology;
+
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.KnownTopics;
+import io.muster.core.state.LeaderMemory;
+import io.muster.core.streams.state.StreamsGroup;
+import io.muster.core.streams.state.StreamsMember;
+import io.muster.core.topology.ConfiguredTopology;
+import io.muster.core.value.topology.Topology;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * The readiness of a group's topologies (KIP-1071, "Topology updates").
+ *
+ * @param current the group's topology
+ * @param inForce the topology that tasks are assigned from, which is an older one until the current one is ready
+ */
+public record TopologyReadiness(ConfiguredTopology current, ConfiguredTopology inForce) {
+    /** The group must have a topology. */
+    public static TopologyReadiness of(StreamsGroup group, KnownTopics topics) {
+        return of(group, topology -> group.configured(topics, topology));
+    }
+
+    /** Uses the topics that are known now. */
+    public static TopologyReadiness of(GroupDraft draft) {
+        StreamsGroup group = StreamsGroup.of(draft);
+        return of(group, topology -> group.configured(draft, topology));
+    }
+
+    private static TopologyReadiness of(StreamsGroup group, Function<Topology, ConfiguredTopology> configure) {
+        ConfiguredTopology current = configure.apply(group.topology().orElseThrow());
+        return new TopologyReadiness(
+                current,
+                current.isReady()
+                        ? current
+                        : group.olderInForce().map(configure).orElse(current));
+    }
+
+    /** Whether an older topology is in force because the group's is not ready. */
+    boolean isUpdating() {
+        return inForce.topology().epoch() != current.topology().epoch();
+    }
+
+    /**
+     * The topology whose status and missing topics a member receives: its own version. A member whose own topology epoch is neither
+     * current nor in force receives none.
+     */
+    public ConfiguredTopology reportedTo(GroupDraft draft, StreamsMember member) {
+        StreamsGroup group = StreamsGroup.of(draft);
+        if (group.isVersioned()) {
+            return group.configured(draft, group.topologyOf(member));
+        }
+        int topologyEpoch = member.profile().topologyEpoch();
+        if (topologyEpoch == current.topology().epoch()) {
+            return current;
+        }
+        return topologyEpoch == inForce.topology().epoch() ? inForce : ConfiguredTopology.undecided(current.topology());
+    }
+
+    /** What the group waits for, for operators. */
+    public List<String> describeWaits(StreamsGroup group, KnownTopics topics, LeaderMemory memory) {
+        List<String> sentences = new ArrayList<>();
+        addProblem(sentences, current, memory);
+        if (isUpdating()) {
+            addProblem(sentences, inForce, memory);
+            sentences.add("topology epoch " + inForce.topology().epoch()
+                    + " stays in force until the topics of topology epoch "
+                    + current.topology().epoch() + " are ready");
+        }
+        OrphanedTasks.describe(group, inForce, topics).ifPresent(sentences::add);
+        return sentences;
+    }
+
+    private static void addProblem(List<String> sentences, ConfiguredTopology configured, LeaderMemory memory) {
+        String topology = "topology epoch " + configured.topology().epoch() + ": ";
+        configured
+                .problem()
+                .ifPresent(problem -> sentences.add(topology + problem.code() + ", " + problem.detail()
+                        + InternalTopics.failures(memory, configured)));
+        configured.structuralError().ifPresent(flaw -> sentences.add(topology + flaw));
+    }
+}
