@@ -19,7 +19,7 @@ import org.w3c.dom.Node;
 
 /**
  * Writes the distribution's CycloneDX SBOM (ADR 16). Maven runs it with Muster's run-time class path, which tells where
- * in the local repository each jar comes from.
+ * in the local repository each jar comes from. CycloneDX's own plugin would compute eight hashes of every jar.
  */
 record Sbom(Path repository, String version) {
     private static final String OWN_GROUP = "io.muster";

@@ -9,7 +9,10 @@ import java.util.Set;
 /** What a method offers to a caller whose certificate is limited to groups. A method that is not named here offers nothing. */
 enum LimitedAccess {
     REFUSED,
-    /** The request's {@code group_id} must be the caller's. The method reads and changes no other group. */
+    /**
+     * The request's {@code group_id} must be the caller's. No other field is checked, so the method must not read, change or mention
+     * another group.
+     */
     OWN_GROUP,
     /** The method itself leaves out what {@link Callers#groups} does not cover. */
     FILTERED,

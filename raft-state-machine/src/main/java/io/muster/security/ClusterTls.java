@@ -67,7 +67,7 @@ public final class ClusterTls implements ClusterCredentials {
     }
 
     /**
-     * Authenticates a call; empty unless the client has a valid certificate of this cluster with a role.
+     * Authenticates a call, and a stream only at its start; empty unless the client has a valid certificate of this cluster with a role.
      *
      * <p>The certificate is verified again, because a connection can outlive it, and a resumed session skips that part of the handshake.
      */

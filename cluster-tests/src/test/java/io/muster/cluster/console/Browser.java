@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
-/** A headless Chromium, driven through chromedriver's WebDriver protocol. It resolves no name, so it stays on this machine. */
+/**
+ * A headless Chromium, driven through chromedriver's WebDriver protocol. It resolves no name, so it stays on this machine. Selenium
+ * would land on the class path of the tests' nodes.
+ */
 final class Browser implements AutoCloseable {
     /** WebDriver's codes of the keys. */
     static final String TAB = "\uE004";

@@ -6,7 +6,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A neighbour cannot hurt a healthy group; see docs/testing.md. */
+/**
+ * A neighbour cannot hurt a healthy group, the bystander. The shard's thread has a limited {@link ShardSpeed}, at which 150 groups stand
+ * for 10,000.
+ */
 final class OverloadSimulationTest {
 
     @TempDir

@@ -17,7 +17,8 @@ import java.util.function.Consumer;
 
 /**
  * The groups of one leadership, as lists show them. The shard's thread notes each group that it loads or changes. Other threads list
- * without its help, and read from the store only what nobody has read yet (ADR 6).
+ * without its help, and read from the store only what nobody has read yet (ADR 6). A stored summary would spare those reads, but
+ * cost O(members) per change. A list fails if a group cannot be read, because its caller would take that group for deleted.
  */
 public final class GroupDirectory {
     /** A list reads this many groups from the store at once. */

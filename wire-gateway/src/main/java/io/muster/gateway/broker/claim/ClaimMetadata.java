@@ -21,6 +21,7 @@ import org.apache.kafka.common.protocol.types.SchemaException;
  *
  * <p>{@link ClaimSubscription#ALL} has the only form that releases before feature level 9 know. It announces two topics, and ends after the
  * first, which is the mark. A broker that cannot parse the topics keeps all offsets, but other malformed metadata would fail the join.
+ * It ends inside the list of topics, because Redpanda reads nothing after that list.
  */
 final class ClaimMetadata {
     private static final short BODY_VERSION = 0;
