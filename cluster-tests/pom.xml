@@ -52,7 +52,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The jars of older releases of Kafka Streams and of the Java client, for StreamsRelease and OlderJavaClientTest, and those of Spring Kafka, for OtherClient.
+      <!-- The jars of older versions of Kafka Streams and of the Java client, for StreamsRelease and OlderJavaClientTest, and those of Spring Kafka, for OtherClient.
            They stay off the tests' class path. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -67,7 +67,7 @@
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.0.0</version><outputDirectory>${project.build.directory}/clients-4.0</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><version>4.1.1</version><outputDirectory>${project.build.directory}/streams-4.1</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.1.1</version><outputDirectory>${project.build.directory}/streams-4.1</outputDirectory></artifactItem>
-                <!-- The later releases use the same RocksDB as Muster. -->
+                <!-- The later versions use the same RocksDB as Muster. -->
                 <artifactItem><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>9.7.3</version><outputDirectory>${project.build.directory}/streams-4.1</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><version>4.2.0</version><outputDirectory>${project.build.directory}/streams-4.2</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.2.0</version><outputDirectory>${project.build.directory}/streams-4.2</outputDirectory></artifactItem>

@@ -7,7 +7,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The jars of a broker release that the distribution does not contain. Maven fetches them, with the user's mirrors and local repository. */
+/** The jars of a broker version that the distribution does not contain. Maven fetches them, with the user's mirrors and local repository. */
 public final class KafkaJars {
     private KafkaJars() {}
 

@@ -17,7 +17,7 @@ public enum KafkaRelease {
         this.label = label;
     }
 
-    /** Reserves the broker's directory for this release, because an older broker cannot read a newer one's data. */
+    /** Reserves the broker's directory for this version, because an older broker cannot read a newer one's data. */
     void reserve(Path directory) throws IOException, QuickstartException {
         Path file = directory.resolve("release");
         if (!Files.exists(file)) {

@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.muster.admin.check.DescriptionParser;
-import io.muster.admin.check.GroupReleaseCheck;
+import io.muster.admin.check.GroupDeployCheck;
 import io.muster.admin.check.ProcessorGraph;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.message.OperatorCommand;
@@ -26,7 +26,7 @@ import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Answers the admin calls that take the description of a Streams release that is not deployed yet. */
+/** Answers the admin calls that take the description of a topology version that is not deployed yet. */
 record TopologyCheckCalls(LocalGroups groups, NodeEnvironment environment, Executor thread) {
     void addTo(MethodTable methods) {
         methods.addForGroup(AdminServiceGrpc.getCheckTopologyMethod(), this::check)
@@ -51,33 +51,33 @@ record TopologyCheckCalls(LocalGroups groups, NodeEnvironment environment, Execu
                 .thenCompose(done -> prepare(request))
                 .thenApply(check -> {
                     ApproveDescribedTopologyResponse.Builder response = ApproveDescribedTopologyResponse.newBuilder();
-                    check.flatMap(GroupReleaseCheck::version).ifPresent(response::setVersion);
+                    check.flatMap(GroupDeployCheck::version).ifPresent(response::setVersion);
                     return response.build();
                 });
     }
 
     /** Empty if the group has no topology. */
-    private CompletableFuture<Optional<GroupReleaseCheck>> prepare(DescribedTopologyRequest request) {
+    private CompletableFuture<Optional<GroupDeployCheck>> prepare(DescribedTopologyRequest request) {
         return groups.snapshot(request.getGroupId())
                 .thenApplyAsync(
                         leader -> prepare(leader.snapshot(), request.getDescription()),
                         Context.current().fixedContextExecutor(thread));
     }
 
-    private static Optional<GroupReleaseCheck> prepare(GroupSnapshot snapshot, String description) {
+    private static Optional<GroupDeployCheck> prepare(GroupSnapshot snapshot, String description) {
         CallDeadlines.requireNotCancelled();
         TopologyOverview overview = TopologyCalls.requireOverview(snapshot);
         try {
             ProcessorGraph release = DescriptionParser.parse(description);
             return overview.current().isEmpty()
                     ? Optional.empty()
-                    : Optional.of(new GroupReleaseCheck(snapshot, overview, release));
+                    : Optional.of(new GroupDeployCheck(snapshot, overview, release));
         } catch (IllegalArgumentException e) {
             throw AdminErrors.invalid("description", String.valueOf(e.getMessage()));
         }
     }
 
-    private CompletableFuture<TopologyCheck> askBrokers(String groupId, GroupReleaseCheck check) {
+    private CompletableFuture<TopologyCheck> askBrokers(String groupId, GroupDeployCheck check) {
         BrokerOffsets offsets = environment.offsets().orElseThrow(TopologyCheckCalls::noBrokers);
         return countPartitions(check.topics())
                 .thenComposeAsync(
@@ -111,7 +111,7 @@ record TopologyCheckCalls(LocalGroups groups, NodeEnvironment environment, Execu
     private static <T> CompletableFuture<T> orUnavailable(CompletableFuture<T> answer) {
         return answer.exceptionally(failure -> {
             throw Status.UNAVAILABLE
-                    .withDescription("The release cannot be checked: " + TopicDriftCalls.reason(failure))
+                    .withDescription("The version cannot be checked: " + TopicDriftCalls.reason(failure))
                     .asRuntimeException();
         });
     }

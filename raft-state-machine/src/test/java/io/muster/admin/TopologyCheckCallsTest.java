@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks and approves releases of a group that the real core decides. */
+/** Checks and approves topology versions of a group that the real core decides. */
 class TopologyCheckCallsTest {
     private final StreamsStoryScript script = new StreamsStoryScript();
 
@@ -119,7 +119,7 @@ class TopologyCheckCallsTest {
     }
 
     @Test
-    void release_ofGlobalStoresOnly_joinsNoGroup() {
+    void topology_ofGlobalStoresOnly_joinsNoGroup() {
         DescribedTopologyRequest.Builder release = release("foo", "counts").toBuilder();
         release.setDescription(release.getDescription().replace(": 0", ": 0 for global store"));
 

@@ -11,7 +11,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Random releases of one Streams application. A release moves a few or most topics of the one before to another step, adds or drops them. So
+ * Random versions of one Streams application. A version moves a few or most topics of the one before to another step, adds or drops them. So
  * sources, stores and repartition topics come and go, and subtopologies shift, merge and split.
  */
 public final class RandomReleases {
@@ -82,7 +82,7 @@ public final class RandomReleases {
         return releases;
     }
 
-    /** The partition count of every topic that a release may use. */
+    /** The partition count of every topic that a version may use. */
     public static SortedMap<String, Integer> partitionCounts() {
         SortedMap<String, Integer> counts = new TreeMap<>();
         TOPICS.forEach(topic -> counts.put(topic, PARTITIONS));

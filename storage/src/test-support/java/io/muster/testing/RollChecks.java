@@ -31,7 +31,7 @@ public final class RollChecks {
 
     private RollChecks() {}
 
-    /** Each task exists in the member's own release, and each copy has state there. */
+    /** Each task exists in the member's own version, and each copy has state there. */
     public static void knowsItsTasks(Runner runner) {
         runner.all().forEach((id, numbers) -> {
             Step step = runner.release().step(id);
@@ -58,8 +58,8 @@ public final class RollChecks {
     }
 
     /**
-     * At rest, a partition has a reader if all running releases read it. So does every other one, unless its subtopology shares a topic
-     * with one of another release.
+     * At rest, a partition has a reader if all running versions read it. So does every other one, unless its subtopology shares a topic
+     * with one of another version.
      *
      * @return the topics that are not wholly read
      */

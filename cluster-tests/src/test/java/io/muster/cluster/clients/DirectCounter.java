@@ -50,7 +50,7 @@ public final class DirectCounter {
     /**
      * Runs an application of each guarantee, and ends at any failure.
      *
-     * @param args the release, the state directory, the brokers, the input, the global table, and a gateway for each guarantee
+     * @param args the Streams version, the state directory, the brokers, the input, the global table, and a gateway for each guarantee
      */
     public static void main(String[] args) {
         System.out.println(

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs {@link QueryScenarios} with real Streams releases: several threads per instance, a scale-out, and a host that leaves. */
+/** Runs {@link QueryScenarios} with real Streams versions: several threads per instance, a scale-out, and a host that leaves. */
 @Tag("full")
 class InteractiveQueriesTest {
     private static final String SETTINGS = """

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The older releases of Kafka Streams that have the streams protocol. The profile {@code full} copies their jars to {@code target}. */
+/** The older versions of Kafka Streams that have the streams protocol. The profile {@code full} copies their jars to {@code target}. */
 public enum StreamsRelease {
     /** Has the protocol as early access. */
     V4_1("4.1"),
@@ -25,7 +25,7 @@ public enum StreamsRelease {
         return number;
     }
 
-    /** The tests' class path, with this release in place of all of Kafka's jars. */
+    /** The tests' class path, with this version in place of all of Kafka's jars. */
     public String classPath() throws IOException {
         return classPathWith("streams-" + number);
     }

@@ -363,7 +363,7 @@ final class Deployment implements AutoCloseable {
         await(name + " reads all of " + topic, () -> pods.get(name).partitions().containsAll(partitionsOf(topic)));
     }
 
-    /** Waits until the group is stable, each partition of the release has a reader, and each store a standby if there are two pods. */
+    /** Waits until the group is stable, each partition of the version has a reader, and each store a standby if there are two pods. */
     void awaitSettled(Release release) {
         List<String> partitions = release.sources(topics()).stream()
                 .flatMap(topic -> partitionsOf(topic).stream())
@@ -406,7 +406,7 @@ final class Deployment implements AutoCloseable {
         load.assertExact(stores);
     }
 
-    /** Checks the whole deploy, which must have ended with this release and version, and prints its longest pause. */
+    /** Checks the whole deploy, which must have ended with this build and topology version, and prints its longest pause. */
     void finish(Release release, int version) {
         awaitSettled(release);
         awaitExactCounts();

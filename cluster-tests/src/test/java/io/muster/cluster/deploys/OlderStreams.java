@@ -15,7 +15,7 @@ import java.util.Map;
 import org.apache.kafka.streams.KafkaStreams;
 
 /**
- * Loads the application with an older release of Kafka Streams, which is far cheaper than a JVM for each start. All releases use the
+ * Loads the application with an older version of Kafka Streams, which is far cheaper than a JVM for each start. All versions use the
  * tests' RocksDB, because two copies of its native library would share their static variables.
  */
 final class OlderStreams extends URLClassLoader {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The other ways to deploy a release, on Kafka 3.9: by stop and start, with static members, and with Kafka Streams 4.1 to 4.3. The {@link EverydayChanges} share its cluster. */
+/** The other ways to deploy a version, on Kafka 3.9: by stop and start, with static members, and with Kafka Streams 4.1 to 4.3. The {@link EverydayChanges} share its cluster. */
 @Tag("full")
 class RedeployTest {
     @RegisterExtension
@@ -76,7 +76,7 @@ class RedeployTest {
         String refusal = deployment.startRefused("a", WITHOUT_REPARTITION);
         assertThat(refusal).contains(deployment.topics().repartition(), " " + Load.KEYS + " unread record");
 
-        // When the old release has read them
+        // When the old version has read them
         deployment.start("a", FIRST);
         deployment.awaitExactCounts();
         deployment.stop("a");

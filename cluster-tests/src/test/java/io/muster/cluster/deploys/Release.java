@@ -21,7 +21,7 @@ import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.Stores;
 
 /**
- * The releases of an application that counts the records of each key. For each record it writes {@code VALUE:COUNT}. All releases
+ * The versions of an application that counts the records of each key. For each record it writes {@code VALUE:COUNT}. All versions
  * are described by how they differ from the first, and use only what Kafka Streams 4.1 has.
  */
 enum Release {
@@ -61,7 +61,7 @@ enum Release {
 
     static final int PARTITIONS = 3;
     static final String FILTER = "added-filter";
-    static final String FAULT = "a bug in the new release";
+    static final String FAULT = "a bug in the new version";
 
     private static final int RECORDS_BEFORE_FAULT = 20;
 

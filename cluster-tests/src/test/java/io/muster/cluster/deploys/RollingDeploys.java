@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 
 /**
- * An application with state, standbys and {@code exactly_once_v2} gets each kind of new release by a rolling deploy, under load and
+ * An application with state, standbys and {@code exactly_once_v2} gets each kind of new version by a rolling deploy, under load and
  * while Muster's leader is killed. {@link Deployment#finish} checks that the counts are exact and that no partition had two readers.
  */
 final class RollingDeploys {

@@ -1,4 +1,4 @@
-/** New releases of a real Kafka Streams application are deployed while it works. */
+/** New versions of a real Kafka Streams application are deployed while it works. */
 @NullMarked
 package io.muster.cluster.deploys;
 

@@ -132,7 +132,7 @@ final class GroupChecks {
         observers.forEach(observer -> observer.accept(batch, group));
     }
 
-    /** The members that run one of several releases, with their tasks pending revocation. */
+    /** The members that run one of several versions, with their tasks pending revocation. */
     private List<RollChecks.Runner> runners(Group group) {
         List<RollChecks.Runner> runners = new ArrayList<>();
         for (GroupMember member : group.typed().members().all()) {

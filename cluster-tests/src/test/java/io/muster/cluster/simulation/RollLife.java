@@ -29,8 +29,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * One life of a shard whose Streams application rolls from one random release to another while everything goes wrong. Once it is calm,
- * the releases that run must share the work. The roll is then finished.
+ * One life of a shard whose Streams application rolls from one random version to another while everything goes wrong. Once it is calm,
+ * the versions that run must share the work. The roll is then finished.
  */
 final class RollLife {
     private static final long FAULTY_MILLIS = 90_000;
@@ -122,7 +122,7 @@ final class RollLife {
         }
     }
 
-    /** Mostly one instance at a time; now and then all at once, or another release before the last is through. */
+    /** Mostly one instance at a time; now and then all at once, or another version before the last is through. */
     private void deploy() {
         time.after(3_000 + time.pick(10_000), () -> {
             if (time.isCalm()) {

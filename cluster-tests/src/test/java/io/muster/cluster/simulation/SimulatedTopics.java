@@ -57,7 +57,7 @@ final class SimulatedTopics {
         partitionCounts.forEach((name, count) -> put(name, name, count));
     }
 
-    /** A Streams client starts with a random release. */
+    /** A Streams client starts with a random version. */
     void onStart(String memberId, Release release) {
         releasesByMember.put(memberId, release);
     }

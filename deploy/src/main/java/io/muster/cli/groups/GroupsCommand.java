@@ -195,7 +195,7 @@ public final class GroupsCommand {
                     "For planned restarts: keeps a leaver's assignment for its successor, and moves nothing else.",
             footer = {
                 "%nExamples:",
-                "  muster groups freeze orders --for 15m --note 'release 4.2'",
+                "  muster groups freeze orders --for 15m --note 'deploy 4.2'",
                 "  muster groups freeze orders --for 5m --keep-lost"
             })
     int freeze(

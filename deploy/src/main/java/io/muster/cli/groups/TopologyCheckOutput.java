@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The verdict on a release as text, as JSON and as an exit code. */
+/** The verdict on a topology version as text, as JSON and as an exit code. */
 final class TopologyCheckOutput {
     private static final int DO_NOT_DEPLOY = 3;
     private static final Set<Verdict> PASSING =

@@ -1,7 +1,7 @@
 package io.muster.cli.groups;
 
 import io.muster.admin.check.ProcessorGraph;
-import io.muster.admin.check.ReleaseComparison;
+import io.muster.admin.check.DeployComparison;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
@@ -94,7 +94,7 @@ final class TopologyCommand implements Callable<Integer> {
 
     @Command(
             name = "check",
-            description = "Says what would happen if a release were deployed. Compares two files without a cluster.",
+            description = "Says what would happen if a version were deployed. Compares two files without a cluster.",
             exitCodeListHeading = "%nExit codes:%n",
             exitCodeList = {
                 "0:It is the same, compatible or approved.",
@@ -122,7 +122,7 @@ final class TopologyCommand implements Callable<Integer> {
         }
         ProcessorGraph old = DescriptionFile.read(running, options).graph();
         try {
-            return options.print(TopologyCheckOutput.of(ReleaseComparison.between(old, release.graph()), null, file));
+            return options.print(TopologyCheckOutput.of(DeployComparison.between(old, release.graph()), null, file));
         } catch (IllegalArgumentException e) {
             throw options.usageError(String.valueOf(e.getMessage()));
         }
@@ -130,7 +130,7 @@ final class TopologyCommand implements Callable<Integer> {
 
     @Command(
             name = "approve",
-            description = "Lets the instances of a release join, whatever would be lost.",
+            description = "Lets the instances of a version join, whatever would be lost.",
             footer = {
                 "%nExamples:",
                 "  muster groups topology approve wordcount 2 --admin muster1:7070",
@@ -163,7 +163,7 @@ final class TopologyCommand implements Callable<Integer> {
 
     private static Output approved(String groupId, @Nullable Integer version) {
         return new Output(
-                (version == null ? "The release" : "Version " + version) + " of group " + groupId
+                (version == null ? "The version" : "Version " + version) + " of group " + groupId
                         + " is approved. Its instances can join now.",
                 new Json().put("groupId", groupId).put("approved", version));
     }

@@ -46,7 +46,7 @@ class RandomEditsTest {
         }
     }
 
-    /** Every release is deployed, as if approved, so changelogs pile up. Some releases go back to an earlier program. */
+    /** Every version is deployed, as if approved, so changelogs pile up. Some versions go back to an earlier program. */
     private void run(int seed, double namedShare) {
         Random random = new Random(new SplittableRandom(seed).nextLong());
         DslProgram.Editor editor = new DslProgram.Editor(random, namedShare);
@@ -74,12 +74,12 @@ class RandomEditsTest {
         Topology current = CanonicalTopology.of(from.built.sent());
         Topology next = CanonicalTopology.of(to.built.sent());
         TopicFacts facts = facts(next, written);
-        ReleaseComparison comparison = new ReleaseComparison(
+        DeployComparison comparison = new DeployComparison(
                 BuiltTopology.APPLICATION + "-",
                 current,
                 PushedDescriptionCodec.decode(from.built.pushed()),
                 to.built.graph());
-        assertThat(GroupReleaseCheck.topicNames(comparison.topology())).isEqualTo(GroupReleaseCheck.topicNames(next));
+        assertThat(GroupDeployCheck.topicNames(comparison.topology())).isEqualTo(GroupDeployCheck.topicNames(next));
 
         boolean joins = difference(current, next, facts).losses().isEmpty();
         boolean passes = passes(comparison
@@ -100,7 +100,7 @@ class RandomEditsTest {
                             .statementOf(from.owners.get(store))
                             .equals(to.program.statementOf(to.owners.get(store))));
         }
-        if (passes(ReleaseComparison.between(from.built.graph(), to.built.graph()))) {
+        if (passes(DeployComparison.between(from.built.graph(), to.built.graph()))) {
             assertThat(TopologyVerdict.between(current, next).losses())
                     .as("two files pass")
                     .isEmpty();

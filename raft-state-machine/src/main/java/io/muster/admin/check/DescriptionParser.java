@@ -125,7 +125,7 @@ public final class DescriptionParser {
         return all;
     }
 
-    /** Early releases print a global store's topic without brackets. So does Kafka's tutorial, which has no space before the label. */
+    /** Early Streams versions print a global store's topic without brackets. So does Kafka's tutorial, which has no space before the label. */
     private static PrintedNode node(MatchResult token, String text, boolean isGlobal) {
         int name = FIRST_NODE;
         while (token.group(name) == null) {

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Predicts the topology that a described release will send with its join. A description does not say which stores have changelogs, which
+ * Predicts the topology that a described version will send with its join. A description does not say which stores have changelogs, which
  * topics are internal, or how they are partitioned. Where the current version knows, that is taken to stay as it is.
  */
 final class ExpectedTopology {

@@ -34,7 +34,7 @@ record GlobalStoreChanges(SortedMap<String, String> before, SortedMap<String, St
                 .toList();
     }
 
-    /** What depends on the brokers, or on the release of Streams. */
+    /** What depends on the brokers, or on the version of Streams. */
     List<String> gaps() {
         List<String> gaps = new ArrayList<>();
         if (!before.entrySet().containsAll(after.entrySet())) {

@@ -1,4 +1,4 @@
-/** Checks a Streams release before it is deployed, from the text of {@code Topology.describe()}. Does no I/O. */
+/** Checks a version of a Streams application before it is deployed, from the text of {@code Topology.describe()}. Does no I/O. */
 @NullMarked
 package io.muster.admin.check;
 

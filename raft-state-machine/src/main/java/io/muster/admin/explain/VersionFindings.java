@@ -108,7 +108,7 @@ record VersionFindings(GroupFacts facts, TopologyOverview overview, Entry curren
                 ? FindingKind.OLD_TOPOLOGY.info(text)
                 : FindingKind.OLD_TOPOLOGY
                         .warning(text)
-                        .setAdvice("Restart those instances with the release that has version " + number() + ".");
+                        .setAdvice("Restart those instances with the build that has version " + number() + ".");
         return since(finding, entry.version()).addAllMemberIds(FindingKind.ids(members));
     }
 

@@ -140,7 +140,7 @@ public record ClassicGroups(
                                 + ".")
                 : check(
                         Verdict.VERDICT_READY,
-                        "It can migrate, if its release has the streams protocol: restart the instances one by one with group.protocol=streams.");
+                        "It can migrate, if its Kafka Streams version has the streams protocol: restart the instances one by one with group.protocol=streams.");
     }
 
     private static MigrationCheck ofConsumers(GroupSnapshot absent, Description described, ObservedGroup seen) {

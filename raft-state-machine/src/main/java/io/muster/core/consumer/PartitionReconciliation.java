@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Moves a member one step towards its target (KIP-848): it first revokes surplus partitions, then receives those that others have
- * released. Every step sets the previous epoch, even if the epoch stays the same, because a client may miss one step but not two.
+ * revoked. Every step sets the previous epoch, even if the epoch stays the same, because a client may miss one step but not two.
  *
  * @param current the member's current assignment
  * @param target its target assignment

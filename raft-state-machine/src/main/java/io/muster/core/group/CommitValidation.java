@@ -53,7 +53,7 @@ public final class CommitValidation {
 
     /**
      * An earlier epoch is fine for partitions that the member has held since then (KIP-1251). With the current epoch this is stricter
-     * than Kafka: a reconciling member may have released partitions without changing its epoch, and a late commit for them on an old
+     * than Kafka: a reconciling member may have revoked partitions without changing its epoch, and a late commit for them on an old
      * connection would overwrite the next owner's offset.
      */
     private static boolean isCurrent(Group group, GroupMember member, Admit commit) {

@@ -177,7 +177,7 @@ public sealed interface OperatorCommand extends Command {
         }
     }
 
-    /** Approves a release before it joins. The topology is the one that its description suggests. */
+    /** Approves a version before it joins. The topology is the one that its description suggests. */
     record ApproveDescribedTopology(String groupId, Topology expected) implements OperatorCommand {
         @Override
         public <T> T accept(Handler<T> handler) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The members that were sent partitions or active tasks, and have not listed them since. A client lists them once it has taken them up.
- * Its epoch proves nothing, because a released partition comes without a new one. Only findings depend on this.
+ * Its epoch proves nothing, because a partition that another member has revoked comes without a new one. Only findings depend on this.
  */
 public record UnconfirmedAssignments(PersistentMap<String, Unconfirmed> byMemberId) {
     static final UnconfirmedAssignments NONE = new UnconfirmedAssignments(PersistentMap.empty());

@@ -177,7 +177,7 @@ final class StreamsHeartbeatResponses {
 
     /**
      * Whether the member's owned tasks show that it missed its last assignment. Kafka would not resend it. A task that another member has
-     * released comes without a new epoch, so the epoch alone does not tell.
+     * revoked comes without a new epoch, so the epoch alone does not tell.
      */
     private static boolean isBehind(StreamsHeartbeat heartbeat, StreamsMember before) {
         TaskAssignment has = before.current().assigned();

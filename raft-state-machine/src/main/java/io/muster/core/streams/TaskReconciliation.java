@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /**
- * Moves a member one step towards its target (KIP-1071): it first revokes surplus tasks, then receives those that others have released.
+ * Moves a member one step towards its target (KIP-1071): it first revokes surplus tasks, then receives those that others have revoked.
  * Every step sets the previous epoch, even if the epoch stays the same, because a client may miss one step but not two.
  * A <em>copy</em> is a standby or a warm-up task.
  *
@@ -52,7 +52,7 @@ record TaskReconciliation(
         REVOKING,
         /** It has given up those tasks. */
         REVOKED,
-        /** Its target has changed, or it waits for tasks that others have not released. */
+        /** Its target has changed, or it waits for tasks that others have not revoked. */
         BEHIND
     }
 

@@ -33,7 +33,7 @@ public record TopologyLoss(Kind kind, List<String> topics, List<String> successo
             case OTHER_OPERATOR ->
                 "the contents of " + names
                         + " may pass to another operator, because generated names are positions and the topology around them has changed";
-            case STALE -> "a new store would start with any stale state that an earlier release left in " + names;
+            case STALE -> "a new store would start with any stale state that an earlier version left in " + names;
             case LEFT_BEHIND ->
                 "the state in " + names + " is left behind"
                         + (successors.isEmpty()

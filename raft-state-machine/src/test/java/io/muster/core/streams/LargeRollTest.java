@@ -50,7 +50,7 @@ final class LargeRollTest {
                         .toList());
     }
 
-    /** The cost of each step of replacing one member, when half of them run the release. */
+    /** The cost of each step of replacing one member, when half of them run the new version. */
     private static Map<String, Long> halfWay(Topology release, String assignor) {
         MeteredGroup group = new MeteredGroup();
         StreamsApplication application = new StreamsApplication(group);

@@ -25,13 +25,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A random life of a Streams group whose clients run any of a few releases, and whose operator approves and rolls back. */
+/** A random life of a Streams group whose clients run any of a few versions, and whose operator approves and rolls back. */
 final class RandomRollLife extends RandomLife<StreamsClient> {
     private static final int RELEASES = 3;
 
     private final List<Release> releases;
 
-    /** The release of each member's last join. */
+    /** The version of each member's last join. */
     private final Map<String, Release> joinedWith = new HashMap<>();
 
     RandomRollLife(Random random) {
@@ -50,7 +50,7 @@ final class RandomRollLife extends RandomLife<StreamsClient> {
         return topics;
     }
 
-    /** A member id that is used again keeps its release, as a stream thread does. */
+    /** A member id that is used again keeps its version, as a stream thread does. */
     @Override
     protected StreamsClient client(String id, @Nullable String instanceId) {
         Release release = joinedWith.computeIfAbsent(id, unused -> releases.get(random.nextInt(releases.size())));
@@ -106,7 +106,7 @@ final class RandomRollLife extends RandomLife<StreamsClient> {
                         GroupStory.GROUP, entry.version().number())))));
     }
 
-    /** The releases that run by now stay side by side. */
+    /** The versions that run by now stay side by side. */
     @Override
     public void settle() {
         diligent = true;

@@ -20,7 +20,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
 
-/** Random releases run side by side in one group; a failing life is replayed from its seed. */
+/** Random versions run side by side in one group; a failing life is replayed from its seed. */
 @AddLifecycleHook(PropertySeeds.class)
 class TopologyRollProperties {
     @Property(tries = 30)

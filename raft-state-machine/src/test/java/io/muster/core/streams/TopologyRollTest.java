@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rolls a release through six instances, and looks at shares, standbys and moves after each step. */
+/** Rolls a new version through six instances, and looks at shares, standbys and moves after each step. */
 final class TopologyRollTest {
     private static final int INSTANCES = 6;
     private static final int PARTITIONS = 24;

@@ -1,6 +1,6 @@
 /**
  * Tries on a cluster what the claim relies on (ADR 3), for {@code muster check-broker} and for the tests against each
- * Kafka release.
+ * Kafka version.
  */
 @NullMarked
 package io.muster.gateway.check;

@@ -60,7 +60,7 @@ public enum ClientSoftware {
     /** Libraries of their own, which share some of librdkafka's versions. */
     private static final Set<String> NOT_LIBRDKAFKA = Set.of("sarama", "kafka-python", "platformatic-kafka");
 
-    private static final Pattern RELEASE = Pattern.compile("v?(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})(-?)");
+    private static final Pattern VERSION_PATTERN = Pattern.compile("v?(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})(-?)");
 
     @SuppressWarnings("ImmutableEnumChecker") // Only the constructors change it.
     private final Set<ClientTrait> traits = EnumSet.noneOf(ClientTrait.class);
@@ -92,15 +92,15 @@ public enum ClientSoftware {
                 : OTHER;
     }
 
-    /** A hyphen after the numbers marks a build before that release. */
-    private static boolean isAtLeast(String version, int... release) {
-        Matcher found = RELEASE.matcher(version);
+    /** A hyphen after the numbers marks a build before that version. */
+    private static boolean isAtLeast(String version, int... minimum) {
+        Matcher found = VERSION_PATTERN.matcher(version);
         if (!found.lookingAt()) {
             return false;
         }
-        int[] numbers = new int[release.length];
+        int[] numbers = new int[minimum.length];
         Arrays.setAll(numbers, index -> Integer.parseInt(found.group(index + 1)));
-        int order = Arrays.compare(numbers, release);
+        int order = Arrays.compare(numbers, minimum);
         return order > 0 || (order == 0 && found.group(4).isEmpty());
     }
 

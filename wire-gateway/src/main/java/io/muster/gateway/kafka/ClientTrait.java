@@ -1,6 +1,6 @@
 package io.muster.gateway.kafka;
 
-/** A fact about a client library on which a made-up answer depends. {@link ClientSoftware} says which releases have it (ADR 11). */
+/** A fact about a client library on which a made-up answer depends. {@link ClientSoftware} says which versions have it (ADR 11). */
 public enum ClientTrait {
     /** It is safe with a heartbeat interval of 100 ms, also when responses are slow or lost (ADR 28). */
     TAKES_SHORT_INTERVALS,

@@ -50,7 +50,7 @@ final class ClientSoftwareTest {
         "librdkafka,        2.14.0,                           LIBRDKAFKA",
         "sarama,            v9.0.0,                           OTHER"
     })
-    void release_isFoundByNameAndVersion(String name, String version, ClientSoftware expected) {
+    void software_isFoundByNameAndVersion(String name, String version, ClientSoftware expected) {
         assertThat(ClientSoftware.of(name, version, (short) 3)).isEqualTo(expected);
     }
 

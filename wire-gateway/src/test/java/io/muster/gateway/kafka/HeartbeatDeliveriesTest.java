@@ -25,7 +25,7 @@ final class HeartbeatDeliveriesTest {
         "MAYBE_LIBRDKAFKA,0",
         "OTHER,0"
     })
-    void onlyReleasesThatAreKnownToBeSafe_getShortIntervals(ClientSoftware client, int minMillis) {
+    void onlyClientVersionsThatAreKnownToBeSafe_getShortIntervals(ClientSoftware client, int minMillis) {
         software = client;
         join(5_000);
 

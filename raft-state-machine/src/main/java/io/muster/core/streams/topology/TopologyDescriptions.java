@@ -17,7 +17,7 @@ import io.muster.core.value.topology.Topology;
 import java.util.Optional;
 
 /**
- * The textual topologies that members push (KIP-1331); one is kept for each topology epoch that the group has. Releases that differ only in
+ * The textual topologies that members push (KIP-1331); one is kept for each topology epoch that the group has. Deploys that differ only in
  * their processors share an epoch, so the member that joined last is asked again.
  */
 public final class TopologyDescriptions {

@@ -24,7 +24,7 @@ public record TopicQuestions(Partitions<String> toInspect, List<InternalTopic> t
         return toInspect.isEmpty() && toCreate.isEmpty();
     }
 
-    /** Tells apart two releases of one version, such as one that corrects a topic config. It is the same in every JVM, and never 0. */
+    /** Tells apart two deploys of one version, such as one that corrects a topic config. It is the same in every JVM, and never 0. */
     public int fingerprint() {
         int hash = partitionCounts().hashCode();
         for (InternalTopic topic : toCreate) {

@@ -36,7 +36,7 @@ public final class RetriableOffsetFetch {
     /** Lists the requested partitions of each group that found no coordinator. */
     public static void listPartitions(OffsetFetchRequestData request, short version, OffsetFetchResponseData response) {
         if (!request.requireStable() && version < FIRST_WITH_MEMBERS) {
-            // An old release may not know the error.
+            // An old client may not know the error.
             return;
         }
         if (version >= FIRST_WITH_GROUPS) {

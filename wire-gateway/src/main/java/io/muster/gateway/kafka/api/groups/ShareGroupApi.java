@@ -37,7 +37,7 @@ record ShareGroupApi(Coordinator coordinator) implements Api {
         ApiKeys api = request.api();
         short version = request.version();
         ClientUpstream upstream = session.upstream();
-        // Kafka 4.0 has early versions that later releases, and so Muster, cannot read.
+        // Kafka 4.0 has early API versions that later brokers, and so Muster, cannot read.
         if (!PinnedVersions.isSupported(api, version) || version > upstream.maxVersion(api)) {
             return Route.Forward.UNREAD;
         }

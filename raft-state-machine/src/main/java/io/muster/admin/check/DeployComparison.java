@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Compares a described release with the one that runs. It only adds to the verdict on a join, so it is never more lenient. */
-public final class ReleaseComparison {
+/** Compares a described version with the one that runs. It only adds to the verdict on a join, so it is never more lenient. */
+public final class DeployComparison {
     private static final String UNKNOWN_PREFIX = "APP-";
     private static final int MAX_FLAW_LENGTH = 500;
 
@@ -29,8 +29,8 @@ public final class ReleaseComparison {
     private final Topology topology;
     private final GlobalStoreChanges globalStores;
 
-    /** @throws IllegalArgumentException if no client could join with the release */
-    ReleaseComparison(String prefix, Topology current, Optional<ProcessorGraph> running, ProcessorGraph next) {
+    /** @throws IllegalArgumentException if no client could join with the described version */
+    DeployComparison(String prefix, Topology current, Optional<ProcessorGraph> running, ProcessorGraph next) {
         this.prefix = prefix;
         this.expected = new ExpectedTopology(prefix, current, running);
         this.running = running.map(expected::withPrefixes);
@@ -46,22 +46,22 @@ public final class ReleaseComparison {
     }
 
     /**
-     * Compares two releases without a cluster.
+     * Compares two versions without a cluster.
      *
      * @throws IllegalArgumentException if no client could join with one of them
      */
     public static TopologyCheck between(ProcessorGraph from, ProcessorGraph to) {
         Topology current =
-                new ReleaseComparison(UNKNOWN_PREFIX, new Topology(0, List.of()), unloggedStores(from), from).topology;
-        ReleaseComparison comparison = new ReleaseComparison(UNKNOWN_PREFIX, current, Optional.of(from), to);
+                new DeployComparison(UNKNOWN_PREFIX, new Topology(0, List.of()), unloggedStores(from), from).topology;
+        DeployComparison comparison = new DeployComparison(UNKNOWN_PREFIX, current, Optional.of(from), to);
         return comparison
                 .report(TopologyVerdict.between(current, comparison.topology), TopicFacts.NONE)
                 .addGaps(
-                        "No cluster was asked. The group's policy, missing topics, partition counts and state left by earlier releases are not checked.")
+                        "No cluster was asked. The group's policy, missing topics, partition counts and state left by earlier versions are not checked.")
                 .build();
     }
 
-    /** The old release has run, so a store whose name no topic can have is without a changelog. */
+    /** The old version has run, so a store whose name no topic can have is without a changelog. */
     private static Optional<ProcessorGraph> unloggedStores(ProcessorGraph graph) {
         List<String> stores = graph.all(Node::stores).stream()
                 .filter(store -> !TopicInfo.isLegalName(store))
@@ -69,7 +69,7 @@ public final class ReleaseComparison {
         return Optional.of(new ProcessorGraph(List.of(new Node("", "", List.of(), List.of(), stores, List.of()))));
     }
 
-    /** What the release is expected to send with its join. */
+    /** What the described version is expected to send with its join. */
     Topology topology() {
         return topology;
     }

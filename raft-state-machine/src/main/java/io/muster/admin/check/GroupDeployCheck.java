@@ -17,23 +17,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Predicts what a group would answer to the join of a described release. The caller reads the topics and offsets that it names. */
-public final class GroupReleaseCheck {
+/** Predicts what a group would answer to the join of a described version. The caller reads the topics and offsets that it names. */
+public final class GroupDeployCheck {
     private final TopologyOverview overview;
     private final int featureLevel;
     private final Topology current;
     private final boolean knowsProcessors;
-    private final ReleaseComparison comparison;
+    private final DeployComparison comparison;
     private final Optional<TopologyOverview.Entry> remembered;
 
     /**
      * @param overview of a group that has a topology
-     * @throws IllegalArgumentException if no client could join with the release
+     * @throws IllegalArgumentException if no client could join with the described version
      */
-    public GroupReleaseCheck(GroupSnapshot snapshot, TopologyOverview overview, ProcessorGraph release) {
+    public GroupDeployCheck(GroupSnapshot snapshot, TopologyOverview overview, ProcessorGraph release) {
         if (release.nodes().isEmpty()) {
             throw new IllegalArgumentException(
-                    "The release has only global stores, so it joins no group. Compare the files of the two releases.");
+                    "The version has only global stores, so it joins no group. Compare the files of the two versions.");
         }
         TopologyOverview.Entry entry =
                 overview.find(overview.current().orElseThrow()).orElseThrow();
@@ -42,19 +42,19 @@ public final class GroupReleaseCheck {
         this.featureLevel = snapshot.context().featureLevel();
         this.current = entry.version().topology();
         this.knowsProcessors = running.isPresent();
-        this.comparison = new ReleaseComparison(snapshot.group().id() + "-", current, running, release);
+        this.comparison = new DeployComparison(snapshot.group().id() + "-", current, running, release);
         List<Object> names = topicNames(comparison.topology());
         this.remembered = overview.versions().stream()
                 .filter(each -> topicNames(each.version().topology()).equals(names))
                 .reduce((earlier, later) -> earlier.equals(entry) ? earlier : later);
     }
 
-    /** The number of the release, if the group remembers a version with its topics. */
+    /** The number of the described version, if the group remembers one with its topics. */
     public Optional<Integer> version() {
         return remembered.map(entry -> entry.version().number());
     }
 
-    /** What the release is expected to send with its join. */
+    /** What the described version is expected to send with its join. */
     public Topology topology() {
         return remembered.map(entry -> entry.version().topology()).orElse(comparison.topology());
     }
@@ -91,7 +91,7 @@ public final class GroupReleaseCheck {
                 .ifPresent(warning -> check.addGaps(Phrases.sentence("some offsets could not be read: " + warning)));
         if (!knowsProcessors) {
             check.addGaps(
-                    "No member has described the current version, so the processors and global stores are not compared. Compare the files of the two releases too.");
+                    "No member has described the current version, so the processors and global stores are not compared. Compare the files of the two versions too.");
         }
         return withOutcome(check, join).build();
     }
@@ -133,7 +133,7 @@ public final class GroupReleaseCheck {
                 .toList();
         return read.size() < partitions.size()
                 ? TopicReport.UNKNOWN
-                : read.stream().mapToLong(GroupReleaseCheck::unread).sum();
+                : read.stream().mapToLong(GroupDeployCheck::unread).sum();
     }
 
     /** A commit beyond the end belongs to an earlier topic of that name. */

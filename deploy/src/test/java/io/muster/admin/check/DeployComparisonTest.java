@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares what the real DSL describes, mostly through the command line. */
-class ReleaseComparisonTest {
+class DeployComparisonTest {
     private static final String COUNTS = unnamedCounts("out", "side");
 
     @TempDir
@@ -86,7 +86,7 @@ class ReleaseComparisonTest {
                         .withLoggingDisabled());
         BuiltTopology built = BuiltTopology.of(dsl, true);
 
-        ReleaseComparison comparison = new ReleaseComparison(
+        DeployComparison comparison = new DeployComparison(
                 "app-", built.sent(), PushedDescriptionCodec.decode(built.pushed()), built.graph());
         TopologyCheck check = comparison
                 .report(TopologyVerdict.between(built.sent(), comparison.topology()), TopicFacts.NONE)
@@ -114,13 +114,13 @@ class ReleaseComparisonTest {
     }
 
     @Test
-    void release_ofGlobalStoresOnly_isComparedWithOneThatHasTasks() throws IOException {
+    void topology_ofGlobalStoresOnly_isComparedWithOneThatHasTasks() throws IOException {
         check(globalTable("rates", "rates"), COUNTS, "json").assertSucceeded();
         check(COUNTS, globalTable("rates", "rates"), "json").assertFailed(3, "left behind");
     }
 
     @Test
-    void store_whoseNameNoTopicCanHave_hasNoChangelogInTheOldRelease() throws IOException {
+    void store_whoseNameNoTopicCanHave_hasNoChangelogInTheOldVersion() throws IOException {
         String spaces = COUNTS.replaceFirst("stores: \\[K", "stores: [seen (today) K");
 
         check(spaces, spaces, "json").assertSucceeded();
