@@ -3,7 +3,7 @@ package io.muster.server;
 import io.muster.cluster.NodeDirectory;
 import io.muster.gateway.Gateway;
 import io.muster.gateway.broker.BrokerClient;
-import io.muster.gateway.broker.claim.BrokerClaimExecutor;
+import io.muster.gateway.broker.claim.BrokerOperationExecutor;
 import io.muster.gateway.broker.metadata.TopicPoller;
 import io.muster.gateway.coordinator.ClusterCoordinator;
 import io.muster.gateway.coordinator.CoordinatorClientConfig;
@@ -39,7 +39,7 @@ final class GatewayNode implements AutoCloseable {
 
     private static final long FIRST_LISTEN_SECONDS = 10;
 
-    private final BrokerClaimExecutor claims;
+    private final BrokerOperationExecutor claims;
     private final TopicPoller topics;
     private final ClusterCoordinator coordinator;
     private final Gateway gateway;
@@ -48,7 +48,7 @@ final class GatewayNode implements AutoCloseable {
     private GatewayNode(
             MusterConfig config, BrokerClient brokers, Optional<LocalCoordinator> own, Optional<Meters> meters) {
         brokers.logIn();
-        this.claims = new BrokerClaimExecutor(brokers, config.upstream().claimConnections());
+        this.claims = new BrokerOperationExecutor(brokers, config.upstream().claimConnections());
         this.drainTimeout = config.gateway().limits().timeouts().drain();
         this.topics = new TopicPoller(brokers, config.upstream().topicPollMillis());
         this.coordinator = new ClusterCoordinator(

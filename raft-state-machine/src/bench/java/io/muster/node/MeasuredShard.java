@@ -3,8 +3,8 @@ package io.muster.node;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.codec.LogEntryCodec;
 import io.muster.core.GroupEngine;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.CoordinatorConfig;
@@ -120,22 +120,22 @@ final class MeasuredShard implements ReplicatedLog, ShardAnnouncements, AutoClos
         return leaves.get();
     }
 
-    private ClaimOutcome outcome(ClaimOperation operation) {
+    private BrokerOutcome outcome(BrokerOperation operation) {
         ClaimIdentity identity = new ClaimIdentity("muster-" + UUID.randomUUID(), 1);
-        if (operation instanceof ClaimOperation.Join join) {
-            return new ClaimOutcome.Joined(identity, join.sessionTimeoutMillis());
+        if (operation instanceof BrokerOperation.Join join) {
+            return new BrokerOutcome.Joined(identity, join.sessionTimeoutMillis());
         }
-        if (operation instanceof ClaimOperation.Fence) {
+        if (operation instanceof BrokerOperation.Fence) {
 
-            return new ClaimOutcome.Fenced(identity);
+            return new BrokerOutcome.Fenced(identity);
         }
-        if (operation instanceof ClaimOperation.Leave) {
+        if (operation instanceof BrokerOperation.Leave) {
             leaves.incrementAndGet();
-            return new ClaimOutcome.Left();
+            return new BrokerOutcome.Left();
         }
-        return operation instanceof ClaimOperation.CheckExistence
-                ? new ClaimOutcome.Present()
-                : new ClaimOutcome.HeartbeatOk();
+        return operation instanceof BrokerOperation.CheckExistence
+                ? new BrokerOutcome.Present()
+                : new BrokerOutcome.HeartbeatOk();
     }
 
     private void watch(Set<String> names) {

@@ -67,7 +67,7 @@ public final class AdminService implements BindableService, AutoCloseable {
 
         LocalGroups local = new LocalGroups(node, leaders);
         StartOffsets startOffsets = new StartOffsets(
-                local, new FirstCommits(shards, gateways.upstreamClaims()), threads);
+                local, new FirstCommits(shards, gateways.brokerOperations()), threads);
         GroupCalls groups = new GroupCalls(self.nodeId(), local, leaders, startOffsets, threads);
         Executor explainThread = pool("admin-explain", 1);
         TopicDriftCalls drifts = new TopicDriftCalls(environment.topicSettings(), explainThread);
@@ -80,7 +80,7 @@ public final class AdminService implements BindableService, AutoCloseable {
                 groups,
                 topologies,
                 new LagCalls(environment.offsets(), lagHistory, threads),
-                new ClassicGroups(environment.sampler().classicGroups(), gateways.upstreamClaims(), samples, threads));
+                new ClassicGroups(environment.sampler().classicGroups(), gateways.brokerOperations(), samples, threads));
         ForeignClaimSearch foreignClaims = new ForeignClaimSearch(
                 self.clusterName(),
                 environment.sampler().classicGroups(),
@@ -99,7 +99,7 @@ public final class AdminService implements BindableService, AutoCloseable {
         new GroupConfigCalls(local, leaders).addTo(methods);
         new TenantCalls(node, leaders).addTo(methods);
         new ListBrokersCalls(environment.brokers()).addTo(methods);
-        new SeekCalls(local, startOffsets, gateways.upstreamClaims(), explainThread).addTo(methods);
+        new SeekCalls(local, startOffsets, gateways.brokerOperations(), explainThread).addTo(methods);
         new NodeCalls(self, node, states, leaders, peers).addTo(methods);
         DoctorCalls doctor =
                 new DoctorCalls(node, peers, states, gateways, environment, samples, foreignClaims, System.nanoTime());
@@ -134,7 +134,7 @@ public final class AdminService implements BindableService, AutoCloseable {
                 setup,
                 shards,
                 node::leader,
-                gateways.upstreamClaims(),
+                gateways.brokerOperations(),
                 gateways.refusals(),
                 history,
                 samples,

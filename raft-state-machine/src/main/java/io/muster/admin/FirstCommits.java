@@ -3,8 +3,8 @@ package io.muster.admin;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.muster.core.collection.Partitions;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.Response;
@@ -12,7 +12,7 @@ import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.steering.OffsetMove;
 import io.muster.core.value.steering.PartitionOffsets;
 import io.muster.core.value.steering.PartitionScope;
-import io.muster.runtime.port.UpstreamClaims;
+import io.muster.runtime.port.BrokerOperations;
 import io.muster.session.LocalShards;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * Commits offsets for partitions that have none, while the members keep them. An exclusive admission keeps the members' commits out
  * between the check and the commit, so none is overwritten. The futures fail with a message for the operator.
  */
-record FirstCommits(LocalShards shards, UpstreamClaims brokers) {
+record FirstCommits(LocalShards shards, BrokerOperations brokers) {
     /** The brokers accept it while the group is empty. */
     private static final ClaimIdentity WITHOUT_CLAIM = new ClaimIdentity("", -1);
 
@@ -68,7 +68,7 @@ record FirstCommits(LocalShards shards, UpstreamClaims brokers) {
         Map<String, List<Integer>> numbers = offsets.keySet().stream()
                 .collect(Collectors.groupingBy(
                         TopicPartition::topic, Collectors.mapping(TopicPartition::partition, Collectors.toList())));
-        return read(groupId, ClaimOperation.ReadOffsets.stable(PartitionScope.of(Partitions.copyOf(numbers))))
+        return read(groupId, BrokerOperation.ReadOffsets.stable(PartitionScope.of(Partitions.copyOf(numbers))))
                 .thenApply(partitions -> partitions.stream()
                         .filter(FirstCommits::isNeeded)
                         .map(each -> new OffsetMove(
@@ -83,7 +83,7 @@ record FirstCommits(LocalShards shards, UpstreamClaims brokers) {
     /** A commit whose outcome is unknown keeps its admission, so it is fenced before the next one. */
     private CompletableFuture<List<OffsetMove>> send(
             CommitCommand.Admit admit, ClaimIdentity identity, List<OffsetMove> moves) {
-        return ask(admit.groupId(), new ClaimOperation.SetOffsets(identity, moves, true))
+        return ask(admit.groupId(), new BrokerOperation.SetOffsets(identity, moves, true))
                 .thenApply(stored -> {
                     settle(admit);
                     return moves;
@@ -94,17 +94,17 @@ record FirstCommits(LocalShards shards, UpstreamClaims brokers) {
         var unused = shards.submit(new CommitCommand.Settled(admit.groupId(), admit.admissionId(), false));
     }
 
-    CompletableFuture<List<PartitionOffsets>> read(String groupId, ClaimOperation.ReadOffsets read) {
+    CompletableFuture<List<PartitionOffsets>> read(String groupId, BrokerOperation.ReadOffsets read) {
         return ask(groupId, read)
-                .thenApply(outcome -> ((ClaimOutcome.OffsetsRead) outcome).partitions());
+                .thenApply(outcome -> ((BrokerOutcome.OffsetsRead) outcome).partitions());
     }
 
-    private CompletableFuture<ClaimOutcome> ask(String groupId, ClaimOperation operation) {
-        CompletableFuture<ClaimOutcome> answer = new CompletableFuture<>();
+    private CompletableFuture<BrokerOutcome> ask(String groupId, BrokerOperation operation) {
+        CompletableFuture<BrokerOutcome> answer = new CompletableFuture<>();
         brokers.start(groupId, operation, outcome -> {
-            if (outcome instanceof ClaimOutcome.OffsetsRefused refused) {
+            if (outcome instanceof BrokerOutcome.OffsetsRefused refused) {
                 answer.completeExceptionally(new IllegalStateException(refused.detail()));
-            } else if (outcome instanceof ClaimOutcome.Unavailable unavailable) {
+            } else if (outcome instanceof BrokerOutcome.Unavailable unavailable) {
                 answer.completeExceptionally(new IllegalStateException(unavailable.detail()));
             } else {
                 answer.complete(outcome);

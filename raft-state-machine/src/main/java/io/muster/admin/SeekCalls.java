@@ -2,8 +2,8 @@ package io.muster.admin;
 
 import io.grpc.Status;
 import io.muster.admin.explain.SeekReports;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.OperatorCommand.ControlSeek;
@@ -22,7 +22,7 @@ import io.muster.rpc.proto.AdminWire.SeekReport;
 import io.muster.rpc.proto.AdminWire.SkipRecordRequest;
 import io.muster.rpc.proto.AdminWire.StartOffset;
 import io.muster.rpc.transport.ErrorDetails;
-import io.muster.runtime.port.UpstreamClaims;
+import io.muster.runtime.port.BrokerOperations;
 import io.muster.runtime.query.LeaderSnapshot;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ import java.util.function.LongSupplier;
  * @param brokers reads the offsets for a preview in the way in which the seek itself will
  * @param thread takes the work on a snapshot off the shard's thread
  */
-record SeekCalls(LocalGroups groups, StartOffsets startOffsets, UpstreamClaims brokers, Executor thread) {
+record SeekCalls(LocalGroups groups, StartOffsets startOffsets, BrokerOperations brokers, Executor thread) {
     private static final long MAX_SEARCH_MILLIS = 300_000;
     private static final int FIRST_COUNT_PERCENT = 75;
     private static final int SECOND_COUNT_PERCENT = 50;
@@ -80,7 +80,7 @@ record SeekCalls(LocalGroups groups, StartOffsets startOffsets, UpstreamClaims b
             }
             // Below that level the start refuses a skip, and cannot store a timeout.
             boolean hasLevel = leader.snapshot().context().featureLevel() >= FeatureLevel.GUARDED_SEEKS;
-            ClaimOperation read = new ClaimOperation.ReadOffsets(
+            BrokerOperation read = new BrokerOperation.ReadOffsets(
                     "",
                     SeekArguments.scope(request, group),
                     position.timestampMillis(),
@@ -113,7 +113,7 @@ record SeekCalls(LocalGroups groups, StartOffsets startOffsets, UpstreamClaims b
 
     /** A seek that would fail or do nothing at the present offsets does not start, so it disturbs no member. */
     private CompletableFuture<SeekReport> previewOrStart(
-            SeekGroupRequest request, SeekRequest seek, LeaderSnapshot leader, ClaimOutcome.OffsetsRead offsets) {
+            SeekGroupRequest request, SeekRequest seek, LeaderSnapshot leader, BrokerOutcome.OffsetsRead offsets) {
         OperatorCommand start = new OperatorCommand.StartSeek(request.getGroupId(), seek);
         LocalGroups.requireDone(leader.snapshot().dryRun(start), request.getGroupId());
         SeekPlan plan = SeekPlan.of(seek, offsets);
@@ -130,22 +130,22 @@ record SeekCalls(LocalGroups groups, StartOffsets startOffsets, UpstreamClaims b
                         .build());
     }
 
-    private CompletableFuture<ClaimOutcome.OffsetsRead> read(String groupId, ClaimOperation read) {
-        CompletableFuture<ClaimOutcome> outcome = new CompletableFuture<>();
+    private CompletableFuture<BrokerOutcome.OffsetsRead> read(String groupId, BrokerOperation read) {
+        CompletableFuture<BrokerOutcome> outcome = new CompletableFuture<>();
         brokers.start(groupId, read, outcome::complete);
         return outcome.thenApply(SeekCalls::offsetsOf);
     }
 
-    private static ClaimOutcome.OffsetsRead offsetsOf(ClaimOutcome outcome) {
-        if (outcome instanceof ClaimOutcome.OffsetsRead read) {
+    private static BrokerOutcome.OffsetsRead offsetsOf(BrokerOutcome outcome) {
+        if (outcome instanceof BrokerOutcome.OffsetsRead read) {
             return read;
         }
-        if (outcome instanceof ClaimOutcome.OffsetsRefused refusal) {
+        if (outcome instanceof BrokerOutcome.OffsetsRefused refusal) {
             throw refused(refusal.detail());
         }
         throw ErrorDetails.error(
                 Status.UNAVAILABLE.withDescription(
-                        "the offsets cannot be read: " + ((ClaimOutcome.Unavailable) outcome).detail()),
+                        "the offsets cannot be read: " + ((BrokerOutcome.Unavailable) outcome).detail()),
                 "OFFSETS_UNAVAILABLE");
     }
 

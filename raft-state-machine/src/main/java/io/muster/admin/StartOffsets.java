@@ -1,6 +1,6 @@
 package io.muster.admin;
 
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 
 import static io.muster.core.value.steering.PartitionOffsets.NONE;
 import static java.util.concurrent.CompletableFuture.completedFuture;
@@ -79,7 +79,7 @@ record StartOffsets(LocalGroups groups, FirstCommits commits, Executor thread) {
     private CompletableFuture<List<PartitionOffsets>> read(AffectedPartitions affected) {
         Group group = affected.group();
         PartitionScope scope = affected.toRead();
-        return scope.isEmpty() ? completedFuture(List.of()) : commits.read(group.id(), ClaimOperation.ReadOffsets.current(scope, group.typed().isPresent()));
+        return scope.isEmpty() ? completedFuture(List.of()) : commits.read(group.id(), BrokerOperation.ReadOffsets.current(scope, group.typed().isPresent()));
     }
 
     private CompletableFuture<UncommittedPartitions> store(

@@ -349,7 +349,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
         }
 
         @Override
-        public Optional<GroupLogic<?, ?>> on(InternalCommand.ClaimReported reported) {
+        public Optional<GroupLogic<?, ?>> on(InternalCommand.BrokersAnswered reported) {
             ifExists(logic -> seeks(logic).onReport(reported));
             if (claims.onReport(draft, reported, arrival.arrivedAtMillis())) {
                 ifExists(logic -> logic.removeAll(draft, "others may have had the group upstream"));

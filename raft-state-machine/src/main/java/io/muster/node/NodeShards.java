@@ -125,7 +125,7 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
                     new ShardPorts(
                             new AttachedLog(shard, () -> Optional.ofNullable(attached)),
                             appliedGroups(shard),
-                            gateways.upstreamClaims(),
+                            gateways.brokerOperations(),
                             gateways.topicWatch(shard),
                             gateways,
                             thread,

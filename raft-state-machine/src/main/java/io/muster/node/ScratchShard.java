@@ -3,8 +3,8 @@ package io.muster.node;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.codec.LogEntryCodec;
 import io.muster.core.GroupEngine;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.CoordinatorConfig;
@@ -81,12 +81,12 @@ final class ScratchShard implements ReplicatedLog, ShardAnnouncements {
     }
 
     /** The warm-up ends before any other operation matters. */
-    private static void claim(ClaimOperation operation, Consumer<ClaimOutcome> report) {
+    private static void claim(BrokerOperation operation, Consumer<BrokerOutcome> report) {
         ClaimIdentity identity = new ClaimIdentity(UUID.randomUUID().toString(), 1);
-        if (operation instanceof ClaimOperation.Join join) {
-            report.accept(new ClaimOutcome.Joined(identity, join.sessionTimeoutMillis()));
-        } else if (operation instanceof ClaimOperation.Fence) {
-            report.accept(new ClaimOutcome.Fenced(identity));
+        if (operation instanceof BrokerOperation.Join join) {
+            report.accept(new BrokerOutcome.Joined(identity, join.sessionTimeoutMillis()));
+        } else if (operation instanceof BrokerOperation.Fence) {
+            report.accept(new BrokerOutcome.Fenced(identity));
         }
     }
 

@@ -9,7 +9,7 @@ import io.muster.codec.ValueCodec;
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.limit.MessageSizeLimits;
 import io.muster.core.limit.ServiceLimit;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
@@ -28,7 +28,7 @@ import io.muster.session.LocalShards;
 import io.muster.session.NodeIdentity;
 import io.muster.session.Reach;
 import io.muster.session.ShardLeadership;
-import io.muster.wire.ClaimCodec;
+import io.muster.wire.OperationCodec;
 import io.muster.wire.CommandCodec;
 import io.muster.wire.InvalidFrameException;
 import io.muster.wire.LimitsCodec;
@@ -156,7 +156,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     }
 
     @Override
-    public void claim(RequestedClaim task) {
+    public void perform(RequestedOperation task) {
         send(Wire.NodeFrame.newBuilder().setClaimRequest(NodeFrames.encode(task)));
     }
 
@@ -401,12 +401,12 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     }
 
     /** An unknown outcome counts as unavailable, because the operation may or may not have taken effect. */
-    private ClaimOutcome outcomeOf(Wire.ClaimReport report) {
+    private BrokerOutcome outcomeOf(Wire.ClaimReport report) {
         try {
-            return ClaimCodec.decode(report.getOutcome());
+            return OperationCodec.decode(report.getOutcome());
         } catch (InvalidFrameException e) {
             unknownMessages.add(gatewayId, String.valueOf(e.getMessage()));
-            return new ClaimOutcome.Unavailable("the node is older than the gateway: " + e.getMessage());
+            return new BrokerOutcome.Unavailable("the node is older than the gateway: " + e.getMessage());
         }
     }
 

@@ -1,6 +1,6 @@
 package io.muster.runtime;
 
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.Effect;
 import io.muster.core.state.ClaimProgress;
 import io.muster.core.state.ClaimProgress.FirstJoin.Stage;
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds the expensive claim operations that come in thousands: a new leader's fences, and the joins that first commits wait for (ADR 30).
+ * Bounds the expensive broker operations that come in thousands: a new leader's fences, and the joins that first commits wait for (ADR 30).
  * The rest of them wait here, where nothing times out and no other group's requests queue behind them. Confined to the shard's thread,
  * except for {@link #start}.
  */
@@ -26,7 +26,7 @@ final class ClaimQueue {
     /** If none of them ends for so long, their broker may hang. They then count no longer, so that the groups of other brokers go on. */
     static final long SILENCE_MILLIS = 1_000;
 
-    private record Step(GroupMailbox mailbox, Effect.ClaimUpstream effect) {}
+    private record Step(GroupMailbox mailbox, Effect.AskBrokers effect) {}
 
     private final TermExecutor term;
     private final Clock clock;
@@ -49,9 +49,9 @@ final class ClaimQueue {
 
     /** Starts an effect of any kind, now or in its turn. Any thread. */
     void start(Effect effect) {
-        if (effect instanceof Effect.ClaimUpstream claim
-                && (claim.operation() instanceof ClaimOperation.Prioritize
-                        || claim.operation() instanceof ClaimOperation.Fence)) {
+        if (effect instanceof Effect.AskBrokers claim
+                && (claim.operation() instanceof BrokerOperation.Prioritize
+                        || claim.operation() instanceof BrokerOperation.Fence)) {
             term.execute(() -> mailboxes.find(claim.groupId()).ifPresent(mailbox -> add(new Step(mailbox, claim))));
         } else {
             effects.accept(effect);
@@ -60,7 +60,7 @@ final class ClaimQueue {
 
     private void add(Step step) {
         GroupMailbox mailbox = step.mailbox();
-        boolean isFence = step.effect().operation() instanceof ClaimOperation.Fence;
+        boolean isFence = step.effect().operation() instanceof BrokerOperation.Fence;
         if (isFence && mailbox.memory().commits().known()) {
             effects.accept(step.effect()); // a running group's hand-over
             return;
@@ -106,8 +106,8 @@ final class ClaimQueue {
             return true;
         }
         ClaimProgress progress = step.mailbox().memory().claim();
-        ClaimOperation operation = step.effect().operation();
-        return operation instanceof ClaimOperation.Prioritize
+        BrokerOperation operation = step.effect().operation();
+        return operation instanceof BrokerOperation.Prioritize
                 ? progress.firstJoin().stage() != Stage.PRIORITIZED
                         || step.mailbox().group().claim() instanceof Claim.Held
                 : !operation.equals(progress.operation().orElse(null));

@@ -1,9 +1,9 @@
 package io.muster.runtime;
 
 import io.muster.core.limit.ServiceLimit;
-import io.muster.core.message.ClaimOutcome.Unavailable;
+import io.muster.core.message.BrokerOutcome.Unavailable;
 import io.muster.core.message.InternalCommand;
-import io.muster.core.message.InternalCommand.ClaimReported;
+import io.muster.core.message.InternalCommand.BrokersAnswered;
 import io.muster.core.message.InternalCommand.TargetComputed;
 import io.muster.core.state.Decision;
 import io.muster.core.value.GroupError;
@@ -200,13 +200,13 @@ final class DecisionOutcomes {
         } else if (failed instanceof TargetComputed computed
                 && computed.target().isPresent()) {
             mailboxes.deliver(new TargetComputed(groupId, Optional.empty()));
-        } else if (failed instanceof ClaimReported reported && !(reported.outcome() instanceof Unavailable)) {
+        } else if (failed instanceof BrokersAnswered reported && !(reported.outcome() instanceof Unavailable)) {
             if (reported.outcome().isFinal()) {
-                mailboxes.deliver(new ClaimReported(groupId, reported.operation(), new Unavailable(FAILED)));
+                mailboxes.deliver(new BrokersAnswered(groupId, reported.operation(), new Unavailable(FAILED)));
             }
         } else if (failed instanceof InternalCommand.Loaded
                 || failed instanceof TargetComputed
-                || failed instanceof ClaimReported) {
+                || failed instanceof BrokersAnswered) {
             giveUp(mailbox, delayMillis); // the leader memory would wait for ever
         }
     }

@@ -1,10 +1,10 @@
 package io.muster.runtime;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Effect;
 import io.muster.core.message.InternalCommand;
-import io.muster.core.message.InternalCommand.ClaimReported;
+import io.muster.core.message.InternalCommand.BrokersAnswered;
 import io.muster.core.message.InternalCommand.TargetComputed;
 import io.muster.core.message.TargetComputation.ComputedTarget;
 import io.muster.core.value.assignment.AssignorException;
@@ -35,7 +35,7 @@ final class EffectRunner {
     }
 
     void start(Effect effect) {
-        if (effect instanceof Effect.ClaimUpstream claim) {
+        if (effect instanceof Effect.AskBrokers claim) {
             claim(claim.groupId(), claim.operation());
         } else if (effect instanceof Effect.ComputeTarget compute) {
             ports.timers()
@@ -52,13 +52,13 @@ final class EffectRunner {
         }
     }
 
-    private void claim(String groupId, ClaimOperation operation) {
-        Consumer<ClaimOutcome> report = outcome -> outcomes.accept(new ClaimReported(groupId, operation, outcome));
+    private void claim(String groupId, BrokerOperation operation) {
+        Consumer<BrokerOutcome> report = outcome -> outcomes.accept(new BrokersAnswered(groupId, operation, outcome));
         try {
-            ports.claims().start(groupId, operation, report);
+            ports.operations().start(groupId, operation, report);
         } catch (RuntimeException | StackOverflowError e) {
             failing.add(groupId, e);
-            report.accept(new ClaimOutcome.Unavailable(DecisionOutcomes.FAILED));
+            report.accept(new BrokerOutcome.Unavailable(DecisionOutcomes.FAILED));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.muster.session;
 
 import io.muster.core.collection.SafeCopies;
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.value.claim.ClaimMarks;
 import java.util.List;
 import java.util.Set;
@@ -31,8 +31,8 @@ public interface ConnectedGateway {
 
     void ownedGroups(OwnedChange change);
 
-    /** Asks the gateway to execute a claim operation. */
-    void claim(RequestedClaim task);
+    /** Asks the gateway to execute a broker operation. */
+    void perform(RequestedOperation task);
 
     /** Starts, changes or ends the gateway's topic watch for a shard. */
     void topics(LeasedWatch watch);
@@ -66,17 +66,17 @@ public interface ConnectedGateway {
     }
 
     /**
-     * A claim operation that the gateway executes upstream.
+     * A broker operation that the gateway executes upstream.
      *
      * @param term of the leader that asks; the operation is given up once the shard has a later leader
      * @param timeoutMillis after which it must not be sent upstream any more
      */
-    record RequestedClaim(
+    record RequestedOperation(
             long operationId,
             String groupId,
             long term,
             long timeoutMillis,
-            ClaimOperation operation,
+            BrokerOperation operation,
             ClaimMarks marks) {}
 
     /**

@@ -3,7 +3,7 @@ package io.muster.session;
 import io.muster.core.value.member.ShardTime;
 import io.muster.runtime.port.ShardAnnouncements;
 import io.muster.runtime.port.TopicWatch;
-import io.muster.runtime.port.UpstreamClaims;
+import io.muster.runtime.port.BrokerOperations;
 import io.muster.support.Timers;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +53,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
     private final LocalShards shards;
     private final Timers timer;
     private final OwnedGroups owned;
-    private final ClaimRequests claims;
+    private final OperationRouter operations;
     private final TopicLeases topics;
     private final GatewayDirectory directory;
 
@@ -62,7 +62,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
         this.timer = timer;
         this.directory = new GatewayDirectory(timer::nanoTime);
         this.owned = new OwnedGroups();
-        this.claims = new ClaimRequests(connected, this::missesBrokers, timer, shards);
+        this.operations = new OperationRouter(connected, this::missesBrokers, timer, shards);
         this.topics = new TopicLeases(connected, this::missesBrokers, shards);
     }
 
@@ -71,9 +71,9 @@ public final class ConnectedGateways implements ShardAnnouncements {
         return new GatewayIdleDetector(timer, whenLost);
     }
 
-    /** The port by which shard leaders act on their claims. */
-    public UpstreamClaims upstreamClaims() {
-        return claims;
+    /** The port by which shard leaders ask the brokers. */
+    public BrokerOperations brokerOperations() {
+        return operations;
     }
 
     /** The port by which the leader of a shard says which topics it needs. */
@@ -189,8 +189,8 @@ public final class ConnectedGateways implements ShardAnnouncements {
         return connected.size();
     }
 
-    ClaimRequests claims() {
-        return claims;
+    OperationRouter operations() {
+        return operations;
     }
 
     void onPresence(ConnectedGateway gateway, GatewayPresence presence) {
@@ -207,7 +207,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
         }
         gateway.othersReach(reaches.ofOthers(gateway, report.pool()));
         if (report.missesBrokers() && before.filter(ReachReport::missesBrokers).isEmpty()) {
-            claims.failAll(gateway, "the gateway does not reach every broker");
+            operations.failAll(gateway, "the gateway does not reach every broker");
         }
         if (report.missesBrokers()) {
             topics.leaseAll();
@@ -268,7 +268,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
         }
         directory.onDisconnect(gateway);
         owned.forget(gateway);
-        claims.onDisconnect(gateway);
+        operations.onDisconnect(gateway);
         topics.onDisconnect(gateway);
     }
 

@@ -1,7 +1,7 @@
 package io.muster.session;
 
 import io.muster.cluster.ShardRouter;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
@@ -85,8 +85,8 @@ public final class CoordinatorSession implements GatewayReports, AutoCloseable {
     }
 
     @Override
-    public void claimReported(long operationId, ClaimOutcome outcome) {
-        gateways.claims().onReport(gateway, operationId, outcome);
+    public void claimReported(long operationId, BrokerOutcome outcome) {
+        gateways.operations().onReport(gateway, operationId, outcome);
     }
 
     @Override

@@ -1,14 +1,14 @@
 package io.muster.session;
 
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.runtime.port.TopicReport;
 import java.util.List;
 import java.util.Set;
 
 /** What a gateway reports to a node, unasked or later. Thread-safe and non-blocking. */
 public interface GatewayReports {
-    /** The outcome of a claim operation that the node asked for. */
-    void claimReported(long operationId, ClaimOutcome outcome);
+    /** The outcome of a broker operation that the node asked for. */
+    void claimReported(long operationId, BrokerOutcome outcome);
 
     /** What the gateway found out about the topics of a lease. */
     void topicsReported(int shard, long lease, TopicReport report);

@@ -1,5 +1,5 @@
 /**
- * A node's sessions with gateways, whatever carries them: commands, leaderships, owned groups, claim operations and topic leases.
+ * A node's sessions with gateways, whatever carries them: commands, leaderships, owned groups, broker operations and topic leases.
  */
 @NullMarked
 package io.muster.session;

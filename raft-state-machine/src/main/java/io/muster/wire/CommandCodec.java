@@ -137,7 +137,7 @@ public final class CommandCodec {
                 groupId,
                 message.getAdmissionId(),
                 message.getClaimRefused(),
-                message.hasProducer() ? Optional.of(ClaimCodec.decode(message.getProducer())) : Optional.empty());
+                message.hasProducer() ? Optional.of(OperationCodec.decode(message.getProducer())) : Optional.empty());
     }
 
     private static CommitCommand admit(String groupId, Wire.AdmitCommit message) {

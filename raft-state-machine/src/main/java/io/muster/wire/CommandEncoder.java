@@ -168,7 +168,7 @@ record CommandEncoder(Wire.Command.Builder message)
         Wire.CommitSettled.Builder settled = Wire.CommitSettled.newBuilder()
                 .setAdmissionId(command.admissionId())
                 .setClaimRefused(command.claimRefused());
-        command.producer().map(ClaimCodec::encode).ifPresent(settled::setProducer);
+        command.producer().map(OperationCodec::encode).ifPresent(settled::setProducer);
         return message.setCommitSettled(settled);
     }
 

@@ -10,7 +10,7 @@ import io.muster.rpc.proto.Wire;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.OwnedChange;
-import io.muster.session.ConnectedGateway.RequestedClaim;
+import io.muster.session.ConnectedGateway.RequestedOperation;
 import io.muster.session.ConnectedGateway.TopicRefresh;
 import io.muster.session.NodeIdentity;
 import io.muster.session.ShardLeadership;
@@ -78,26 +78,26 @@ public final class NodeFrames {
                 message.getRemovedList());
     }
 
-    public static Wire.ClaimRequest encode(RequestedClaim task) {
+    public static Wire.ClaimRequest encode(RequestedOperation task) {
         return Wire.ClaimRequest.newBuilder()
                 .setOperationId(task.operationId())
                 .setGroupId(task.groupId())
                 .setTerm(task.term())
                 .setPatienceMillis(task.timeoutMillis())
-                .setOperation(ClaimCodec.encode(task.operation()))
-                .setMarks(ClaimCodec.encode(task.marks()))
+                .setOperation(OperationCodec.encode(task.operation()))
+                .setMarks(OperationCodec.encode(task.marks()))
                 .build();
     }
 
-    /** A claim operation to be executed. */
-    public static RequestedClaim decode(Wire.ClaimRequest message) {
-        return new RequestedClaim(
+    /** A broker operation to be executed. */
+    public static RequestedOperation decode(Wire.ClaimRequest message) {
+        return new RequestedOperation(
                 message.getOperationId(),
                 message.getGroupId(),
                 message.getTerm(),
                 message.getPatienceMillis(),
-                ClaimCodec.decode(message.getOperation()),
-                ClaimCodec.decode(message.getMarks()));
+                OperationCodec.decode(message.getOperation()),
+                OperationCodec.decode(message.getMarks()));
     }
 
     public static Wire.TopicLease encode(LeasedWatch watch) {

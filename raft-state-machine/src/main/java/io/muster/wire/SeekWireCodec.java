@@ -2,8 +2,8 @@ package io.muster.wire;
 
 import io.muster.codec.SeekCodec;
 import io.muster.codec.ValueCodec;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.steering.PartitionOffsets;
 import io.muster.core.value.steering.PrecedingRecords;
 import io.muster.rpc.proto.Wire;
@@ -13,7 +13,7 @@ import java.util.Optional;
 final class SeekWireCodec {
     private SeekWireCodec() {}
 
-    static Wire.ReadOffsets encode(ClaimOperation.ReadOffsets read) {
+    static Wire.ReadOffsets encode(BrokerOperation.ReadOffsets read) {
         return Wire.ReadOffsets.newBuilder()
                 .setSeekId(read.seekId())
                 .setScope(ValueCodec.encode(read.scope()))
@@ -24,8 +24,8 @@ final class SeekWireCodec {
                 .build();
     }
 
-    static ClaimOperation decode(Wire.ReadOffsets message) {
-        return new ClaimOperation.ReadOffsets(
+    static BrokerOperation decode(Wire.ReadOffsets message) {
+        return new BrokerOperation.ReadOffsets(
                 message.getSeekId(),
                 ValueCodec.decode(message.getScope()),
                 message.getTimestampMillis(),
@@ -34,7 +34,7 @@ final class SeekWireCodec {
                 message.getSearchMillis(), message.getBestEffort());
     }
 
-    static Wire.SetOffsets encode(ClaimOperation.SetOffsets set) {
+    static Wire.SetOffsets encode(BrokerOperation.SetOffsets set) {
         return Wire.SetOffsets.newBuilder()
                 .setIdentity(ValueCodec.encode(set.identity()))
                 .addAllMoves(SeekCodec.encodeMoves(set.moves()))
@@ -42,24 +42,24 @@ final class SeekWireCodec {
                 .build();
     }
 
-    static ClaimOperation decode(Wire.SetOffsets message) {
-        return new ClaimOperation.SetOffsets(
+    static BrokerOperation decode(Wire.SetOffsets message) {
+        return new BrokerOperation.SetOffsets(
                 ValueCodec.decode(message.getIdentity()),
                 SeekCodec.decodeMoves(message.getMovesList()),
                 message.getKeepsMetadata());
     }
 
-    static void encode(ClaimOutcome.OfSeek outcome, Wire.ClaimOutcome.Builder message) {
-        if (outcome instanceof ClaimOutcome.OffsetsRead read) {
+    static void encode(BrokerOutcome.OfSeek outcome, Wire.ClaimOutcome.Builder message) {
+        if (outcome instanceof BrokerOutcome.OffsetsRead read) {
             message.setOffsetsRead(encode(read));
-        } else if (outcome instanceof ClaimOutcome.OffsetsRefused refused) {
+        } else if (outcome instanceof BrokerOutcome.OffsetsRefused refused) {
             message.setOffsetsRefused(refused.detail());
         } else {
             message.setOffsetsSet(Wire.Nothing.getDefaultInstance());
         }
     }
 
-    private static Wire.OffsetsRead encode(ClaimOutcome.OffsetsRead read) {
+    private static Wire.OffsetsRead encode(BrokerOutcome.OffsetsRead read) {
         Wire.OffsetsRead.Builder message = Wire.OffsetsRead.newBuilder();
         read.partitions()
                 .forEach(each -> message.addPartitionsBuilder()
@@ -80,8 +80,8 @@ final class SeekWireCodec {
         return message.build();
     }
 
-    static ClaimOutcome decode(Wire.OffsetsRead message) {
-        return new ClaimOutcome.OffsetsRead(
+    static BrokerOutcome decode(Wire.OffsetsRead message) {
+        return new BrokerOutcome.OffsetsRead(
                 message.getPartitionsList().stream()
                         .map(each -> new PartitionOffsets(
                                 each.getTopic(),

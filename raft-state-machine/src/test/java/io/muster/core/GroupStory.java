@@ -3,15 +3,15 @@ package io.muster.core;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.consumer.StoredConsumers;
 import io.muster.core.message.Arrival;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.Effect;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.InternalCommand;
-import io.muster.core.message.InternalCommand.ClaimReported;
+import io.muster.core.message.InternalCommand.BrokersAnswered;
 import io.muster.core.message.InternalCommand.Loaded;
 import io.muster.core.message.InternalCommand.TimerFired;
 import io.muster.core.message.MemberRequest;
@@ -69,7 +69,7 @@ public final class GroupStory {
     private final ReusableReplies reusable;
     private final Map<TimerKey, Armed> timers = new HashMap<>();
     private final List<Arrival> waiting = new ArrayList<>();
-    private final Deque<ClaimOperation> asked = new ArrayDeque<>();
+    private final Deque<BrokerOperation> asked = new ArrayDeque<>();
     private final TreeMap<String, TopicCatalogue.Knowledge> topics = new TreeMap<>();
     private final Deque<TargetComputation> computations = new ArrayDeque<>();
     private final StoryAssignor customAssignor = new StoryAssignor();
@@ -157,38 +157,38 @@ public final class GroupStory {
                 offsets = new OffsetsDigest(offsets.value() + 1);
             }
             case "vacant" -> {
-                return report(asked.getFirst(), new ClaimOutcome.Vacant(offsets));
+                return report(asked.getFirst(), new BrokerOutcome.Vacant(offsets));
             }
             case "answers" -> {
-                ClaimOperation operation = asked.removeFirst();
+                BrokerOperation operation = asked.removeFirst();
                 return report(operation, outcome(operation));
             }
             case "lists-us" -> {
                 occupants = Optional.empty();
-                return report(asked.getFirst(), new ClaimOutcome.Locked());
+                return report(asked.getFirst(), new BrokerOutcome.Locked());
             }
             case "has-others" -> {
                 return report(
                         asked.removeFirst(),
-                        new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.CLASSIC_CONSUMERS, "others"));
+                        new BrokerOutcome.OwnedElsewhere(BrokerOutcome.Occupants.CLASSIC_CONSUMERS, "others"));
             }
             case "cannot-convert" -> {
                 return report(
                         asked.removeFirst(),
-                        new ClaimOutcome.OwnedElsewhere(
-                                ClaimOutcome.Occupants.UNCONVERTIBLE_CONSUMERS, "of a reason."));
+                        new BrokerOutcome.OwnedElsewhere(
+                                BrokerOutcome.Occupants.UNCONVERTIBLE_CONSUMERS, "of a reason."));
             }
             case "forgets-us" -> {
                 open = true;
-                return report(asked.removeFirst(), new ClaimOutcome.Lost("no member of ours", true));
+                return report(asked.removeFirst(), new BrokerOutcome.Lost("no member of ours", true));
             }
             case "loses-its-answer" -> {
-                ClaimOperation operation = asked.removeFirst();
+                BrokerOperation operation = asked.removeFirst();
                 var unused = outcome(operation);
-                return report(operation, new ClaimOutcome.Unavailable("no answer"));
+                return report(operation, new BrokerOutcome.Unavailable("no answer"));
             }
             case "refuses" -> {
-                return report(asked.removeFirst(), new ClaimOutcome.OffsetsRefused("The brokers refuse."));
+                return report(asked.removeFirst(), new BrokerOutcome.OffsetsRefused("The brokers refuse."));
             }
             case "has-classic-streams" -> hasClassicStreams = true;
             case "loses-classic-streams" -> hasClassicStreams = false;
@@ -197,7 +197,7 @@ public final class GroupStory {
             case "drops" -> {
                 upstream = Upstream.AWAY;
                 open = true;
-                return report(asked.removeFirst(), new ClaimOutcome.Unavailable("dropped"));
+                return report(asked.removeFirst(), new BrokerOutcome.Unavailable("dropped"));
             }
             default -> throw new IllegalArgumentException("upstream does not do this: " + what);
         }
@@ -221,21 +221,21 @@ public final class GroupStory {
     /** Reports to the claim what was asked of upstream. */
     public List<Scene> deliverClaimOutcomes() {
         List<Scene> scenes = new ArrayList<>();
-        if (upstream == Upstream.LOCKING && asked.peekFirst() instanceof ClaimOperation.Join join) {
+        if (upstream == Upstream.LOCKING && asked.peekFirst() instanceof BrokerOperation.Join join) {
             upstream = Upstream.AWAY;
             open = false;
-            scenes.addAll(report(join, new ClaimOutcome.Locked()));
+            scenes.addAll(report(join, new BrokerOutcome.Locked()));
         }
         while (upstream == Upstream.THERE && !asked.isEmpty()) {
-            ClaimOperation operation = asked.removeFirst();
+            BrokerOperation operation = asked.removeFirst();
             scenes.addAll(report(operation, outcome(operation)));
         }
         return scenes;
     }
 
-    private List<Scene> report(ClaimOperation operation, ClaimOutcome outcome) {
+    private List<Scene> report(BrokerOperation operation, BrokerOutcome outcome) {
         List<Scene> scenes = new ArrayList<>();
-        scenes.add(once(List.of(new ClaimReported(GROUP, operation, outcome))));
+        scenes.add(once(List.of(new BrokersAnswered(GROUP, operation, outcome))));
         if (!waiting.isEmpty()) {
             scenes.add(once(List.of()));
         }
@@ -383,7 +383,7 @@ public final class GroupStory {
     }
 
     private void start(Effect effect) {
-        if (effect instanceof Effect.ClaimUpstream claim && !(claim.operation() instanceof ClaimOperation.Prioritize)) {
+        if (effect instanceof Effect.AskBrokers claim && !(claim.operation() instanceof BrokerOperation.Prioritize)) {
             asked.add(claim.operation());
         } else if (effect instanceof Effect.ComputeTarget compute) {
             computations.add(compute.computation());
@@ -455,35 +455,35 @@ public final class GroupStory {
                         .thenComparing(entry -> entry.getKey().toString()));
     }
 
-    private ClaimOutcome outcome(ClaimOperation operation) {
-        if (operation instanceof ClaimOperation.Heartbeat) {
-            return new ClaimOutcome.HeartbeatOk();
-        } else if (operation instanceof ClaimOperation.ReadOffsets read) {
+    private BrokerOutcome outcome(BrokerOperation operation) {
+        if (operation instanceof BrokerOperation.Heartbeat) {
+            return new BrokerOutcome.HeartbeatOk();
+        } else if (operation instanceof BrokerOperation.ReadOffsets read) {
             return committed.read(read);
-        } else if (operation instanceof ClaimOperation.SetOffsets set) {
+        } else if (operation instanceof BrokerOperation.SetOffsets set) {
             return committed.set(set);
-        } else if (operation instanceof ClaimOperation.CheckExistence) {
-            return new ClaimOutcome.Absent();
-        } else if (operation instanceof ClaimOperation.AskGateways) {
-            return new ClaimOutcome.Observed(ObservedGroup.NOTHING);
-        } else if (operation instanceof ClaimOperation.ReadMembers) {
-            return new ClaimOutcome.Convertible(occupants.orElseThrow());
-        } else if (operation instanceof ClaimOperation.TakeOver takeOver) {
+        } else if (operation instanceof BrokerOperation.CheckExistence) {
+            return new BrokerOutcome.Absent();
+        } else if (operation instanceof BrokerOperation.AskGateways) {
+            return new BrokerOutcome.Observed(ObservedGroup.NOTHING);
+        } else if (operation instanceof BrokerOperation.ReadMembers) {
+            return new BrokerOutcome.Convertible(occupants.orElseThrow());
+        } else if (operation instanceof BrokerOperation.TakeOver takeOver) {
             occupants = Optional.empty();
-            return outcome(new ClaimOperation.Join(takeOver.sessionTimeoutMillis()));
+            return outcome(new BrokerOperation.Join(takeOver.sessionTimeoutMillis()));
         } else if (hasClassicStreams) {
-            return new ClaimOutcome.OwnedElsewhere(
-                    ClaimOutcome.Occupants.CLASSIC_STREAMS,
+            return new BrokerOutcome.OwnedElsewhere(
+                    BrokerOutcome.Occupants.CLASSIC_STREAMS,
                     "the brokers list 1 instance with the classic protocol: old at /10.0.0.2");
         } else if (occupants.isPresent()) {
-            return new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.CLASSIC_CONSUMERS, "others");
+            return new BrokerOutcome.OwnedElsewhere(BrokerOutcome.Occupants.CLASSIC_CONSUMERS, "others");
         }
         boolean inPlace = !open;
-        open = operation instanceof ClaimOperation.Leave;
+        open = operation instanceof BrokerOperation.Leave;
         ClaimIdentity identity = new ClaimIdentity("claim-" + ++identities, claimGeneration);
-        if (operation instanceof ClaimOperation.Join join) {
-            return new ClaimOutcome.Joined(identity, join.sessionTimeoutMillis(), inPlace, offsets);
+        if (operation instanceof BrokerOperation.Join join) {
+            return new BrokerOutcome.Joined(identity, join.sessionTimeoutMillis(), inPlace, offsets);
         }
-        return open ? new ClaimOutcome.Left() : new ClaimOutcome.Fenced(identity, inPlace);
+        return open ? new BrokerOutcome.Left() : new BrokerOutcome.Fenced(identity, inPlace);
     }
 }

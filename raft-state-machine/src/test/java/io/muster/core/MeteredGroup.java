@@ -3,8 +3,8 @@ package io.muster.core;
 import com.sun.management.ThreadMXBean;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.message.Arrival;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
 import io.muster.core.message.Effect;
 import io.muster.core.message.GroupCommand;
@@ -167,20 +167,20 @@ public final class MeteredGroup {
             return Optional.of(new InternalCommand.TargetComputed(
                     GROUP, Optional.of(metered("a target", false, compute.computation()::compute))));
         }
-        ClaimOperation operation = ((Effect.ClaimUpstream) effect).operation();
-        return outcome(operation).map(outcome -> new InternalCommand.ClaimReported(GROUP, operation, outcome));
+        BrokerOperation operation = ((Effect.AskBrokers) effect).operation();
+        return outcome(operation).map(outcome -> new InternalCommand.BrokersAnswered(GROUP, operation, outcome));
     }
 
-    private Optional<ClaimOutcome> outcome(ClaimOperation operation) {
+    private Optional<BrokerOutcome> outcome(BrokerOperation operation) {
         ClaimIdentity identity = new ClaimIdentity("claim-" + ++identities, 1);
-        if (operation instanceof ClaimOperation.Join join) {
+        if (operation instanceof BrokerOperation.Join join) {
             return Optional.of(
-                    new ClaimOutcome.Joined(identity, join.sessionTimeoutMillis(), false, OffsetsDigest.EMPTY));
-        } else if (operation instanceof ClaimOperation.AskGateways) {
-            return Optional.of(new ClaimOutcome.Observed(ObservedGroup.NOTHING));
+                    new BrokerOutcome.Joined(identity, join.sessionTimeoutMillis(), false, OffsetsDigest.EMPTY));
+        } else if (operation instanceof BrokerOperation.AskGateways) {
+            return Optional.of(new BrokerOutcome.Observed(ObservedGroup.NOTHING));
         }
-        return operation instanceof ClaimOperation.Fence
-                ? Optional.of(new ClaimOutcome.Fenced(identity, true))
+        return operation instanceof BrokerOperation.Fence
+                ? Optional.of(new BrokerOutcome.Fenced(identity, true))
                 : Optional.empty();
     }
 }

@@ -1,7 +1,7 @@
 package io.muster.core;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.steering.PartitionOffsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,17 +12,17 @@ import java.util.Map;
 final class StoryOffsets {
     private final Map<String, Long> committed = new HashMap<>();
 
-    ClaimOutcome read(ClaimOperation.ReadOffsets read) {
+    BrokerOutcome read(BrokerOperation.ReadOffsets read) {
         List<PartitionOffsets> all = new ArrayList<>();
         read.scope().partitions().forEach((topic, number) -> {
             long offset = committed.getOrDefault(topic + number, topic.equals("fresh") ? PartitionOffsets.NONE : 10);
             all.add(new PartitionOffsets(topic, number, offset, 5, 100, PartitionOffsets.NONE));
         });
-        return new ClaimOutcome.OffsetsRead(all);
+        return new BrokerOutcome.OffsetsRead(all);
     }
 
-    ClaimOutcome set(ClaimOperation.SetOffsets set) {
+    BrokerOutcome set(BrokerOperation.SetOffsets set) {
         set.moves().forEach(move -> committed.put(move.topic() + move.partition(), move.to()));
-        return new ClaimOutcome.OffsetsSet();
+        return new BrokerOutcome.OffsetsSet();
     }
 }

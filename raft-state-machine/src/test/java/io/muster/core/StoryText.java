@@ -1,7 +1,7 @@
 package io.muster.core;
 
 import io.muster.core.GroupStory.Scene;
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
@@ -102,29 +102,29 @@ public final class StoryText {
     }
 
     private static String effect(Effect effect) {
-        if (effect instanceof Effect.ClaimUpstream claim
-                && claim.operation() instanceof ClaimOperation.TakeOver takeOver) {
+        if (effect instanceof Effect.AskBrokers claim
+                && claim.operation() instanceof BrokerOperation.TakeOver takeOver) {
             return "TakeOver of "
                     + takeOver.members().stream()
                             .map(key -> key.memberId() + key.instanceId())
                             .toList();
         }
-        if (effect instanceof Effect.ClaimUpstream claim
-                && claim.operation() instanceof ClaimOperation.SetOffsets set) {
+        if (effect instanceof Effect.AskBrokers claim
+                && claim.operation() instanceof BrokerOperation.SetOffsets set) {
             return "SetOffsets as " + set.identity().memberId() + ": "
                     + set.moves().stream().map(OffsetMove::text).toList()
                     + (set.keepsMetadata() ? ", with the old metadata" : "");
         }
-        if (effect instanceof Effect.ClaimUpstream claim
-                && claim.operation() instanceof ClaimOperation.Leave leave
+        if (effect instanceof Effect.AskBrokers claim
+                && claim.operation() instanceof BrokerOperation.Leave leave
                 && leave.successors().count() > 0) {
             return "Leave, with successors: " + leave.successors().count() + " "
                     + leave.successors().protocols();
         }
-        if (effect instanceof Effect.ClaimUpstream claim && claim.operation() instanceof ClaimOperation.Prioritize) {
+        if (effect instanceof Effect.AskBrokers claim && claim.operation() instanceof BrokerOperation.Prioritize) {
             return "Hurry";
         }
-        return effect instanceof Effect.ClaimUpstream claim
+        return effect instanceof Effect.AskBrokers claim
                 ? claim.operation().getClass().getSimpleName()
                 : effect.getClass().getSimpleName();
     }

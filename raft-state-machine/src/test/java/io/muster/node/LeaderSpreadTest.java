@@ -301,7 +301,7 @@ final class LeaderSpreadTest {
         public void ownedGroups(OwnedChange change) {}
 
         @Override
-        public void claim(RequestedClaim task) {}
+        public void perform(RequestedOperation task) {}
 
         @Override
         public void topics(LeasedWatch watch) {}

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.muster.codec.ValueCodec;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.ConsumerHeartbeat;
@@ -16,7 +16,7 @@ import io.muster.rpc.proto.Wire;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.OneShard;
 import io.muster.support.Scheduler;
-import io.muster.wire.ClaimCodec;
+import io.muster.wire.OperationCodec;
 import io.muster.wire.CommandCodec;
 import io.muster.wire.MutatedBytes;
 import io.muster.wire.RandomValues;
@@ -36,7 +36,7 @@ import net.jqwik.api.statistics.Statistics;
 
 /**
  * Frames of any bytes on a gateway's stream: they are carried out or end the stream, and nothing escapes. The stream has the lease of
- * the shard's topics and was asked for a claim operation, so that reports of both are taken. {@code -Djqwik.tries.default=N} for
+ * the shard's topics and was asked for a broker operation, so that reports of both are taken. {@code -Djqwik.tries.default=N} for
  * longer runs. A failure is made as small as it gets, printed with its seed, and tried first in the next run.
  */
 class GatewayStreamFuzzTest {
@@ -92,7 +92,7 @@ class GatewayStreamFuzzTest {
                 new GatewayStream(new RecordedFrames(), gateways, new OneShard(), OneShard.NODE, Runnable::run);
         stream.onNext(OneShard.hello("gateway"));
         gateways.topicWatch(0).watch(Set.of("topic"));
-        gateways.upstreamClaims().start("group", new RandomValues(0).next(ClaimOperation.Fence.class), outcome -> {});
+        gateways.brokerOperations().start("group", new RandomValues(0).next(BrokerOperation.Fence.class), outcome -> {});
 
         stream.onNext(frame);
 
@@ -109,7 +109,7 @@ class GatewayStreamFuzzTest {
             case 0 ->
                 frame.setClaimReport(Wire.ClaimReport.newBuilder()
                                 .setOperationId(FIRST)
-                                .setOutcome(ClaimCodec.encode(values.next(ClaimOutcome.class))))
+                                .setOutcome(OperationCodec.encode(values.next(BrokerOutcome.class))))
                         .build();
             case 1 ->
                 requests(frame, Wire.Request.newBuilder().setCorrelationId(1).setListShard(random.nextInt(3)));

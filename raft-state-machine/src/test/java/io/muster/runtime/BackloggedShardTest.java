@@ -5,7 +5,7 @@ import static io.muster.runtime.SampleHeartbeats.beat;
 import static io.muster.runtime.SampleHeartbeats.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.ConsumerHeartbeat;
@@ -152,7 +152,7 @@ final class BackloggedShardTest extends RunningGroupFixture {
     @Test
     void join_thatQueuedForLongerThanItMayWait_stillWaitsForItsClaim() {
         // Given
-        claims.hold(ClaimOperation.Join.class);
+        claims.hold(BrokerOperation.Join.class);
         CompletableFuture<Response> joined = shard.leader().submit(join("new", "m"), 20_000);
         shard.standStill(10_000);
 

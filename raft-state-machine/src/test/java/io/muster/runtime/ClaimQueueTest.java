@@ -8,8 +8,8 @@ import static io.muster.runtime.SampleHeartbeats.beat;
 import static io.muster.runtime.SampleHeartbeats.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Response;
 import io.muster.core.value.claim.OffsetsDigest;
 import java.util.List;
@@ -71,7 +71,7 @@ final class ClaimQueueTest extends RunningGroupFixture {
         CROWD.forEach(groupId -> shard.joined(groupId, "m"));
         failOver();
         shard.run(PAUSE_MILLIS);
-        claims.hold(ClaimOperation.Fence.class);
+        claims.hold(BrokerOperation.Fence.class);
         List<String> committing = CROWD.subList(MAX_IMMEDIATE, MAX_IMMEDIATE + MAX_IN_PROGRESS / 4);
 
         // When
@@ -79,7 +79,7 @@ final class ClaimQueueTest extends RunningGroupFixture {
         shard.run(SILENCE_MILLIS - 100);
 
         // Then
-        assertThat(claims.held).extracting(ScriptedClaims.Call::groupId).isEqualTo(committing);
+        assertThat(claims.held).extracting(ScriptedOperations.Call::groupId).isEqualTo(committing);
         claims.release();
         shard.run(PAUSE_MILLIS);
         assertThat(claims.fenced()).containsAll(CROWD).doesNotHaveDuplicates();
@@ -88,26 +88,26 @@ final class ClaimQueueTest extends RunningGroupFixture {
     @Test
     void deferredJoins_thatFirstCommitsWaitFor_moveAheadInBoundedNumbers() {
         // Given
-        claims.hold(ClaimOperation.Join.class);
+        claims.hold(BrokerOperation.Join.class);
         CROWD.forEach(groupId -> assertThat(submit(join(groupId, "m"))).isNotDone());
-        claims.held.forEach(call -> call.report().accept(new ClaimOutcome.Vacant(OffsetsDigest.EMPTY)));
+        claims.held.forEach(call -> call.report().accept(new BrokerOutcome.Vacant(OffsetsDigest.EMPTY)));
         shard.run(10);
 
         // When
         List<CompletableFuture<Response>> commits = commitIn(CROWD);
 
         // Then
-        assertThat(claims.groupsOf(ClaimOperation.Prioritize.class)).isEqualTo(CROWD.subList(0, MAX_IN_PROGRESS));
+        assertThat(claims.groupsOf(BrokerOperation.Prioritize.class)).isEqualTo(CROWD.subList(0, MAX_IN_PROGRESS));
         claims.answerOldest();
         shard.run(10);
         assertAdmitted(commits.get(0));
-        assertThat(claims.groupsOf(ClaimOperation.Prioritize.class)).hasSize(MAX_IN_PROGRESS + 1);
+        assertThat(claims.groupsOf(BrokerOperation.Prioritize.class)).hasSize(MAX_IN_PROGRESS + 1);
     }
 
     /** No connection is on record, so each commit waits for its group's fence. */
     private List<CompletableFuture<Response>> failOverAndCommit() {
         CROWD.forEach(groupId -> shard.joined(groupId, "m"));
-        claims.hold(ClaimOperation.Fence.class);
+        claims.hold(BrokerOperation.Fence.class);
         failOver();
         return commitIn(CROWD);
     }

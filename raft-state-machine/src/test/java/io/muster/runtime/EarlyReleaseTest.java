@@ -4,8 +4,8 @@ import static io.muster.runtime.SampleHeartbeats.beat;
 import static io.muster.runtime.SampleHeartbeats.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand;
@@ -37,7 +37,7 @@ final class EarlyReleaseTest {
     /** The groups in which the brokers list Muster's member. */
     private final Set<String> claimed = new HashSet<>();
 
-    private final List<ClaimOperation.Join> joins = new ArrayList<>();
+    private final List<BrokerOperation.Join> joins = new ArrayList<>();
     private long stoppedAtMillis;
     private long leftAtMillis;
     private long offsets = 100;
@@ -223,7 +223,7 @@ final class EarlyReleaseTest {
         shard.run(40_000);
 
         assertThat(claimed).containsExactly("g");
-        assertThat(joins).extracting(ClaimOperation.Join::pastGeneration).containsExactly(GENERATION);
+        assertThat(joins).extracting(BrokerOperation.Join::pastGeneration).containsExactly(GENERATION);
     }
 
     @ParameterizedTest
@@ -280,37 +280,37 @@ final class EarlyReleaseTest {
                 Set.of(new CommitCommand.TopicPartition("orders", 0)));
     }
 
-    private void answer(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
+    private void answer(String groupId, BrokerOperation operation, Consumer<BrokerOutcome> report) {
         ClaimIdentity identity = new ClaimIdentity("claim", GENERATION);
-        if (operation instanceof ClaimOperation.Join join) {
+        if (operation instanceof BrokerOperation.Join join) {
             joins.add(join);
             claimed.add(groupId);
             if (answersJoins) {
-                report.accept(new ClaimOutcome.Joined(identity, join.sessionTimeoutMillis()));
+                report.accept(new BrokerOutcome.Joined(identity, join.sessionTimeoutMillis()));
             }
-        } else if (operation instanceof ClaimOperation.Leave) {
+        } else if (operation instanceof BrokerOperation.Leave) {
             claimed.remove(groupId);
             leftAtMillis = shard.wallMillis();
-            report.accept(new ClaimOutcome.Left());
-        } else if (operation instanceof ClaimOperation.CheckExistence check) {
+            report.accept(new BrokerOutcome.Left());
+        } else if (operation instanceof BrokerOperation.CheckExistence check) {
             checks++;
-            report.accept(isAway ? new ClaimOutcome.Unavailable("away") : presence(groupId, check));
-        } else if (operation instanceof ClaimOperation.Fence) {
-            report.accept(new ClaimOutcome.Fenced(identity));
+            report.accept(isAway ? new BrokerOutcome.Unavailable("away") : presence(groupId, check));
+        } else if (operation instanceof BrokerOperation.Fence) {
+            report.accept(new BrokerOutcome.Fenced(identity));
         } else {
-            report.accept(new ClaimOutcome.HeartbeatOk());
+            report.accept(new BrokerOutcome.HeartbeatOk());
         }
     }
 
-    private ClaimOutcome presence(String groupId, ClaimOperation.CheckExistence check) {
+    private BrokerOutcome presence(String groupId, BrokerOperation.CheckExistence check) {
         if (offsets == 0) {
-            return new ClaimOutcome.Absent();
+            return new BrokerOutcome.Absent();
         }
         if (!check.findsUsers() || hasOtherMembers) {
-            return new ClaimOutcome.Present();
+            return new BrokerOutcome.Present();
         }
         return claimed.contains(groupId)
-                ? new ClaimOutcome.Present(OffsetsDigest.UNKNOWN, true)
-                : new ClaimOutcome.Present(new OffsetsDigest(offsets), false);
+                ? new BrokerOutcome.Present(OffsetsDigest.UNKNOWN, true)
+                : new BrokerOutcome.Present(new OffsetsDigest(offsets), false);
     }
 }

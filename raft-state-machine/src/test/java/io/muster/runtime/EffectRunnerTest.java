@@ -3,8 +3,8 @@ package io.muster.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cluster.ClusterIdentity;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Effect;
 import io.muster.core.message.InternalCommand;
 import io.muster.runtime.port.ShardPorts;
@@ -46,13 +46,13 @@ final class EffectRunnerTest {
 
     @Test
     void claimOperation_thatCannotBeStarted_isUnavailable() {
-        ClaimOperation check = new ClaimOperation.CheckExistence(0);
+        BrokerOperation check = new BrokerOperation.CheckExistence(0);
 
-        effects.start(new Effect.ClaimUpstream("g", check));
+        effects.start(new Effect.AskBrokers("g", check));
 
         assertThat(outcomes)
-                .containsExactly(new InternalCommand.ClaimReported(
-                        "g", check, new ClaimOutcome.Unavailable(DecisionOutcomes.FAILED)));
+                .containsExactly(new InternalCommand.BrokersAnswered(
+                        "g", check, new BrokerOutcome.Unavailable(DecisionOutcomes.FAILED)));
     }
 
     @SuppressWarnings("TypeParameterUnusedInFormals") // it never returns

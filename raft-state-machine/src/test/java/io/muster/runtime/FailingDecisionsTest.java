@@ -4,7 +4,7 @@ import static io.muster.runtime.SampleHeartbeats.beat;
 import static io.muster.runtime.SampleHeartbeats.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.InternalCommand;
@@ -142,8 +142,8 @@ final class FailingDecisionsTest {
     @Test
     void claimReportThatThrows_countsAsAFailedOperation_whichIsRepeated() {
         groupWithOneMember();
-        defects.failOn(command -> command instanceof InternalCommand.ClaimReported reported
-                && reported.outcome() instanceof ClaimOutcome.Joined);
+        defects.failOn(command -> command instanceof InternalCommand.BrokersAnswered reported
+                && reported.outcome() instanceof BrokerOutcome.Joined);
         var unused = shard.leader().submit(join("new", "m"));
         shard.run(100);
         assertThat(failures()).isBetween(1L, 10L);

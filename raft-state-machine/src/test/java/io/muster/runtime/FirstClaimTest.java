@@ -2,7 +2,7 @@ package io.muster.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.value.claim.ClaimSubscription;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** A new group's claim names its topics and partitions from the start. */
 final class FirstClaimTest {
     private final ShardFixture shard = new ShardFixture();
-    private final ScriptedClaims claims = shard.scriptClaims();
+    private final ScriptedOperations claims = shard.scriptClaims();
 
     @BeforeEach
     void lead() {
@@ -25,9 +25,9 @@ final class FirstClaimTest {
         shard.run(10_000);
 
         assertThat(claims.calls)
-                .extracting(ScriptedClaims.Call::operation)
+                .extracting(ScriptedOperations.Call::operation)
                 .singleElement()
-                .isInstanceOfSatisfying(ClaimOperation.Join.class, join -> {
+                .isInstanceOfSatisfying(BrokerOperation.Join.class, join -> {
                     assertThat(join.partitionCounts()).isEqualTo(Map.of("orders", 3));
                     assertThat(join.subscription()).isEqualTo(ClaimSubscription.of(List.of("orders")));
                 });

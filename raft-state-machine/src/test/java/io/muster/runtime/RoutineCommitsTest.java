@@ -4,7 +4,7 @@ import static io.muster.runtime.SampleHeartbeats.beat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.collection.Partitions;
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.Admit;
 import io.muster.core.message.CommitCommand.Committer;
@@ -28,7 +28,7 @@ final class RoutineCommitsTest extends RunningGroupFixture {
     @BeforeEach
     void recordTheConnection() {
         admitAndSettle(commit("g", RECORDED, 0));
-        claims.hold(ClaimOperation.Fence.class);
+        claims.hold(BrokerOperation.Fence.class);
     }
 
     @Test
@@ -134,7 +134,7 @@ final class RoutineCommitsTest extends RunningGroupFixture {
     void commit_onceAnExclusiveOneWasFenced_afterAFailOver_needsNoFence() {
         admitAndSettle(Admit.exclusive("g", "own", Set.of(new CommitCommand.TopicPartition("orders", 0))));
         assertWaitsForANewLeadersFence(RECORDED);
-        claims.hold(ClaimOperation.Fence.class);
+        claims.hold(BrokerOperation.Fence.class);
 
         failOver();
 

@@ -24,7 +24,7 @@ abstract class RunningGroupFixture {
 
     final Defects defects = new Defects();
     final ShardFixture shard = newShard();
-    final ScriptedClaims claims = shard.scriptClaims();
+    final ScriptedOperations claims = shard.scriptClaims();
 
     /** Of "m", in every group. */
     int epoch;

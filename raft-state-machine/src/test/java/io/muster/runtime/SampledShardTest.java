@@ -9,7 +9,7 @@ import io.muster.admin.health.SampledGroups;
 import io.muster.admin.health.SamplerConfig;
 import io.muster.admin.health.SamplerSetup;
 import io.muster.core.collection.Partitions;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.ObservedGroup;
@@ -327,7 +327,7 @@ class SampledShardTest {
                 number -> leader,
                 (groupId, question, report) -> {
                     askedOfGateways.add(groupId);
-                    report.accept(new ClaimOutcome.Observed(new ObservedGroup(seenByGateways, !joinUnanswered)));
+                    report.accept(new BrokerOutcome.Observed(new ObservedGroup(seenByGateways, !joinUnanswered)));
                 },
                 new RefusalTable(),
                 new LagHistory(setup, clock),

@@ -8,8 +8,8 @@ import io.muster.codec.RestoredRecords;
 import io.muster.codec.StoredRecords;
 import io.muster.codec.WrittenEntry;
 import io.muster.core.GroupEngine;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.GroupRecord;
@@ -39,7 +39,7 @@ import io.muster.runtime.port.ShardAnnouncements;
 import io.muster.runtime.port.ShardPorts;
 import io.muster.runtime.port.TimerService;
 import io.muster.runtime.port.TopicReport;
-import io.muster.runtime.port.UpstreamClaims;
+import io.muster.runtime.port.BrokerOperations;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.InMemoryShardStore;
@@ -82,7 +82,7 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
     private final ShardLeader leader;
     private final Defects defects;
     private @Nullable ProposalOutcome nextOutcome;
-    private @Nullable UpstreamClaims scriptedClaims;
+    private @Nullable BrokerOperations scriptedClaims;
     private long claimMillis;
     private Set<String> watched = Set.of();
     private boolean offsetsExpired;
@@ -127,7 +127,7 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
         ShardPorts ports = new ShardPorts(
                 this,
                 this,
-                this::startClaim,
+                this::startOperation,
                 this::watch,
                 this,
                 this,
@@ -463,23 +463,23 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
 
     // ---- upstream
 
-    /** Claim operations take this long from now on. */
+    /** Broker operations take this long from now on. */
     public void claimsTake(long millis) {
         claimMillis = millis;
     }
 
-    /** The test answers the claim operations from now on. */
-    ScriptedClaims scriptClaims() {
-        ScriptedClaims claims = new ScriptedClaims();
+    /** The test answers the broker operations from now on. */
+    ScriptedOperations scriptClaims() {
+        ScriptedOperations claims = new ScriptedOperations();
         answerClaims(claims::start);
         return claims;
     }
 
-    void answerClaims(UpstreamClaims claims) {
+    void answerClaims(BrokerOperations claims) {
         scriptedClaims = claims;
     }
 
-    private void startClaim(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
+    private void startOperation(String groupId, BrokerOperation operation, Consumer<BrokerOutcome> report) {
         if (scriptedClaims != null) {
             scriptedClaims.start(groupId, operation, report);
         } else if (claimMillis == 0) {
@@ -504,19 +504,19 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
         offsetsExpired = true;
     }
 
-    private void claim(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
+    private void claim(String groupId, BrokerOperation operation, Consumer<BrokerOutcome> report) {
         ClaimIdentity identity = new ClaimIdentity("claim-of-" + groupId, 1);
-        if (operation instanceof ClaimOperation.Join join) {
-            report.accept(new ClaimOutcome.Joined(identity, join.sessionTimeoutMillis()));
-        } else if (operation instanceof ClaimOperation.Fence) {
+        if (operation instanceof BrokerOperation.Join join) {
+            report.accept(new BrokerOutcome.Joined(identity, join.sessionTimeoutMillis()));
+        } else if (operation instanceof BrokerOperation.Fence) {
             fenced.add(groupId);
-            report.accept(new ClaimOutcome.Fenced(identity));
-        } else if (operation instanceof ClaimOperation.Leave) {
-            report.accept(new ClaimOutcome.Left());
-        } else if (operation instanceof ClaimOperation.CheckExistence) {
-            report.accept(offsetsExpired ? new ClaimOutcome.Absent() : new ClaimOutcome.Present());
+            report.accept(new BrokerOutcome.Fenced(identity));
+        } else if (operation instanceof BrokerOperation.Leave) {
+            report.accept(new BrokerOutcome.Left());
+        } else if (operation instanceof BrokerOperation.CheckExistence) {
+            report.accept(offsetsExpired ? new BrokerOutcome.Absent() : new BrokerOutcome.Present());
         } else {
-            report.accept(new ClaimOutcome.HeartbeatOk());
+            report.accept(new BrokerOutcome.HeartbeatOk());
         }
     }
 

@@ -3,7 +3,7 @@ package io.muster.runtime;
 import static io.muster.runtime.SampleHeartbeats.beat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.value.GroupError;
@@ -34,7 +34,7 @@ final class WaitingCommitsTest extends RunningGroupFixture {
 
     @BeforeEach
     void letACommitWait() {
-        claims.hold(ClaimOperation.Fence.class);
+        claims.hold(BrokerOperation.Fence.class);
         failOver();
         waiting = shard.leader().submit(commit("g", "connection", 0), TIMEOUT_MILLIS);
         shard.run(10);

@@ -2,8 +2,8 @@ package io.muster.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.rpc.RecordedFrames;
 import io.muster.rpc.proto.Wire;
 import io.muster.support.Timers;
@@ -25,7 +25,7 @@ class GatewayIdleDetectorTest {
     private static final Wire.GatewayFrame PRESENCE = Wire.GatewayFrame.newBuilder()
             .setPresence(PresenceCodec.encode(new GatewayPresence("a", 100, Set.of(1), false)))
             .build();
-    private static final ClaimOperation JOIN = new ClaimOperation.Join(1_000, true);
+    private static final BrokerOperation JOIN = new BrokerOperation.Join(1_000, true);
 
     private final List<Runnable> tickers = new ArrayList<>();
     private final Timers timer = new Timers() {
@@ -51,7 +51,7 @@ class GatewayIdleDetectorTest {
     private final RecordedFrames stopped = new RecordedFrames();
     private final RecordedFrames live = new RecordedFrames();
     private final ConnectedGateway liveStream = live.gateway(gateways, shard, OneShard.hello("b"), PING);
-    private final List<ClaimOutcome> reported = new ArrayList<>();
+    private final List<BrokerOutcome> reported = new ArrayList<>();
 
     @Test
     void quietGateway_getsNoNewWork() {
@@ -61,8 +61,8 @@ class GatewayIdleDetectorTest {
 
         // When
         gateways.topicWatch(0).watch(Set.of("t"));
-        gateways.upstreamClaims().start("g1", JOIN, reported::add);
-        gateways.upstreamClaims().start("g2", JOIN, reported::add);
+        gateways.brokerOperations().start("g1", JOIN, reported::add);
+        gateways.brokerOperations().start("g2", JOIN, reported::add);
 
         // Then
         assertThat(stopped.frames).noneMatch(frame -> frame.hasClaimRequest() || frame.hasTopicLease());
@@ -92,14 +92,14 @@ class GatewayIdleDetectorTest {
         // Given
         stopped.gateway(gateways, shard, OneShard.hello("a"), PING);
         gateways.topicWatch(0).watch(Set.of("t"));
-        gateways.upstreamClaims().start("g", JOIN, reported::add);
+        gateways.brokerOperations().start("g", JOIN, reported::add);
 
         // When
         pass(GatewayIdleDetector.LOST_TICKS);
 
         // Then
         assertThat(gateways.versions()).containsOnlyKeys("b");
-        assertThat(reported).singleElement().isInstanceOf(ClaimOutcome.Unavailable.class);
+        assertThat(reported).singleElement().isInstanceOf(BrokerOutcome.Unavailable.class);
         assertThat(watched(live)).containsExactly("t");
     }
 
@@ -123,14 +123,14 @@ class GatewayIdleDetectorTest {
         // Given
         ConnectedGateway cut = stopped.gateway(gateways, shard, OneShard.hello("a"), report(false));
         gateways.topicWatch(0).watch(Set.of("t"));
-        gateways.upstreamClaims().start("g", JOIN, reported::add);
+        gateways.brokerOperations().start("g", JOIN, reported::add);
 
         // When
         RecordedFrames.receive(cut, report(true));
-        gateways.upstreamClaims().start("g", JOIN, reported::add);
+        gateways.brokerOperations().start("g", JOIN, reported::add);
 
         // Then
-        assertThat(reported).singleElement().isInstanceOf(ClaimOutcome.Unavailable.class);
+        assertThat(reported).singleElement().isInstanceOf(BrokerOutcome.Unavailable.class);
         assertThat(live.frames).filteredOn(Wire.NodeFrame::hasClaimRequest).hasSize(1);
         assertThat(watched(live)).containsExactly("t");
     }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.muster.codec.ValueCodec;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.ConsumerCommand;
@@ -85,11 +85,11 @@ class CodecTest {
     @Test
     void claim_ofEveryKind_comesBackEqual() {
         for (int seed = 0; seed < 200; seed++) {
-            ClaimOperation operation = new RandomValues(seed).next(ClaimOperation.class);
-            ClaimOutcome outcome = new RandomValues(seed).next(ClaimOutcome.class);
+            BrokerOperation operation = new RandomValues(seed).next(BrokerOperation.class);
+            BrokerOutcome outcome = new RandomValues(seed).next(BrokerOutcome.class);
 
-            assertThat(ClaimCodec.decode(ClaimCodec.encode(operation))).isEqualTo(operation);
-            assertThat(ClaimCodec.decode(ClaimCodec.encode(outcome))).isEqualTo(outcome);
+            assertThat(OperationCodec.decode(OperationCodec.encode(operation))).isEqualTo(operation);
+            assertThat(OperationCodec.decode(OperationCodec.encode(outcome))).isEqualTo(outcome);
         }
     }
 

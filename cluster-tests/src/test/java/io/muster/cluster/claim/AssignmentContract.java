@@ -3,8 +3,8 @@ package io.muster.cluster.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cluster.kafka.RawKafka;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.ClaimIdentity;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
@@ -55,7 +55,7 @@ interface AssignmentContract {
         ClaimIdentity old = blue().take("too-large");
 
         // When
-        ClaimOutcome.Fenced fenced = blue().assign("too-large", old, 300_000);
+        BrokerOutcome.Fenced fenced = blue().assign("too-large", old, 300_000);
 
         // Then
         assertThat(fenced.assigned()).isFalse();
@@ -74,17 +74,17 @@ interface AssignmentContract {
             ClaimIdentity older = ClassicMember.enterAsOlderClaim(broker, "older", "muster-blue", 'x');
 
             // Then its mark is another cluster's, unless the member is on record
-            assertThat(blue().run("older", new ClaimOperation.Join(Claims.SESSION_MILLIS))
+            assertThat(blue().run("older", new BrokerOperation.Join(Claims.SESSION_MILLIS))
                             .outcome())
                     .isInstanceOfSatisfying(
-                            ClaimOutcome.OwnedElsewhere.class,
+                            BrokerOutcome.OwnedElsewhere.class,
                             elsewhere -> assertThat(elsewhere.detail()).contains("mark x"));
             assigned("older", blue().fence("older", older), 1);
         }
     }
 
     private ClaimIdentity assigned(String groupId, ClaimIdentity replaced, int partitions) throws InterruptedException {
-        ClaimOutcome.Fenced fenced = blue().assign(groupId, replaced, partitions);
+        BrokerOutcome.Fenced fenced = blue().assign(groupId, replaced, partitions);
         assertThat(fenced.assigned() && fenced.continues(replaced))
                 .as("%s after %s", fenced, replaced)
                 .isTrue();

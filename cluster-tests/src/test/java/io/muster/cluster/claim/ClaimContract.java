@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.ClaimMarks;
 import io.muster.core.value.claim.OffsetsDigest;
@@ -93,10 +93,10 @@ abstract class ClaimContract
         blue.take("warm-up");
 
         // When
-        Claims.Ended join = blue.run("locked", new ClaimOperation.Join(Claims.SESSION_MILLIS));
+        Claims.Ended join = blue.run("locked", new BrokerOperation.Join(Claims.SESSION_MILLIS));
 
         // Then
-        assertThat(join.outcome()).isInstanceOf(ClaimOutcome.Joined.class);
+        assertThat(join.outcome()).isInstanceOf(BrokerOutcome.Joined.class);
         assertThat(join.locked()).isTrue();
     }
 
@@ -104,11 +104,11 @@ abstract class ClaimContract
     void newGroups_areFoundVacant_andClaimedTogether() {
         // Given
         blue.take("warm-up");
-        List<ClaimOutcome> reports = new CopyOnWriteArrayList<>();
+        List<BrokerOutcome> reports = new CopyOnWriteArrayList<>();
 
         // When
         for (int i = 0; i < 15; i++) {
-            blue.start("many-" + i, new ClaimOperation.Join(Claims.SESSION_MILLIS, true), () -> false, reports::add);
+            blue.start("many-" + i, new BrokerOperation.Join(Claims.SESSION_MILLIS, true), () -> false, reports::add);
         }
 
         // Then
@@ -116,11 +116,11 @@ abstract class ClaimContract
                 .atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(reports).hasSize(30));
         assertThat(reports)
-                .filteredOn(new ClaimOutcome.Vacant(OffsetsDigest.EMPTY)::equals)
+                .filteredOn(new BrokerOutcome.Vacant(OffsetsDigest.EMPTY)::equals)
                 .hasSize(15);
         assertThat(reports)
-                .filteredOn(ClaimOutcome::isFinal)
-                .allMatch(end -> end instanceof ClaimOutcome.Joined joined
+                .filteredOn(BrokerOutcome::isFinal)
+                .allMatch(end -> end instanceof BrokerOutcome.Joined joined
                         && joined.offsets().equals(OffsetsDigest.EMPTY));
     }
 
@@ -133,17 +133,17 @@ abstract class ClaimContract
             assertThat(offsets.commitWithoutMember("digest", 1)).isEqualTo(Errors.NONE);
 
             // When
-            List<ClaimOutcome> first = blue.describeAndJoin("digest");
-            ClaimOutcome.Joined joined = (ClaimOutcome.Joined) first.get(1);
+            List<BrokerOutcome> first = blue.describeAndJoin("digest");
+            BrokerOutcome.Joined joined = (BrokerOutcome.Joined) first.get(1);
             assertThat(offsets.commit("digest", joined.identity(), 2)).isEqualTo(Errors.NONE);
 
             // Then
-            assertThat(first.get(0)).isEqualTo(new ClaimOutcome.Vacant(joined.offsets()));
+            assertThat(first.get(0)).isEqualTo(new BrokerOutcome.Vacant(joined.offsets()));
             assertThat(blue.describeAndJoin("digest"))
-                    .noneMatch(ClaimOutcome.Vacant.class::isInstance)
+                    .noneMatch(BrokerOutcome.Vacant.class::isInstance)
                     .last()
                     .isInstanceOfSatisfying(
-                            ClaimOutcome.Joined.class,
+                            BrokerOutcome.Joined.class,
                             again -> assertThat(again.offsets())
                                     .isNotIn(joined.offsets(), OffsetsDigest.EMPTY, OffsetsDigest.UNKNOWN));
         }
@@ -179,11 +179,11 @@ abstract class ClaimContract
         blue.take("warm-up");
 
         // When
-        ClaimOutcome outcome =
-                blue.run("ladder", new ClaimOperation.Join(3_600_000)).outcome();
+        BrokerOutcome outcome =
+                blue.run("ladder", new BrokerOperation.Join(3_600_000)).outcome();
 
         // Then
-        assertThat(((ClaimOutcome.Joined) outcome).sessionTimeoutMillis()).isEqualTo(1_800_000);
+        assertThat(((BrokerOutcome.Joined) outcome).sessionTimeoutMillis()).isEqualTo(1_800_000);
     }
 
     @Test
@@ -193,9 +193,9 @@ abstract class ClaimContract
 
         // Then
         try (Claims red = new Claims(brokers.bootstrap(), "red")) {
-            assertThat(red.run("others", new ClaimOperation.Join(Claims.SESSION_MILLIS))
+            assertThat(red.run("others", new BrokerOperation.Join(Claims.SESSION_MILLIS))
                             .outcome())
-                    .isInstanceOf(ClaimOutcome.OwnedElsewhere.class);
+                    .isInstanceOf(BrokerOutcome.OwnedElsewhere.class);
         }
     }
 
@@ -207,17 +207,17 @@ abstract class ClaimContract
             ClassicMember.enter(broker, "classic", "one", "range");
 
             // When
-            ClaimOutcome outcome = blue.run("classic", new ClaimOperation.Join(Claims.SESSION_MILLIS))
+            BrokerOutcome outcome = blue.run("classic", new BrokerOperation.Join(Claims.SESSION_MILLIS))
                     .outcome();
 
             // Then
-            assertThat(outcome).isInstanceOf(ClaimOutcome.OwnedElsewhere.class);
-            assertThat(blue.describeAndJoin("classic")).singleElement().isInstanceOf(ClaimOutcome.OwnedElsewhere.class);
+            assertThat(outcome).isInstanceOf(BrokerOutcome.OwnedElsewhere.class);
+            assertThat(blue.describeAndJoin("classic")).singleElement().isInstanceOf(BrokerOutcome.OwnedElsewhere.class);
             if (version == KafkaVersion.V4_4) {
                 assertThat(consumerHeartbeat(broker, "modern")).isEqualTo(Errors.NONE);
                 assertThat(blue.describeAndJoin("modern"))
                         .singleElement()
-                        .isInstanceOf(ClaimOutcome.OwnedElsewhere.class);
+                        .isInstanceOf(BrokerOutcome.OwnedElsewhere.class);
             }
         }
     }
@@ -251,16 +251,16 @@ abstract class ClaimContract
                             .errorCode())
                     .isZero();
         }
-        ClaimOperation fence = new ClaimOperation.Fence(old, Claims.SESSION_MILLIS);
+        BrokerOperation fence = new BrokerOperation.Fence(old, Claims.SESSION_MILLIS);
         blue.run("converted", fence);
 
         // When
-        ClaimOutcome repeated = blue.run("converted", fence).outcome();
+        BrokerOutcome repeated = blue.run("converted", fence).outcome();
 
         // Then
         assertThat(repeated)
                 .isInstanceOfSatisfying(
-                        ClaimOutcome.Lost.class, lost -> assertThat(lost.gone()).isTrue());
+                        BrokerOutcome.Lost.class, lost -> assertThat(lost.gone()).isTrue());
     }
 
     @Test
@@ -305,7 +305,7 @@ abstract class ClaimContract
         Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
                 .untilAsserted(
-                        () -> assertThat(blue.heartbeat("killed", next)).isInstanceOf(ClaimOutcome.HeartbeatOk.class));
+                        () -> assertThat(blue.heartbeat("killed", next)).isInstanceOf(BrokerOutcome.HeartbeatOk.class));
         try (RawKafka broker = connection()) {
             Offsets offsets = new Offsets(broker);
             Awaitility.await()
@@ -358,10 +358,10 @@ abstract class ClaimContract
             clone.take("taken-over");
 
             // Then it happens once: the first one does not take it back
-            assertThat(first.heartbeat("taken-over", identity)).isInstanceOf(ClaimOutcome.Lost.class);
-            assertThat(first.run("taken-over", new ClaimOperation.Join(Claims.SESSION_MILLIS))
+            assertThat(first.heartbeat("taken-over", identity)).isInstanceOf(BrokerOutcome.Lost.class);
+            assertThat(first.run("taken-over", new BrokerOperation.Join(Claims.SESSION_MILLIS))
                             .outcome())
-                    .isInstanceOf(ClaimOutcome.OwnedElsewhere.class);
+                    .isInstanceOf(BrokerOutcome.OwnedElsewhere.class);
         }
     }
 
@@ -376,7 +376,7 @@ abstract class ClaimContract
             ClaimIdentity next = now.fence("succeeded", identity);
 
             // Then
-            assertThat(now.heartbeat("succeeded", next)).isInstanceOf(ClaimOutcome.HeartbeatOk.class);
+            assertThat(now.heartbeat("succeeded", next)).isInstanceOf(BrokerOutcome.HeartbeatOk.class);
         }
     }
 
@@ -392,9 +392,9 @@ abstract class ClaimContract
             clone.assign("reassigned-by-clone", shared, 1);
 
             // Then
-            assertThat(first.run("reassigned-by-clone", new ClaimOperation.Fence(shared, Claims.SESSION_MILLIS))
+            assertThat(first.run("reassigned-by-clone", new BrokerOperation.Fence(shared, Claims.SESSION_MILLIS))
                             .outcome())
-                    .isInstanceOf(ClaimOutcome.OwnedElsewhere.class);
+                    .isInstanceOf(BrokerOutcome.OwnedElsewhere.class);
         }
     }
 
@@ -410,7 +410,7 @@ abstract class ClaimContract
         ClaimIdentity identity = blue.take("given-back");
 
         // When
-        assertThat(blue.leave("given-back", identity)).isInstanceOf(ClaimOutcome.Left.class);
+        assertThat(blue.leave("given-back", identity)).isInstanceOf(BrokerOutcome.Left.class);
 
         // Then
         try (RawKafka broker = connection()) {

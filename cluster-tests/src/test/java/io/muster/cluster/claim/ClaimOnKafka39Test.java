@@ -1,7 +1,7 @@
 package io.muster.cluster.claim;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.steering.PartitionOffsets;
 import io.muster.core.value.steering.PartitionScope;
 import io.muster.core.collection.Partitions;
@@ -25,12 +25,12 @@ class ClaimOnKafka39Test extends ClaimContract {
         PartitionScope scope = PartitionScope.of(Partitions.of(Offsets.TOPIC, 0).plus(Partitions.of("deleted", 0)));
 
         // When
-        ClaimOutcome checked = blue().run("best-effort", ClaimOperation.ReadOffsets.current(scope, false)).outcome();
-        ClaimOutcome bestEffort = blue().run("best-effort", ClaimOperation.ReadOffsets.current(scope, true)).outcome();
+        BrokerOutcome checked = blue().run("best-effort", BrokerOperation.ReadOffsets.current(scope, false)).outcome();
+        BrokerOutcome bestEffort = blue().run("best-effort", BrokerOperation.ReadOffsets.current(scope, true)).outcome();
 
         // Then
-        assertThat(checked).isEqualTo(new ClaimOutcome.OffsetsRefused("There is no topic deleted."));
-        assertThat(((ClaimOutcome.OffsetsRead) bestEffort).partitions())
+        assertThat(checked).isEqualTo(new BrokerOutcome.OffsetsRefused("There is no topic deleted."));
+        assertThat(((BrokerOutcome.OffsetsRead) bestEffort).partitions())
                 .containsExactlyInAnyOrder(
                         new PartitionOffsets(Offsets.TOPIC, 0, NONE, 0, 0, NONE, 0),
                         new PartitionOffsets("deleted", 0, NONE, NONE, NONE, NONE, NONE));

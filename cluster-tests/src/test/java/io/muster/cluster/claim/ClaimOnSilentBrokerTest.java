@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.ClaimIdentity;
 import java.io.IOException;
 import java.time.Duration;
@@ -41,14 +41,14 @@ class ClaimOnSilentBrokerTest {
             String silent = groupOf(brokers, 1);
             ClaimIdentity ofLively = claims.take(lively);
             ClaimIdentity ofSilent = claims.take(silent);
-            List<ClaimOutcome> outcomes = new CopyOnWriteArrayList<>();
+            List<BrokerOutcome> outcomes = new CopyOnWriteArrayList<>();
             AtomicBoolean givenUp = new AtomicBoolean();
 
             // When
             brokers.pause(1);
             for (int i = 0; i < OPERATIONS; i++) {
                 claims.start(
-                        silent, new ClaimOperation.Fence(ofSilent, Claims.SESSION_MILLIS), givenUp::get, outcomes::add);
+                        silent, new BrokerOperation.Fence(ofSilent, Claims.SESSION_MILLIS), givenUp::get, outcomes::add);
             }
             claims.fence(lively, ofLively);
             givenUp.set(true);
@@ -61,7 +61,7 @@ class ClaimOnSilentBrokerTest {
                     .atMost(Duration.ofSeconds(60))
                     .untilAsserted(() -> assertThat(outcomes).hasSize(OPERATIONS));
             assertThat(outcomes)
-                    .filteredOn(new ClaimOutcome.Unavailable("given up before it was sent")::equals)
+                    .filteredOn(new BrokerOutcome.Unavailable("given up before it was sent")::equals)
                     .hasSizeGreaterThanOrEqualTo(OPERATIONS - SENT_AT_ONCE);
             brokers.resume(1);
         }

@@ -1,14 +1,14 @@
 package io.muster.cluster.claim;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.ClaimMarks;
 import io.muster.core.value.claim.ClaimSubscription;
 import io.muster.gateway.broker.BrokerClient;
-import io.muster.gateway.broker.claim.BrokerClaimExecutor;
+import io.muster.gateway.broker.claim.BrokerOperationExecutor;
 import io.muster.gateway.config.UpstreamConfig;
-import io.muster.gateway.coordinator.ClaimExecutor;
+import io.muster.gateway.coordinator.OperationExecutor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ final class Claims implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final BrokerClient client;
-    private final BrokerClaimExecutor executor;
+    private final BrokerOperationExecutor executor;
     private final ClaimMarks marks;
 
     Claims(String bootstrap, String clusterName) {
@@ -37,22 +37,22 @@ final class Claims implements AutoCloseable {
     Claims(String bootstrap, String clusterName, ClaimMarks marks) {
         this.marks = marks;
         this.client = new BrokerClient(new UpstreamConfig(List.of(bootstrap.split(",")), clusterName, Map.of()));
-        this.executor = new BrokerClaimExecutor(client, JOIN_CONNECTIONS);
+        this.executor = new BrokerOperationExecutor(client, JOIN_CONNECTIONS);
     }
 
     /** How an operation ended, and whether the lock was reported before. */
-    record Ended(ClaimOutcome outcome, boolean locked) {}
+    record Ended(BrokerOutcome outcome, boolean locked) {}
 
-    Ended run(String groupId, ClaimOperation operation) throws InterruptedException {
-        LinkedBlockingQueue<ClaimOutcome> reports = new LinkedBlockingQueue<>();
-        executor.start(new ClaimExecutor.Task(groupId, operation, marks), () -> false, reports::add);
+    Ended run(String groupId, BrokerOperation operation) throws InterruptedException {
+        LinkedBlockingQueue<BrokerOutcome> reports = new LinkedBlockingQueue<>();
+        executor.start(new OperationExecutor.Task(groupId, operation, marks), () -> false, reports::add);
         boolean locked = false;
         while (true) {
-            ClaimOutcome report = reports.poll(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+            BrokerOutcome report = reports.poll(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
             if (report == null) {
                 throw new AssertionError("no end of " + operation);
             }
-            if (!(report instanceof ClaimOutcome.Locked)) {
+            if (!(report instanceof BrokerOutcome.Locked)) {
                 return new Ended(report, locked);
             }
             locked = true;
@@ -60,15 +60,15 @@ final class Claims implements AutoCloseable {
     }
 
     /** All outcomes of a deferrable join, in order. */
-    List<ClaimOutcome> describeAndJoin(String groupId) {
-        List<ClaimOutcome> reports = new CopyOnWriteArrayList<>();
-        start(groupId, new ClaimOperation.Join(SESSION_MILLIS, true), () -> false, reports::add);
-        Awaitility.await().atMost(LIMIT).until(() -> reports.stream().anyMatch(ClaimOutcome::isFinal));
+    List<BrokerOutcome> describeAndJoin(String groupId) {
+        List<BrokerOutcome> reports = new CopyOnWriteArrayList<>();
+        start(groupId, new BrokerOperation.Join(SESSION_MILLIS, true), () -> false, reports::add);
+        Awaitility.await().atMost(LIMIT).until(() -> reports.stream().anyMatch(BrokerOutcome::isFinal));
         return reports;
     }
 
-    void start(String groupId, ClaimOperation operation, BooleanSupplier givenUp, Consumer<ClaimOutcome> report) {
-        executor.start(new ClaimExecutor.Task(groupId, operation, marks), givenUp, report);
+    void start(String groupId, BrokerOperation operation, BooleanSupplier givenUp, Consumer<BrokerOutcome> report) {
+        executor.start(new OperationExecutor.Task(groupId, operation, marks), givenUp, report);
     }
 
     /** Takes the claim, however often upstream's coordinator has to be asked. */
@@ -76,18 +76,18 @@ final class Claims implements AutoCloseable {
         return Awaitility.await()
                                 .atMost(LIMIT)
                                 .until(
-                                        () -> run(groupId, new ClaimOperation.Join(SESSION_MILLIS))
+                                        () -> run(groupId, new BrokerOperation.Join(SESSION_MILLIS))
                                                 .outcome(),
-                                        ClaimOutcome.Joined.class::isInstance)
-                        instanceof ClaimOutcome.Joined joined
+                                        BrokerOutcome.Joined.class::isInstance)
+                        instanceof BrokerOutcome.Joined joined
                 ? joined.identity()
                 : new ClaimIdentity("", -1);
     }
 
     ClaimIdentity fence(String groupId, ClaimIdentity replaced) throws InterruptedException {
-        ClaimOutcome outcome =
-                run(groupId, new ClaimOperation.Fence(replaced, SESSION_MILLIS)).outcome();
-        if (outcome instanceof ClaimOutcome.Fenced fenced
+        BrokerOutcome outcome =
+                run(groupId, new BrokerOperation.Fence(replaced, SESSION_MILLIS)).outcome();
+        if (outcome instanceof BrokerOutcome.Fenced fenced
                 && fenced.inPlace()
                 && fenced.identity().generation() == replaced.generation()) {
             return fenced.identity();
@@ -96,8 +96,8 @@ final class Claims implements AutoCloseable {
     }
 
     /** Fences, and asks for an assignment of this many partitions of the test's topic. */
-    ClaimOutcome.Fenced assign(String groupId, ClaimIdentity replaced, int partitions) throws InterruptedException {
-        ClaimOperation fence = new ClaimOperation.Fence(
+    BrokerOutcome.Fenced assign(String groupId, ClaimIdentity replaced, int partitions) throws InterruptedException {
+        BrokerOperation fence = new BrokerOperation.Fence(
                 replaced,
                 SESSION_MILLIS,
                 new TreeMap<>(Map.of(Offsets.TOPIC, partitions)),
@@ -107,28 +107,28 @@ final class Claims implements AutoCloseable {
     }
 
     /** Fences, and asks for a subscription to these topics. */
-    ClaimOutcome.Fenced subscribe(String groupId, ClaimIdentity replaced, boolean dropsOthers, String... topics)
+    BrokerOutcome.Fenced subscribe(String groupId, ClaimIdentity replaced, boolean dropsOthers, String... topics)
             throws InterruptedException {
         return fenced(
                 groupId,
-                new ClaimOperation.Fence(
+                new BrokerOperation.Fence(
                         replaced, SESSION_MILLIS, new TreeMap<>(), ClaimSubscription.of(List.of(topics)), dropsOthers));
     }
 
-    private ClaimOutcome.Fenced fenced(String groupId, ClaimOperation fence) throws InterruptedException {
-        ClaimOutcome outcome = run(groupId, fence).outcome();
-        if (outcome instanceof ClaimOutcome.Fenced fenced) {
+    private BrokerOutcome.Fenced fenced(String groupId, BrokerOperation fence) throws InterruptedException {
+        BrokerOutcome outcome = run(groupId, fence).outcome();
+        if (outcome instanceof BrokerOutcome.Fenced fenced) {
             return fenced;
         }
         throw new AssertionError("not fenced but " + outcome);
     }
 
-    ClaimOutcome heartbeat(String groupId, ClaimIdentity identity) throws InterruptedException {
-        return run(groupId, new ClaimOperation.Heartbeat(identity)).outcome();
+    BrokerOutcome heartbeat(String groupId, ClaimIdentity identity) throws InterruptedException {
+        return run(groupId, new BrokerOperation.Heartbeat(identity)).outcome();
     }
 
-    ClaimOutcome leave(String groupId, ClaimIdentity identity) throws InterruptedException {
-        return run(groupId, new ClaimOperation.Leave(identity)).outcome();
+    BrokerOutcome leave(String groupId, ClaimIdentity identity) throws InterruptedException {
+        return run(groupId, new BrokerOperation.Leave(identity)).outcome();
     }
 
     @Override

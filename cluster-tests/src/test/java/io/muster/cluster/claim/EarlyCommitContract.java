@@ -3,8 +3,8 @@ package io.muster.cluster.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cluster.kafka.RawKafka;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.OffsetsDigest;
 import java.time.Duration;
@@ -32,14 +32,14 @@ interface EarlyCommitContract {
     record EarlyCommit(
             String groupId,
             OffsetsDigest vacantWith,
-            ClaimOutcome.Joined provisional,
-            CompletableFuture<ClaimOutcome> end) {
+            BrokerOutcome.Joined provisional,
+            CompletableFuture<BrokerOutcome> end) {
         ClaimIdentity identity() {
             return provisional.identity();
         }
 
-        ClaimOutcome.Joined joined() {
-            return (ClaimOutcome.Joined) end.join();
+        BrokerOutcome.Joined joined() {
+            return (BrokerOutcome.Joined) end.join();
         }
     }
 
@@ -88,7 +88,7 @@ interface EarlyCommitContract {
                     groupId -> {
                         ClaimIdentity before = blue().take(groupId);
                         assertThat(offsets.commit(groupId, before, 5)).isEqualTo(Errors.NONE);
-                        blue().start(groupId, new ClaimOperation.Leave(before), () -> false, left -> {});
+                        blue().start(groupId, new BrokerOperation.Leave(before), () -> false, left -> {});
                         Awaitility.await()
                                 .atMost(Duration.ofMinutes(1))
                                 .until(() -> offsets.commitWithoutMember(groupId, 6) == Errors.NONE);
@@ -109,16 +109,16 @@ interface EarlyCommitContract {
             // Given
             Offsets offsets = new Offsets(broker);
             String groupId = "checked-" + UUID.randomUUID();
-            ClaimOperation check = new ClaimOperation.CheckExistence(0, true);
+            BrokerOperation check = new BrokerOperation.CheckExistence(0, true);
             ClaimIdentity identity = blue().take(groupId);
             assertThat(offsets.commit(groupId, identity, 5)).isEqualTo(Errors.NONE);
 
             // Then
             assertThat(blue().run(groupId, check).outcome())
-                    .isEqualTo(new ClaimOutcome.Present(OffsetsDigest.UNKNOWN, true));
-            assertThat(blue().leave(groupId, identity)).isEqualTo(new ClaimOutcome.Left());
-            ClaimOutcome.Present left =
-                    (ClaimOutcome.Present) blue().run(groupId, check).outcome();
+                    .isEqualTo(new BrokerOutcome.Present(OffsetsDigest.UNKNOWN, true));
+            assertThat(blue().leave(groupId, identity)).isEqualTo(new BrokerOutcome.Left());
+            BrokerOutcome.Present left =
+                    (BrokerOutcome.Present) blue().run(groupId, check).outcome();
             assertThat(left.listsClaim()).isFalse();
             assertThat(left.vacantWith()).isNotIn(OffsetsDigest.UNKNOWN, OffsetsDigest.EMPTY);
             assertThat(blue().run(groupId, check).outcome()).isEqualTo(left);
@@ -141,9 +141,9 @@ interface EarlyCommitContract {
 
             for (EarlyCommit early : List.of(during, after)) {
                 // When
-                ClaimOperation fence = new ClaimOperation.Fence(early.identity(), Claims.SESSION_MILLIS);
-                ClaimOutcome.Fenced fenced =
-                        (ClaimOutcome.Fenced) blue().run(early.groupId(), fence).outcome();
+                BrokerOperation fence = new BrokerOperation.Fence(early.identity(), Claims.SESSION_MILLIS);
+                BrokerOutcome.Fenced fenced =
+                        (BrokerOutcome.Fenced) blue().run(early.groupId(), fence).outcome();
 
                 // Then
                 assertThat(fenced.continues(early.identity()))
@@ -180,16 +180,16 @@ interface EarlyCommitContract {
     }
 
     private Optional<EarlyCommit> joinForACommit(String groupId) {
-        CompletableFuture<ClaimOutcome> end = new CompletableFuture<>();
+        CompletableFuture<BrokerOutcome> end = new CompletableFuture<>();
         CompletableFuture<Optional<EarlyCommit>> early = new CompletableFuture<>();
-        blue().start(groupId, new ClaimOperation.Join(Claims.SESSION_MILLIS, true), () -> false, outcome -> {
-            if (outcome instanceof ClaimOutcome.Vacant vacant) {
+        blue().start(groupId, new BrokerOperation.Join(Claims.SESSION_MILLIS, true), () -> false, outcome -> {
+            if (outcome instanceof BrokerOutcome.Vacant vacant) {
                 blue().start(
                                 groupId,
-                                new ClaimOperation.Prioritize(),
+                                new BrokerOperation.Prioritize(),
                                 () -> false,
                                 provisional -> early.complete(Optional.of(new EarlyCommit(
-                                        groupId, vacant.offsets(), (ClaimOutcome.Joined) provisional, end))));
+                                        groupId, vacant.offsets(), (BrokerOutcome.Joined) provisional, end))));
             } else if (outcome.isFinal()) {
                 end.complete(outcome);
                 early.complete(Optional.empty());

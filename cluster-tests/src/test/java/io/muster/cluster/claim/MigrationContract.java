@@ -3,8 +3,8 @@ package io.muster.cluster.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cluster.kafka.RawKafka;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.classic.ClassicMembers;
@@ -31,7 +31,7 @@ interface MigrationContract {
             Claims.Ended ended = blue().run("upgraded", takeOverOf("one"));
 
             // Then
-            ClaimIdentity claim = ((ClaimOutcome.Joined) ended.outcome()).identity();
+            ClaimIdentity claim = ((BrokerOutcome.Joined) ended.outcome()).identity();
             assertThat(ended.locked()).as("the join had to wait").isFalse();
             assertThat(claim.generation()).isEqualTo(classic.generation() + 2);
             assertThat(ClassicMember.instancesIn(broker, "upgraded")).containsExactly("muster-blue");
@@ -50,10 +50,10 @@ interface MigrationContract {
                     ClassicMember.enter(broker, "resumed", "muster-blue.placeholder", "muster-blue");
 
             // When
-            ClaimOutcome outcome = blue().run("resumed", takeOverOf("gone")).outcome();
+            BrokerOutcome outcome = blue().run("resumed", takeOverOf("gone")).outcome();
 
             // Then
-            assertThat(((ClaimOutcome.Joined) outcome).identity().generation()).isEqualTo(placeholder.generation() + 1);
+            assertThat(((BrokerOutcome.Joined) outcome).identity().generation()).isEqualTo(placeholder.generation() + 1);
             assertThat(ClassicMember.instancesIn(broker, "resumed")).containsExactly("muster-blue");
         }
     }
@@ -66,10 +66,10 @@ interface MigrationContract {
             ClaimIdentity other = ClassicMember.enter(broker, "entered", "other", "range");
 
             // When
-            ClaimOutcome outcome = blue().run("entered", takeOverOf("gone")).outcome();
+            BrokerOutcome outcome = blue().run("entered", takeOverOf("gone")).outcome();
 
             // Then
-            assertThat(outcome).isInstanceOf(ClaimOutcome.OwnedElsewhere.class);
+            assertThat(outcome).isInstanceOf(BrokerOutcome.OwnedElsewhere.class);
             assertThat(ClassicMember.instancesIn(broker, "entered")).containsExactly("other");
             assertThat(new Offsets(broker).commit("entered", other, 1)).isEqualTo(Errors.NONE);
         }
@@ -81,7 +81,7 @@ interface MigrationContract {
         ClaimIdentity claim = blue().take("downgraded");
         try (RawKafka broker = connection()) {
             // When
-            assertThat(blue().run("downgraded", leaveForOne(claim)).outcome()).isInstanceOf(ClaimOutcome.Left.class);
+            assertThat(blue().run("downgraded", leaveForOne(claim)).outcome()).isInstanceOf(BrokerOutcome.Left.class);
 
             // Then
             assertThat(ClassicMember.instancesIn(broker, "downgraded")).containsExactly("muster-blue.placeholder");
@@ -98,19 +98,19 @@ interface MigrationContract {
         ClaimIdentity claim = blue().fence("late-leave", replaced);
 
         // When
-        ClaimOutcome outcome = blue().run("late-leave", leaveForOne(replaced)).outcome();
+        BrokerOutcome outcome = blue().run("late-leave", leaveForOne(replaced)).outcome();
 
         // Then
-        assertThat(outcome).isInstanceOf(ClaimOutcome.Lost.class);
-        assertThat(blue().heartbeat("late-leave", claim)).isInstanceOf(ClaimOutcome.HeartbeatOk.class);
+        assertThat(outcome).isInstanceOf(BrokerOutcome.Lost.class);
+        assertThat(blue().heartbeat("late-leave", claim)).isInstanceOf(BrokerOutcome.HeartbeatOk.class);
     }
 
-    private static ClaimOperation takeOverOf(String instanceId) {
-        return new ClaimOperation.TakeOver(
+    private static BrokerOperation takeOverOf(String instanceId) {
+        return new BrokerOperation.TakeOver(
                 Claims.SESSION_MILLIS, List.of(new GroupCommand.MemberKey("", instanceId)), ClassicMember.PROTOCOLS);
     }
 
-    private static ClaimOperation leaveForOne(ClaimIdentity claim) {
-        return new ClaimOperation.Leave(claim, new ClassicMembers(1, ClassicMember.PROTOCOLS));
+    private static BrokerOperation leaveForOne(ClaimIdentity claim) {
+        return new BrokerOperation.Leave(claim, new ClassicMembers(1, ClassicMember.PROTOCOLS));
     }
 }

@@ -3,8 +3,8 @@ package io.muster.cluster.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cluster.kafka.RawKafka;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.ClaimSubscription.Coverage;
@@ -113,14 +113,14 @@ interface SubscriptionContract {
             ClaimIdentity classic = ClassicMember.enter(broker, group, "one", "range");
             assertThat(new Offsets(broker).commit(group, classic, 1)).isEqualTo(Errors.NONE);
 
-            ClaimOperation upgrade = new ClaimOperation.TakeOver(
+            BrokerOperation upgrade = new BrokerOperation.TakeOver(
                     Claims.SESSION_MILLIS, List.of(new GroupCommand.MemberKey("", "one")), ClassicMember.PROTOCOLS);
             ClaimIdentity claim =
-                    ((ClaimOutcome.Joined) blue().run(group, upgrade).outcome()).identity();
+                    ((BrokerOutcome.Joined) blue().run(group, upgrade).outcome()).identity();
             assertKept(broker, group);
 
-            ClaimOperation downgrade = new ClaimOperation.Leave(claim, new ClassicMembers(1, ClassicMember.PROTOCOLS));
-            assertThat(blue().run(group, downgrade).outcome()).isInstanceOf(ClaimOutcome.Left.class);
+            BrokerOperation downgrade = new BrokerOperation.Leave(claim, new ClassicMembers(1, ClassicMember.PROTOCOLS));
+            assertThat(blue().run(group, downgrade).outcome()).isInstanceOf(BrokerOutcome.Left.class);
             assertKept(broker, group);
         }
     }
@@ -128,7 +128,7 @@ interface SubscriptionContract {
     private ClaimIdentity subscribed(
             String groupId, ClaimIdentity replaced, Coverage expected, boolean dropsOthers, String... topics)
             throws InterruptedException {
-        ClaimOutcome.Fenced fenced = blue().subscribe(groupId, replaced, dropsOthers, topics);
+        BrokerOutcome.Fenced fenced = blue().subscribe(groupId, replaced, dropsOthers, topics);
         assertThat(fenced.continues(replaced))
                 .as("%s after %s", fenced, replaced)
                 .isTrue();

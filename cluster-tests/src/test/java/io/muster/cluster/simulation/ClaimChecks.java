@@ -2,7 +2,7 @@ package io.muster.cluster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.ConsumerGroupRecord;
@@ -94,7 +94,7 @@ final class ClaimChecks {
         provisional.add(identity);
     }
 
-    void onFenced(ClaimIdentity replaced, ClaimOutcome.Fenced fenced) {
+    void onFenced(ClaimIdentity replaced, BrokerOutcome.Fenced fenced) {
         if (provisional.contains(replaced)) {
             count(
                     fenced.continues(replaced)

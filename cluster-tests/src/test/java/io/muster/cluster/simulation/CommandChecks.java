@@ -2,8 +2,8 @@ package io.muster.cluster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/** Shows the other checks what goes into a node's leader and comes out of it: commands and claim operations. */
+/** Shows the other checks what goes into a node's leader and comes out of it: commands and broker operations. */
 final class CommandChecks {
     private final SimulatedCluster cluster;
     private final VirtualTime time;
@@ -120,50 +120,50 @@ final class CommandChecks {
         return cluster.broker().listsClaim(groupId) ? ClaimChecks.JoinStage.DURING : ClaimChecks.JoinStage.BEFORE;
     }
 
-    /** A leader starts a claim operation. Returns what takes its outcomes. */
-    Consumer<ClaimOutcome> onOperation(String groupId, ClaimOperation operation) {
+    /** A leader starts a broker operation. Returns what takes its outcomes. */
+    Consumer<BrokerOutcome> onOperation(String groupId, BrokerOperation operation) {
         time.trace("the leader of %s starts %s", groupId, operation);
         checks.migrations().started(groupId, operation);
-        if (operation instanceof ClaimOperation.Prioritize) {
+        if (operation instanceof BrokerOperation.Prioritize) {
             checks.claims().count(ClaimChecks.Reached.DEFERRED_JOINS_PRIORITIZED);
             return provisional -> {
                 time.trace("%s of %s reports %s", operation, groupId, provisional);
-                checks.claims().onProvisional(((ClaimOutcome.Joined) provisional).identity());
+                checks.claims().onProvisional(((BrokerOutcome.Joined) provisional).identity());
             };
         }
-        AtomicReference<ClaimOutcome> previous = new AtomicReference<>();
+        AtomicReference<BrokerOutcome> previous = new AtomicReference<>();
         return outcome -> {
             time.trace("%s of %s reports %s", operation, groupId, outcome);
-            if (operation instanceof ClaimOperation.Fence fence && outcome instanceof ClaimOutcome.Fenced fenced) {
+            if (operation instanceof BrokerOperation.Fence fence && outcome instanceof BrokerOutcome.Fenced fenced) {
                 checks.claims().onFenced(fence.replaced(), fenced);
-            } else if (previous.getAndSet(outcome) instanceof ClaimOutcome.Vacant vacant) {
+            } else if (previous.getAndSet(outcome) instanceof BrokerOutcome.Vacant vacant) {
                 onDeferredJoinEnded(groupId, vacant, outcome);
             }
             onOutcome(groupId, operation, outcome);
         };
     }
 
-    private void onOutcome(String groupId, ClaimOperation operation, ClaimOutcome outcome) {
-        if (outcome instanceof ClaimOutcome.Vacant) {
+    private void onOutcome(String groupId, BrokerOperation operation, BrokerOutcome outcome) {
+        if (outcome instanceof BrokerOutcome.Vacant) {
             deferred.add(groupId);
-        } else if (outcome instanceof ClaimOutcome.Joined) {
+        } else if (outcome instanceof BrokerOutcome.Joined) {
             deferred.remove(groupId);
-        } else if (outcome instanceof ClaimOutcome.Unavailable failed
+        } else if (outcome instanceof BrokerOutcome.Unavailable failed
                 && failed.detail().startsWith("internal error")) {
             time.fail(new AssertionError(operation + " of " + groupId + " ends with " + outcome));
-        } else if (operation instanceof ClaimOperation.ReadMembers read
+        } else if (operation instanceof BrokerOperation.ReadMembers read
                 && read.asked().intercepts()
-                && outcome instanceof ClaimOutcome.Convertible found
+                && outcome instanceof BrokerOutcome.Convertible found
                 && found.group().rebalancing()) {
             checks.migrations().count(MigrationChecks.Reached.UPGRADES_OF_A_REBALANCING_GROUP);
         }
     }
 
-    private void onDeferredJoinEnded(String groupId, ClaimOutcome.Vacant vacant, ClaimOutcome end) {
+    private void onDeferredJoinEnded(String groupId, BrokerOutcome.Vacant vacant, BrokerOutcome end) {
         deferred.remove(groupId);
-        if (end instanceof ClaimOutcome.OwnedElsewhere) {
+        if (end instanceof BrokerOutcome.OwnedElsewhere) {
             checks.claims().count(ClaimChecks.Reached.DEFERRED_JOINS_THAT_FOUND_AN_OCCUPANT);
-        } else if (end instanceof ClaimOutcome.Joined joined
+        } else if (end instanceof BrokerOutcome.Joined joined
                 && !joined.offsets().equals(vacant.offsets())
                 && !joined.offsets().equals(OffsetsDigest.UNKNOWN)) {
             checks.claims().count(ClaimChecks.Reached.DEFERRED_JOINS_THAT_FOUND_NEW_OFFSETS);

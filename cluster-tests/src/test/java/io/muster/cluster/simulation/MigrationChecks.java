@@ -2,7 +2,7 @@ package io.muster.cluster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.ConsumerGroupRecord;
@@ -90,11 +90,11 @@ final class MigrationChecks {
     }
 
     /** A leader has asked for an operation upstream. */
-    void started(String groupId, ClaimOperation operation) {
-        if (operation instanceof ClaimOperation.AskGateways asked && !asked.intercepts()) {
+    void started(String groupId, BrokerOperation operation) {
+        if (operation instanceof BrokerOperation.AskGateways asked && !asked.intercepts()) {
             steps.remove(groupId);
             begins(groupId, Step.FIRST_READING);
-        } else if (operation instanceof ClaimOperation.Leave && stageOf(groupId) == Migration.Stage.HANDING_BACK) {
+        } else if (operation instanceof BrokerOperation.Leave && stageOf(groupId) == Migration.Stage.HANDING_BACK) {
             begins(groupId, Step.LEAVE_OF_THE_CLAIM);
         }
     }

@@ -5,8 +5,8 @@ import io.muster.cluster.simulation.RaftDisk.Proposal;
 import io.muster.codec.LogEntryCodec;
 import io.muster.codec.StoredRecords;
 import io.muster.core.GroupEngine;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.MemberRequest;
@@ -86,7 +86,7 @@ final class ShardProcess implements ReplicatedLog, TimerService, RaftPeer.Host {
         ShardPorts ports = new ShardPorts(
                 this,
                 new StoredGroups(machine::store),
-                this::startClaim,
+                this::startOperation,
                 names -> cluster.topics().watch(this, names),
                 sessions.gateways(),
                 this,
@@ -158,9 +158,9 @@ final class ShardProcess implements ReplicatedLog, TimerService, RaftPeer.Host {
         return answer;
     }
 
-    private void startClaim(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
-        Consumer<ClaimOutcome> check = cluster.commandChecks().onOperation(groupId, operation);
-        sessions.gateways().upstreamClaims().start(groupId, operation, check.andThen(report));
+    private void startOperation(String groupId, BrokerOperation operation, Consumer<BrokerOutcome> report) {
+        Consumer<BrokerOutcome> check = cluster.commandChecks().onOperation(groupId, operation);
+        sessions.gateways().brokerOperations().start(groupId, operation, check.andThen(report));
     }
 
     // ---- state

@@ -1,13 +1,13 @@
 package io.muster.cluster.simulation;
 
 import io.grpc.stub.ClientResponseObserver;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.gateway.broker.ClusterView;
 import io.muster.gateway.broker.KnownBrokers;
-import io.muster.gateway.broker.claim.BrokerClaimExecutor;
+import io.muster.gateway.broker.claim.BrokerOperationExecutor;
 import io.muster.gateway.config.UpstreamConfig;
-import io.muster.gateway.coordinator.ClaimExecutor;
+import io.muster.gateway.coordinator.OperationExecutor;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.coordinator.CoordinatorClientConfig;
 import io.muster.gateway.coordinator.DrivenTransport;
@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 
 /**
- * A gateway's process from its start to its end: the product's APIs, routing and claim operations on a simulated event loop and
+ * A gateway's process from its start to its end: the product's APIs, routing and broker operations on a simulated event loop and
  * simulated sockets.
  */
 final class SimulatedGateway {
@@ -49,7 +49,7 @@ final class SimulatedGateway {
     private final PausableProcess process;
     private final SimulatedLoop loop;
     private final SimulatedBrokerNetwork network;
-    private final ClaimExecutor claims;
+    private final OperationExecutor claims;
     private final Coordinator coordinator;
     private final ApiDispatcher dispatcher;
     private final VirtualBrokers brokers;
@@ -72,7 +72,7 @@ final class SimulatedGateway {
         UpstreamConfig upstream =
                 new UpstreamConfig(List.of(Links.broker(0) + ":9092"), SimulatedConfig.CLUSTER_NAME, Map.of());
         KnownBrokers known = new KnownBrokers(upstream);
-        this.claims = new BrokerClaimExecutor(
+        this.claims = new BrokerOperationExecutor(
                 network, known, upstream.claimName(), cluster.deployment().joinConnections());
         List<CoordinatorClientConfig.NodeAddress> nodes = cluster.nodes().stream()
                 .map(node -> new CoordinatorClientConfig.NodeAddress(String.valueOf(node.id()), "node", 0))
@@ -82,7 +82,7 @@ final class SimulatedGateway {
                         SimulatedConfig.IDENTITY, name, nodes, FAILOVER_TIMEOUT, REQUEST_TIMEOUT, null),
                 timers,
                 this::dial,
-                this::startClaim);
+                this::startOperation);
         this.brokers = new VirtualBrokers(
                 host, SimulatedServing.BASE_PORT, id -> CompletableFuture.completedFuture(null), warnings -> {});
         this.dispatcher = ApiRegistry.all(
@@ -156,12 +156,12 @@ final class SimulatedGateway {
     }
 
     /** After a group was found vacant the broker may be slow, so that others can come before the join. */
-    private void startClaim(ClaimExecutor.Task task, BooleanSupplier givenUp, Consumer<ClaimOutcome> report) {
+    private void startOperation(OperationExecutor.Task task, BooleanSupplier givenUp, Consumer<BrokerOutcome> report) {
         claims.start(task, givenUp, outcome -> {
-            if (outcome instanceof ClaimOutcome.Vacant && time.chance(45)) {
+            if (outcome instanceof BrokerOutcome.Vacant && time.chance(45)) {
                 network.stall(time.pick(9_000));
                 time.after(time.pick(1_000), () -> cluster.broker().maybeOthersCome(task.groupId()));
-            } else if (task.operation() instanceof ClaimOperation.Prioritize) {
+            } else if (task.operation() instanceof BrokerOperation.Prioritize) {
                 time.after(time.pick(2_000), () -> strikeBeforeTheJoinEnds(task.groupId()));
             }
             report.accept(outcome);

@@ -40,7 +40,7 @@ public final class DrivenTransport implements NodeTransport {
 
     /** A coordinator that is never asked to watch topics. */
     public static Coordinator coordinator(
-            CoordinatorClientConfig config, Timers timers, Dialer dialer, ClaimExecutor claims) {
+            CoordinatorClientConfig config, Timers timers, Dialer dialer, OperationExecutor claims) {
         return new ClusterCoordinator(config, new DrivenTransport(config, timers, dialer), claims, new NoTopics());
     }
 

@@ -139,7 +139,7 @@ public final class ShardMeters {
         meters.flag("muster.coordinator.stuck", "Whether the shard's thread is stuck", () -> shards.isStuck(shard));
         meters.seconds(
                 "muster.coordinator.backlog.seconds",
-                "How long the oldest command, claim operation or new group's join has waited for its turn",
+                "How long the oldest command, broker operation or new group's join has waited for its turn",
                 shards.leader(shard)::backlogMillis);
         meters.gauge(
                 "muster.coordinator.failing.groups",

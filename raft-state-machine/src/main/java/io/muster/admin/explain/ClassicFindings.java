@@ -1,6 +1,6 @@
 package io.muster.admin.explain;
 
-import io.muster.core.message.ClaimOutcome.Occupants;
+import io.muster.core.message.BrokerOutcome.Occupants;
 import io.muster.core.state.ClaimFailures;
 import io.muster.rpc.proto.AdminWire.Finding;
 import io.muster.runtime.query.LeaderSnapshot;

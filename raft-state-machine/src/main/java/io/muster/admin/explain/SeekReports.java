@@ -2,7 +2,7 @@ package io.muster.admin.explain;
 
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.limit.ClientText;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.seek.SeekMessages;
 import io.muster.core.seek.SeekPlan;
 import io.muster.core.state.Group;
@@ -80,7 +80,7 @@ public final class SeekReports {
     }
 
     /** @param plan must not be a refusal */
-    public SeekReport preview(SeekRequest request, SeekPlan plan, ClaimOutcome.OffsetsRead offsets) {
+    public SeekReport preview(SeekRequest request, SeekPlan plan, BrokerOutcome.OffsetsRead offsets) {
         if (plan.action() == SeekPlan.Action.NOTHING) {
             PartitionOffsets only = offsets.partitions().get(0);
             return of(request)

@@ -8,7 +8,7 @@ import io.muster.core.collection.Partitions;
 import io.muster.core.group.Disconnects;
 import io.muster.core.group.HoldUps;
 import io.muster.core.limit.ClientLimit;
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.GroupDescription.DescribedStreamsMember;
 import io.muster.core.message.Response;
 import io.muster.core.state.GroupConfigs;
@@ -265,7 +265,7 @@ record WaitFindings(GroupFacts facts) {
                                 facts.snapshot().context().config()))
                         + ".")
                 .addAllMemberIds(FindingKind.ids(behind));
-        boolean fencing = facts.snapshot().context().memory().claim().isRunning(ClaimOperation.Fence.class);
+        boolean fencing = facts.snapshot().context().memory().claim().isRunning(BrokerOperation.Fence.class);
         return fencing && facts.members().stream().anyMatch(awaitsFree)
                 ? Stream.of(
                         FindingKind.HAND_OVER.info(

@@ -3,8 +3,8 @@ package io.muster.admin.health;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.muster.core.GroupSnapshot;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.ObservedGroup;
 import io.muster.core.migration.ClassicConversion;
@@ -15,7 +15,7 @@ import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.MigrationCheck;
 import io.muster.rpc.proto.AdminWire.MigrationCheck.Verdict;
-import io.muster.runtime.port.UpstreamClaims;
+import io.muster.runtime.port.BrokerOperations;
 import io.muster.runtime.query.LeaderSnapshot;
 import io.muster.session.BrokerClassicGroups;
 import io.muster.session.BrokerClassicGroups.Description;
@@ -35,8 +35,8 @@ import java.util.stream.Collectors;
  * @param thread takes the work off the threads of gateways and brokers
  */
 public record ClassicGroups(
-        Optional<BrokerClassicGroups> brokers, UpstreamClaims gateways, SampledGroups samples, Executor thread) {
-    private static final ClaimOperation.AskGateways QUESTION = new ClaimOperation.AskGateways("", false);
+        Optional<BrokerClassicGroups> brokers, BrokerOperations gateways, SampledGroups samples, Executor thread) {
+    private static final BrokerOperation.AskGateways QUESTION = new BrokerOperation.AskGateways("", false);
 
     /** The ids that {@link #find} may find, and others. Never fails. */
     CompletableFuture<GroupIds> candidates() {
@@ -58,11 +58,11 @@ public record ClassicGroups(
             return completedFuture(Optional.empty());
         }
         String groupId = absent.group().id();
-        CompletableFuture<ClaimOutcome> answer = new CompletableFuture<>();
+        CompletableFuture<BrokerOutcome> answer = new CompletableFuture<>();
         gateways.start(groupId, QUESTION, answer::complete);
         return answer.thenCompose(outcome -> {
             ObservedGroup seen =
-                    outcome instanceof ClaimOutcome.Observed answered ? answered.group() : ObservedGroup.UNKNOWN;
+                    outcome instanceof BrokerOutcome.Observed answered ? answered.group() : ObservedGroup.UNKNOWN;
             if (seen.members().isEmpty() && !isJoining(seen) && !samples.hasClassic(groupId)) {
                 return completedFuture(notSeen(seen));
             }
@@ -155,13 +155,13 @@ public record ClassicGroups(
                     "It cannot migrate while it runs, because its migration policy is " + policy.configValue() + ".");
         }
         int maxSize = absent.context().config().consumer().maxSize();
-        ClaimOutcome outcome = ClassicConversion.decide(
-                        described.state(), described.members(), new ClaimOperation.ReadMembers(QUESTION, seen, maxSize))
+        BrokerOutcome outcome = ClassicConversion.decide(
+                        described.state(), described.members(), new BrokerOperation.ReadMembers(QUESTION, seen, maxSize))
                 .outcome();
-        if (outcome instanceof ClaimOutcome.OwnedElsewhere refusal) {
+        if (outcome instanceof BrokerOutcome.OwnedElsewhere refusal) {
             return check(Verdict.VERDICT_BLOCKED, "It cannot migrate while it runs, because " + refusal.detail());
         }
-        if (outcome instanceof ClaimOutcome.Unavailable unclear) {
+        if (outcome instanceof BrokerOutcome.Unavailable unclear) {
             return check(
                     Verdict.VERDICT_UNKNOWN, "Whether it can migrate is not known, because " + unclear.detail() + ".");
         }

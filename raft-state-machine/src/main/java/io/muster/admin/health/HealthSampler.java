@@ -4,7 +4,7 @@ import io.muster.cluster.ShardRouter;
 import io.muster.core.GroupSnapshot;
 import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.rpc.proto.AdminWire.GroupType;
-import io.muster.runtime.port.UpstreamClaims;
+import io.muster.runtime.port.BrokerOperations;
 import io.muster.runtime.query.GroupQueries;
 import io.muster.runtime.query.LeaderSnapshot;
 import io.muster.session.BrokerClassicGroups.GroupIds;
@@ -133,7 +133,7 @@ public final class HealthSampler {
             SamplerSetup setup,
             LocalShards shards,
             IntFunction<GroupQueries> leaders,
-            UpstreamClaims gateways,
+            BrokerOperations gateways,
             RefusalTable refusals,
             LagHistory history,
             SampledGroups samples,

@@ -1,6 +1,6 @@
 package io.muster.core.claim;
 
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.Effect;
 import io.muster.core.state.ClaimFailures;
 import io.muster.core.state.ClaimProgress;
@@ -30,12 +30,12 @@ final class ClaimDraft {
         draft.remember(draft.memory().withClaim(step.apply(of(draft))));
     }
 
-    static void start(GroupDraft draft, ClaimOperation operation) {
+    static void start(GroupDraft draft, BrokerOperation operation) {
         if (operation.isFirstJoin()) {
             OffsetRetention.onJoin(draft);
         }
         change(draft, progress -> progress.started(operation));
-        draft.effect(new Effect.ClaimUpstream(draft.group().id(), operation));
+        draft.effect(new Effect.AskBrokers(draft.group().id(), operation));
     }
 
     /** Wants this next; giving the group up goes before all else. */

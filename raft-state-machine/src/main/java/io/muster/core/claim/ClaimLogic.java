@@ -2,8 +2,8 @@ package io.muster.core.claim;
 
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.Arrival;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome.Occupants;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome.Occupants;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
@@ -148,7 +148,7 @@ public final class ClaimLogic implements ClaimRules {
     }
 
     @Override
-    public boolean onReport(GroupDraft draft, InternalCommand.ClaimReported report, long arrivedAtMillis) {
+    public boolean onReport(GroupDraft draft, InternalCommand.BrokersAnswered report, long arrivedAtMillis) {
         return ClaimReports.accept(draft, report, arrivedAtMillis);
     }
 
@@ -204,7 +204,7 @@ public final class ClaimLogic implements ClaimRules {
         } else if (ListedPartitions.areOutdated(draft)) {
             ListedPartitions.update(draft, held);
         } else {
-            ClaimDraft.start(draft, new ClaimOperation.Heartbeat(held.identity()));
+            ClaimDraft.start(draft, new BrokerOperation.Heartbeat(held.identity()));
         }
     }
 
@@ -246,7 +246,7 @@ public final class ClaimLogic implements ClaimRules {
             ClassicMembers successors = hasMembers(draft)
                     ? ClassicMembers.NONE
                     : draft.group().typed().migration().returning();
-            ClaimDraft.start(draft, new ClaimOperation.Leave(held.identity(), successors));
+            ClaimDraft.start(draft, new BrokerOperation.Leave(held.identity(), successors));
         } else if (wanted == Wanted.FENCE
                 || (wanted == Wanted.LEAVE && AdmissionTimeouts.isGraceOver(draft, newest.getAsLong()))) {
             ClaimDraft.start(draft, ListedPartitions.fence(draft, held));
@@ -371,7 +371,7 @@ public final class ClaimLogic implements ClaimRules {
     private static void leaveFor(GroupDraft draft, int index, Arrival arrival) {
         DeferredClaim.prioritize(draft);
         if (arrival.mayWait()) {
-            if (hasIdentity(draft) && !ClaimDraft.of(draft).isRunning(ClaimOperation.Leave.class)) {
+            if (hasIdentity(draft) && !ClaimDraft.of(draft).isRunning(BrokerOperation.Leave.class)) {
                 ClaimDraft.want(draft, Wanted.LEAVE);
             }
             draft.await(index);
@@ -427,7 +427,7 @@ public final class ClaimLogic implements ClaimRules {
         if (!hasIdentity(draft)) {
             boolean findsUsers = EarlyRelease.state(draft).awaitsRestart();
             ClaimDraft.start(
-                    draft, new ClaimOperation.CheckExistence(draft.clock().nowMillis(), findsUsers));
+                    draft, new BrokerOperation.CheckExistence(draft.clock().nowMillis(), findsUsers));
         } else if (Admissions.isEmpty(draft)) {
             ClaimDraft.want(draft, Wanted.LEAVE);
         }

@@ -1,7 +1,7 @@
 package io.muster.core.claim;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome.Occupants;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome.Occupants;
 import io.muster.core.message.Command;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.StreamsHeartbeat;
@@ -98,19 +98,19 @@ final class ClaimMessages {
         return progress.locked() ? "waiting: locked, not durable yet" : "none";
     }
 
-    private static String underWay(ClaimOperation operation) {
+    private static String underWay(BrokerOperation operation) {
         if (operation.isFirstJoin()) {
             return "being taken";
         }
-        if (operation instanceof ClaimOperation.AskGateways || operation instanceof ClaimOperation.ReadMembers) {
+        if (operation instanceof BrokerOperation.AskGateways || operation instanceof BrokerOperation.ReadMembers) {
             return "reading the classic group";
         }
-        if (operation instanceof ClaimOperation.Fence) {
+        if (operation instanceof BrokerOperation.Fence) {
             return "fence under way";
         }
-        if (operation instanceof ClaimOperation.CheckExistence) {
+        if (operation instanceof BrokerOperation.CheckExistence) {
             return "looking whether the brokers have anything left of it";
         }
-        return operation instanceof ClaimOperation.Leave ? "being given up" : "heartbeat under way";
+        return operation instanceof BrokerOperation.Leave ? "being given up" : "heartbeat under way";
     }
 }

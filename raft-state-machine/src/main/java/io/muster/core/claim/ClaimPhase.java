@@ -1,6 +1,6 @@
 package io.muster.core.claim;
 
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.state.ClaimListing.Update;
 import io.muster.core.state.ClaimProgress;
 import io.muster.core.state.ClaimProgress.Wanted;
@@ -78,7 +78,7 @@ enum ClaimPhase {
             return LOCKED;
         }
         boolean beingTaken = group.typed().migration().isUpgrading()
-                || (progress.operation().isPresent() && !progress.isRunning(ClaimOperation.CheckExistence.class));
+                || (progress.operation().isPresent() && !progress.isRunning(BrokerOperation.CheckExistence.class));
         if (!beingTaken && group.typed().isEmpty()) {
             return UNCLAIMED;
         }
@@ -98,7 +98,7 @@ enum ClaimPhase {
     }
 
     private static ClaimPhase ofHeld(ClaimProgress progress, CommitLedger ledger) {
-        if (progress.wanted() == Wanted.LEAVE || progress.isRunning(ClaimOperation.Leave.class)) {
+        if (progress.wanted() == Wanted.LEAVE || progress.isRunning(BrokerOperation.Leave.class)) {
             return LEAVING;
         }
         if (!ledger.known()) {
@@ -107,8 +107,8 @@ enum ClaimPhase {
         // Nobody waits for the end of the first join, or for a fence that only updates the claim's assignment. A commit
         // that either overtakes is admitted again.
         boolean fencing = progress.operation().isPresent()
-                && !progress.isRunning(ClaimOperation.Heartbeat.class)
-                && !progress.isRunning(ClaimOperation.Join.class)
+                && !progress.isRunning(BrokerOperation.Heartbeat.class)
+                && !progress.isRunning(BrokerOperation.Join.class)
                 && progress.listing().update() != Update.SENT;
         return fencing || progress.wanted() == Wanted.FENCE ? FENCING : HELD;
     }

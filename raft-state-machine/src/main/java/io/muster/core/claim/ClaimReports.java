@@ -1,7 +1,7 @@
 package io.muster.core.claim;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.migration.Upgrade;
@@ -15,21 +15,21 @@ import io.muster.core.value.claim.Claim;
 import java.util.Optional;
 
 /**
- * Applies the outcome of a claim operation to a group.
+ * Applies the outcome of a broker operation to a group.
  *
  * @param before the claim's phase while the operation was under way
  */
-record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase before, long arrivedAtMillis)
-        implements ClaimOutcome.Handler {
+record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase before, long arrivedAtMillis)
+        implements BrokerOutcome.Handler {
     /** How long the claim waits before it rejoins, unless the gateway reports earlier that the offsets are deleted. */
     static final long DELETION_WINDOW_MILLIS = 5_000;
 
     /** Returns whether the claim is held again after a gap in which other clients may have used the group. */
-    static boolean accept(GroupDraft draft, InternalCommand.ClaimReported report, long arrivedAtMillis) {
-        ClaimOutcome outcome = report.outcome();
+    static boolean accept(GroupDraft draft, InternalCommand.BrokersAnswered report, long arrivedAtMillis) {
+        BrokerOutcome outcome = report.outcome();
         ClaimReports reports = new ClaimReports(draft, report.operation(), ClaimPhase.of(draft), arrivedAtMillis);
-        if (report.operation() instanceof ClaimOperation.Prioritize
-                && outcome instanceof ClaimOutcome.Joined provisional) {
+        if (report.operation() instanceof BrokerOperation.Prioritize
+                && outcome instanceof BrokerOutcome.Joined provisional) {
             reports.onProvisional(provisional);
         }
         if (!Optional.of(report.operation()).equals(ClaimDraft.of(draft).operation())) {
@@ -45,13 +45,13 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
         return hadGap;
     }
 
-    private boolean showsGap(ClaimOutcome outcome) {
-        if (!(outcome instanceof ClaimOutcome.Joined joined)) {
-            return outcome instanceof ClaimOutcome.Fenced fenced
-                    && operation instanceof ClaimOperation.Fence fence
+    private boolean showsGap(BrokerOutcome outcome) {
+        if (!(outcome instanceof BrokerOutcome.Joined joined)) {
+            return outcome instanceof BrokerOutcome.Fenced fenced
+                    && operation instanceof BrokerOperation.Fence fence
                     && !fenced.continues(fence.replaced());
         }
-        boolean upgrades = operation instanceof ClaimOperation.TakeOver;
+        boolean upgrades = operation instanceof BrokerOperation.TakeOver;
         if (upgrades && Upgrade.wasInterrupted(draft, joined)) {
             return true;
         }
@@ -65,13 +65,13 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
     }
 
     @Override
-    public void on(ClaimOutcome.Vacant vacant) {
+    public void on(BrokerOutcome.Vacant vacant) {
         DeferredClaim.onVacant(draft, vacant.offsets());
     }
 
     /** The listed member may be our old one, whose identity can still commit, unless this is a first claim or it has left on purpose. */
     @Override
-    public void on(ClaimOutcome.Locked locked) {
+    public void on(BrokerOutcome.Locked locked) {
         boolean isNewMember = switch (before) {
             case JOINING, DEFERRED -> !hasMembers() || Upgrade.isUnderWay(draft);
             case SUSPENDED -> true;
@@ -89,7 +89,7 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
      * The identity goes into the log before a commit carries it, so any later leader fences it. Without members the commit is a reset of
      * offsets. It waits for the join, because the claim would otherwise keep the brokers' own clients out after its response.
      */
-    private void onProvisional(ClaimOutcome.Joined provisional) {
+    private void onProvisional(BrokerOutcome.Joined provisional) {
         if (before == ClaimPhase.DEFERRED
                 && ClaimDraft.of(draft).firstJoin().stage() == Stage.PRIORITIZED
                 && hasMembers()
@@ -100,7 +100,7 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
     }
 
     @Override
-    public void on(ClaimOutcome.Joined joined) {
+    public void on(BrokerOutcome.Joined joined) {
         if (draft.group().claim() instanceof Claim.Held held && !joined.completes(held.identity())) {
             // The fence revokes the provisional identity, and shows whether others could have used the group.
             ClaimDraft.want(draft, Wanted.FENCE);
@@ -111,8 +111,8 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
     }
 
     @Override
-    public void on(ClaimOutcome.Fenced fenced) {
-        hold(new Claim.Held(fenced.identity(), ((ClaimOperation.Fence) operation).sessionTimeoutMillis()));
+    public void on(BrokerOutcome.Fenced fenced) {
+        hold(new Claim.Held(fenced.identity(), ((BrokerOperation.Fence) operation).sessionTimeoutMillis()));
     }
 
     private void hold(Claim.Held held) {
@@ -126,7 +126,7 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
     }
 
     @Override
-    public void on(ClaimOutcome.HeartbeatOk ok) {
+    public void on(BrokerOutcome.HeartbeatOk ok) {
         ClaimDraft.onSuccess(draft);
         if (draft.group().claim() instanceof Claim.Held held) {
             ClaimDraft.armHeartbeat(draft, held);
@@ -135,7 +135,7 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
 
     /** If the group still has members, the claim left only for an offset deletion. If it does not exist, its first member never joined. */
     @Override
-    public void on(ClaimOutcome.Left left) {
+    public void on(BrokerOutcome.Left left) {
         ClaimDraft.onSuccess(draft);
         ClaimDraft.wantOnly(draft, Wanted.NOTHING);
         draft.cancel(ClaimDraft.HEARTBEAT);
@@ -146,7 +146,7 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
             ClaimDraft.armRetry(draft, DELETION_WINDOW_MILLIS);
         } else {
             draft.emit(new CommonRecord.ClaimSet(
-                    operation instanceof ClaimOperation.Leave leave
+                    operation instanceof BrokerOperation.Leave leave
                             ? EarlyRelease.afterLeave(draft, leave.identity())
                             : new Claim.None()));
         }
@@ -155,7 +155,7 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
 
     /** Deletes the group, unless it has stopped only lately, a member wants to join by now, or a pause waits for one. */
     @Override
-    public void on(ClaimOutcome.Absent absent) {
+    public void on(BrokerOutcome.Absent absent) {
         if (EarlyRelease.state(draft).awaitsRestart()) {
             EarlyRelease.onAbsent(draft);
         } else if (draft.group().exists()
@@ -167,12 +167,12 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
     }
 
     @Override
-    public void on(ClaimOutcome.Present present) {
+    public void on(BrokerOutcome.Present present) {
         EarlyRelease.onChecked(draft, present);
     }
 
     @Override
-    public void on(ClaimOutcome.OwnedElsewhere answer) {
+    public void on(BrokerOutcome.OwnedElsewhere answer) {
         String detail = answer.detail();
         ClaimDraft.setFailures(
                 draft,
@@ -196,15 +196,15 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
     }
 
     @Override
-    public void on(ClaimOutcome.Observed seen) {
-        Upgrade.onObserved(draft, (ClaimOperation.AskGateways) operation, seen.group())
+    public void on(BrokerOutcome.Observed seen) {
+        Upgrade.onObserved(draft, (BrokerOperation.AskGateways) operation, seen.group())
                 .ifPresent(next -> ClaimDraft.start(draft, next));
     }
 
     @Override
-    public void on(ClaimOutcome.Convertible found) {
+    public void on(BrokerOutcome.Convertible found) {
         Upgrade.Reading reading =
-                Upgrade.onRead(draft, ((ClaimOperation.ReadMembers) operation).asked(), found.group());
+                Upgrade.onRead(draft, ((BrokerOperation.ReadMembers) operation).asked(), found.group());
         if (reading == Upgrade.Reading.STORED) {
             ClaimDraft.onSuccess(draft);
         } else if (reading == Upgrade.Reading.TOPICS_CHANGED) {
@@ -213,15 +213,15 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
     }
 
     @Override
-    public void on(ClaimOutcome.Lost lost) {
+    public void on(BrokerOutcome.Lost lost) {
         if (DeferredClaim.isServing(draft) || (before == ClaimPhase.JOINING && hasMembers())) {
             // A late join of ours displaced this one. Recording a lost claim would skip the retry's check of the
             // offsets.
             onFailure(lost.detail(), false);
-        } else if (operation instanceof ClaimOperation.Leave) {
+        } else if (operation instanceof BrokerOperation.Leave) {
             // The report of an earlier fence was lost. Fence again to get a valid identity, then leave with it.
             ClaimDraft.wantOnly(draft, Wanted.FENCE);
-        } else if (operation instanceof ClaimOperation.Heartbeat && !lost.gone()) {
+        } else if (operation instanceof BrokerOperation.Heartbeat && !lost.gone()) {
             // The likely cause is a late fence of ours. The next fence's generation shows whether others joined.
             ClaimDraft.want(draft, Wanted.FENCE);
         } else {
@@ -239,18 +239,18 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
 
     /** No request waits for a check of the group's existence, and the release timer repeats it. */
     @Override
-    public void on(ClaimOutcome.Unavailable unavailable) {
-        if (operation instanceof ClaimOperation.Heartbeat) {
+    public void on(BrokerOutcome.Unavailable unavailable) {
+        if (operation instanceof BrokerOperation.Heartbeat) {
             ClaimDraft.onHeartbeatFailure(draft, unavailable.detail());
-        } else if (operation instanceof ClaimOperation.AskGateways || operation instanceof ClaimOperation.ReadMembers) {
+        } else if (operation instanceof BrokerOperation.AskGateways || operation instanceof BrokerOperation.ReadMembers) {
             onReadFailed(unavailable.detail());
-        } else if (!(operation instanceof ClaimOperation.CheckExistence)) {
+        } else if (!(operation instanceof BrokerOperation.CheckExistence)) {
             onFailure(unavailable.detail(), before == ClaimPhase.LOCKED);
         }
     }
 
     @Override
-    public void on(ClaimOutcome.OfSeek outcome) {
+    public void on(BrokerOutcome.OfSeek outcome) {
         throw new IllegalStateException(operation + " cannot end as " + outcome);
     }
 
@@ -266,7 +266,7 @@ record ClaimReports(GroupDraft draft, ClaimOperation operation, ClaimPhase befor
     /** A join, fence or leave has failed, and is repeated after a back-off. A join with a provisional identity is followed by a fence. */
     private void onFailure(String detail, boolean lostLock) {
         ClaimDraft.onFailure(draft, detail);
-        if (operation instanceof ClaimOperation.Leave) {
+        if (operation instanceof BrokerOperation.Leave) {
             ClaimDraft.want(draft, Wanted.LEAVE);
         } else if (before.hasIdentity()) {
             ClaimDraft.want(draft, Wanted.FENCE);

@@ -1,6 +1,6 @@
 package io.muster.core.claim;
 
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.state.ClaimProgress;
 import io.muster.core.state.Group;
 import io.muster.core.state.LeaderMemory;
@@ -21,7 +21,7 @@ public enum ClaimStatus {
         ClaimProgress progress = memory.claim();
         boolean held = group.claim() instanceof Claim.Held;
         boolean joining = progress.wanted() == ClaimProgress.Wanted.JOIN
-                || progress.operation().filter(ClaimOperation::isFirstJoin).isPresent();
+                || progress.operation().filter(BrokerOperation::isFirstJoin).isPresent();
         if (!held && !joining && group.typed().isEmpty()) {
             return NONE;
         }

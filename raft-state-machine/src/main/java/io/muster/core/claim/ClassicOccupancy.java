@@ -1,6 +1,6 @@
 package io.muster.core.claim;
 
-import io.muster.core.message.ClaimOutcome.Occupants;
+import io.muster.core.message.BrokerOutcome.Occupants;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.state.ClaimFailures;
 import io.muster.core.state.ClaimProgress.Wanted;

@@ -1,7 +1,7 @@
 package io.muster.core.claim;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Effect;
 import io.muster.core.state.ClaimProgress.FirstJoin;
 import io.muster.core.state.ClaimProgress.FirstJoin.Stage;
@@ -40,12 +40,12 @@ final class DeferredClaim {
         FirstJoin join = ClaimDraft.of(draft).firstJoin();
         if (join.stage() == Stage.DEFERRED) {
             set(draft, join.at(Stage.PRIORITIZED));
-            draft.effect(new Effect.ClaimUpstream(draft.group().id(), new ClaimOperation.Prioritize()));
+            draft.effect(new Effect.AskBrokers(draft.group().id(), new BrokerOperation.Prioritize()));
         }
     }
 
     /** Whether the members who came before the claim have missed no commit of others. */
-    static boolean missedNothing(GroupDraft draft, ClaimOutcome.Joined joined) {
+    static boolean missedNothing(GroupDraft draft, BrokerOutcome.Joined joined) {
         return joined.offsets().hasNothingNewSince(servedOn(draft));
     }
 

@@ -1,6 +1,6 @@
 package io.muster.core.claim;
 
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.state.ClaimProgress.Wanted;
@@ -71,7 +71,7 @@ final class EarlyRelease {
     }
 
     /** The restart stays in the log until its claim is held, because a join that is cut short may leave our member at the broker. */
-    static void onChecked(GroupDraft draft, ClaimOutcome.Present found) {
+    static void onChecked(GroupDraft draft, BrokerOutcome.Present found) {
         Claim.None state = state(draft);
         if (!state.awaitsRestart()) {
             return;

@@ -2,8 +2,8 @@ package io.muster.core.claim;
 
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.message.Arrival;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.state.ClaimListing;
 import io.muster.core.state.ClaimListing.Update;
@@ -42,7 +42,7 @@ final class ListedPartitions {
      * The claim's join, which names the topics of the consumer that waits for it. Empty for a moment while those are looked up, because
      * that takes less than the fence that it saves.
      */
-    static Optional<ClaimOperation.Join> join(GroupDraft draft, List<Arrival> arrivals, boolean deferrable) {
+    static Optional<BrokerOperation.Join> join(GroupDraft draft, List<Arrival> arrivals, boolean deferrable) {
         Optional<Arrival> first = IntStream.range(0, draft.group().typed().isEmpty() ? arrivals.size() : 0)
                 .filter(index -> !draft.isAnswered(index) && arrivals.get(index).command() instanceof ConsumerHeartbeat)
                 .mapToObj(arrivals::get)
@@ -55,7 +55,7 @@ final class ListedPartitions {
                 && !AdmissionTimeouts.isGraceOver(draft, first.orElseThrow().arrivedAtMillis())) {
             return Optional.empty();
         }
-        return Optional.of(new ClaimOperation.Join(
+        return Optional.of(new BrokerOperation.Join(
                 draft.context().config().retention().claimSessionTimeoutMillis(),
                 deferrable,
                 countsOf(names, topics.existing(names)),
@@ -63,9 +63,9 @@ final class ListedPartitions {
                 EarlyRelease.state(draft).generation()));
     }
 
-    static ClaimOperation.Fence fence(GroupDraft draft, Claim.Held held) {
+    static BrokerOperation.Fence fence(GroupDraft draft, Claim.Held held) {
         ClaimSubscription topics = ListedTopics.wanted(draft);
-        return new ClaimOperation.Fence(
+        return new BrokerOperation.Fence(
                 held.identity(),
                 held.sessionTimeoutMillis(),
                 wanted(draft.group()),
@@ -106,16 +106,16 @@ final class ListedPartitions {
     }
 
     /** An update that did not take effect, as through a gateway of an older release, is repeated in place of the next heartbeat. */
-    static void onEnded(GroupDraft draft, ClaimOperation operation, ClaimOutcome outcome) {
+    static void onEnded(GroupDraft draft, BrokerOperation operation, BrokerOutcome outcome) {
         ClaimListing before = listing(draft);
         SortedMap<String, Integer> listed = before.partitionCounts();
-        if (outcome instanceof ClaimOutcome.Fenced fenced && operation instanceof ClaimOperation.Fence fence) {
+        if (outcome instanceof BrokerOutcome.Fenced fenced && operation instanceof BrokerOperation.Fence fence) {
             listed = fenced.assigned() ? fence.partitionCounts() : ClaimListing.NONE.partitionCounts();
-        } else if (outcome instanceof ClaimOutcome.Joined joined
+        } else if (outcome instanceof BrokerOutcome.Joined joined
                 && joined.assigned()
-                && operation instanceof ClaimOperation.Join join) {
+                && operation instanceof BrokerOperation.Join join) {
             listed = join.partitionCounts();
-        } else if (outcome instanceof ClaimOutcome.Joined || outcome instanceof ClaimOutcome.Left) {
+        } else if (outcome instanceof BrokerOutcome.Joined || outcome instanceof BrokerOutcome.Left) {
             listed = ClaimListing.NONE.partitionCounts();
         }
         // The end of an operation sets the heartbeat's timer anew, so an update that was due has to be found again.

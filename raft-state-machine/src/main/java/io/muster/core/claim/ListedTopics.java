@@ -1,7 +1,7 @@
 package io.muster.core.claim;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.state.ClaimListing.ClaimTopics;
 import io.muster.core.state.GroupDraft;
@@ -46,18 +46,18 @@ final class ListedTopics {
     }
 
     /** What is known once an operation has ended. */
-    static ClaimTopics after(GroupDraft draft, ClaimOperation operation, ClaimOutcome outcome) {
+    static ClaimTopics after(GroupDraft draft, BrokerOperation operation, BrokerOutcome outcome) {
         ClaimTopics before = known(draft);
-        if (outcome instanceof ClaimOutcome.Joined joined
-                && operation instanceof ClaimOperation.Join join
+        if (outcome instanceof BrokerOutcome.Joined joined
+                && operation instanceof BrokerOperation.Join join
                 && (joined.coverage() == Coverage.EXACT || joined.coverage() == Coverage.WIDER)) {
             return new ClaimTopics(
                     join.subscription(), joined.coverage(), draft.clock().nowMillis());
         }
-        if (outcome instanceof ClaimOutcome.Joined || outcome instanceof ClaimOutcome.Left) {
+        if (outcome instanceof BrokerOutcome.Joined || outcome instanceof BrokerOutcome.Left) {
             return ClaimTopics.NONE;
         }
-        if (!(outcome instanceof ClaimOutcome.Fenced fenced && operation instanceof ClaimOperation.Fence fence)) {
+        if (!(outcome instanceof BrokerOutcome.Fenced fenced && operation instanceof BrokerOperation.Fence fence)) {
             return before;
         }
         if (fenced.coverage() == Coverage.PARTIAL) {

@@ -4,7 +4,7 @@ import io.muster.core.group.GroupValidation;
 import io.muster.core.group.MemberRemoval;
 import io.muster.core.group.MemberTimers;
 import io.muster.core.message.Arrival;
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.MemberHeartbeat;
@@ -29,7 +29,7 @@ record ClassicMembership(ClaimRules claims, ConsumerMembership membership) {
         TypedGroup group = draft.group().typed();
         if (!draft.group().exists()
                 && command instanceof ClassicCommand.Heartbeat
-                && draft.memory().claim().isRunning(ClaimOperation.Join.class)) {
+                && draft.memory().claim().isRunning(BrokerOperation.Join.class)) {
             // A gateway asks in this way whether the claim may be why the broker has refused a join.
             draft.refuse(index, GroupError.COORDINATOR_NOT_AVAILABLE, "The group is being claimed.");
         } else if (!draft.group().exists()) {

@@ -1,6 +1,6 @@
 package io.muster.core.group;
 
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.Effect;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.state.GroupConfigs;
@@ -48,7 +48,7 @@ public final class ProducerFences {
         }
         for (TransactionalProducer producer : byTransactionalId.values()) {
             if (!remaining.users().contains(producer.transactionalId())) {
-                draft.effect(new Effect.ClaimUpstream(draft.group().id(), new ClaimOperation.FenceProducer(producer)));
+                draft.effect(new Effect.AskBrokers(draft.group().id(), new BrokerOperation.FenceProducer(producer)));
             }
         }
     }

@@ -14,7 +14,7 @@ public sealed interface InternalCommand extends Command {
 
         T on(TopicsChanged command);
 
-        T on(ClaimReported command);
+        T on(BrokersAnswered command);
 
         T on(TargetComputed command);
 
@@ -64,11 +64,11 @@ public sealed interface InternalCommand extends Command {
     }
 
     /**
-     * The outcome of an {@link Effect.ClaimUpstream}.
+     * The outcome of an {@link Effect.AskBrokers}.
      *
      * @param operation what was asked: a report of anything but the operation under way is stale
      */
-    record ClaimReported(String groupId, ClaimOperation operation, ClaimOutcome outcome) implements InternalCommand {
+    record BrokersAnswered(String groupId, BrokerOperation operation, BrokerOutcome outcome) implements InternalCommand {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

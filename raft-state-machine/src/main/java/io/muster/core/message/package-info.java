@@ -1,4 +1,4 @@
-/** The sealed families that enter and leave the core: commands, responses, records, effects and claim operations. */
+/** The sealed families that enter and leave the core: commands, responses, records, effects and broker operations. */
 @NullMarked
 package io.muster.core.message;
 

@@ -6,8 +6,8 @@ import static io.muster.core.group.HeartbeatValidation.past;
 import io.muster.core.collection.Partitions;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.limit.MessageSizeLimits;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.GroupCommand.MemberKey;
 import io.muster.core.message.ObservedGroup;
 import io.muster.core.message.Response.Refused;
@@ -65,17 +65,17 @@ public final class ClassicConversion {
             boolean hasUserData) {}
 
     /**
-     * @param outcome {@link ClaimOutcome.Convertible}, {@link ClaimOutcome.OwnedElsewhere}, or {@link ClaimOutcome.Unavailable} if that may change soon
+     * @param outcome {@link BrokerOutcome.Convertible}, {@link BrokerOutcome.OwnedElsewhere}, or {@link BrokerOutcome.Unavailable} if that may change soon
      * @param pendingMembers must be removed at the broker before the outcome is reported
      */
-    public record Result(ClaimOutcome outcome, List<MemberKey> pendingMembers) {}
+    public record Result(BrokerOutcome outcome, List<MemberKey> pendingMembers) {}
 
     private final State state;
     private final List<Listed> listed;
-    private final ClaimOperation.ReadMembers asked;
+    private final BrokerOperation.ReadMembers asked;
     private final Map<String, ObservedGroup.Member> observed = new HashMap<>();
 
-    private ClassicConversion(State state, List<Listed> listed, ClaimOperation.ReadMembers asked) {
+    private ClassicConversion(State state, List<Listed> listed, BrokerOperation.ReadMembers asked) {
         this.state = state;
         this.listed = listed;
         this.asked = asked;
@@ -83,19 +83,19 @@ public final class ClassicConversion {
     }
 
     /** The first reading of a group changes nothing at the broker. */
-    public static Result decide(State state, List<Listed> consumers, ClaimOperation.ReadMembers asked) {
+    public static Result decide(State state, List<Listed> consumers, BrokerOperation.ReadMembers asked) {
         ClassicConversion conversion = new ClassicConversion(state, consumers, asked);
-        ClaimOutcome outcome = conversion.outcome();
-        boolean takesOver = asked.asked().intercepts() && outcome instanceof ClaimOutcome.Convertible;
+        BrokerOutcome outcome = conversion.outcome();
+        boolean takesOver = asked.asked().intercepts() && outcome instanceof BrokerOutcome.Convertible;
         return new Result(outcome, takesOver ? conversion.pendingMembers() : List.of());
     }
 
-    private ClaimOutcome outcome() {
+    private BrokerOutcome outcome() {
         if (listed.isEmpty()) {
-            return new ClaimOutcome.Unavailable("the classic members have just left");
+            return new BrokerOutcome.Unavailable("the classic members have just left");
         }
         if (listed.stream().anyMatch(member -> MusterMembers.isPlaceholder(member.instanceId()))) {
-            return new ClaimOutcome.Unavailable("the classic members have just returned to the brokers");
+            return new BrokerOutcome.Unavailable("the classic members have just returned to the brokers");
         }
         if (listed.size() > asked.maxSize()) {
             return refusal("the group size exceeds the consumer group maximum size.");
@@ -108,7 +108,7 @@ public final class ClassicConversion {
         }
         if (state == State.COMPLETING_REBALANCE && listed.size() > 1) {
             // A broker never answers the waiting SyncGroup of a member that it removes.
-            return new ClaimOutcome.Unavailable("the classic members wait for their leader's assignment");
+            return new BrokerOutcome.Unavailable("the classic members wait for their leader's assignment");
         }
         return state == State.STABLE ? ofStableGroup() : ofRebalancingGroup();
     }
@@ -122,17 +122,17 @@ public final class ClassicConversion {
                 .toList();
     }
 
-    private ClaimOutcome ofUnseenMembers(List<Listed> unseen) {
+    private BrokerOutcome ofUnseenMembers(List<Listed> unseen) {
         String who = HistoryMessages.abbreviated(unseen.stream()
                 .map(member -> member.memberId() + " (client " + member.client().clientId() + " at "
                         + member.client().clientHost() + ")")
                 .toList());
         return asked.observed().conclusive()
                 ? refusal("these members do not use a gateway of Muster: " + who + ".")
-                : new ClaimOutcome.Unavailable("no gateway has seen these classic members yet: " + who);
+                : new BrokerOutcome.Unavailable("no gateway has seen these classic members yet: " + who);
     }
 
-    private ClaimOutcome ofStableGroup() {
+    private BrokerOutcome ofStableGroup() {
         List<ClassicGroup.Member> members = new ArrayList<>();
         for (Listed member : listed) {
             Partitions<String> assigned = member.assigned();
@@ -166,11 +166,11 @@ public final class ClassicConversion {
      * A member that has not been sent its new assignment has what it kept while it joined. Only the gateways know this, so what they
      * have seen must be the latest: an older assignment may name partitions that another member reads by now.
      */
-    private ClaimOutcome ofRebalancingGroup() {
+    private BrokerOutcome ofRebalancingGroup() {
         int generation = generation();
         if (generation < 0) {
             // The broker counts on from the group's earlier lives, so the claim's generation could not be validated.
-            return new ClaimOutcome.Unavailable("the classic group is in its first rebalance");
+            return new BrokerOutcome.Unavailable("the classic group is in its first rebalance");
         }
         List<ClassicGroup.Member> members = new ArrayList<>();
         for (Listed member : listed) {
@@ -182,7 +182,7 @@ public final class ClassicConversion {
             boolean isOutdated =
                     !asked.observed().complete() || (seen.generation() >= 0 && seen.generation() < generation);
             if (subscription == null || isOutdated) {
-                return new ClaimOutcome.Unavailable("the classic group is rebalancing");
+                return new BrokerOutcome.Unavailable("the classic group is rebalancing");
             }
             if (subscription.profile().version() < 0) {
                 return refusal(MALFORMED);
@@ -198,14 +198,14 @@ public final class ClassicConversion {
         return listed.stream().mapToInt(member -> seen(member).generation()).reduce(-1, Math::max);
     }
 
-    private ClaimOutcome convertible(List<ClassicGroup.Member> members) {
+    private BrokerOutcome convertible(List<ClassicGroup.Member> members) {
         members.sort(Comparator.comparing(ClassicGroup.Member::memberId));
         ClassicGroup converted = new ClassicGroup(Math.max(1, generation()), state != State.STABLE, members);
         return converted.storedBytesAtMost() > MessageSizeLimits.DEFAULT.entryBytes()
                 ? refusal("its subscriptions and assignments are too large to be taken over at once.")
                 : limitRefusal(converted)
                         .map(why -> refusal("it is past a limit. " + why))
-                        .orElseGet(() -> new ClaimOutcome.Convertible(converted));
+                        .orElseGet(() -> new BrokerOutcome.Convertible(converted));
     }
 
     /** Why a classic group is too large to become a consumer group. */
@@ -244,7 +244,7 @@ public final class ClassicConversion {
         return new ClassicGroup.Member(member.memberId(), member.instanceId(), member.client(), subscription, assigned);
     }
 
-    private static ClaimOutcome refusal(String reason) {
-        return new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.UNCONVERTIBLE_CONSUMERS, reason);
+    private static BrokerOutcome refusal(String reason) {
+        return new BrokerOutcome.OwnedElsewhere(BrokerOutcome.Occupants.UNCONVERTIBLE_CONSUMERS, reason);
     }
 }

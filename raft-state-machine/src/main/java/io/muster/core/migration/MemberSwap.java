@@ -1,7 +1,7 @@
 package io.muster.core.migration;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.GroupCommand.MemberKey;
 import io.muster.core.value.claim.MusterMembers;
 import io.muster.core.value.classic.ClassicMembers;
@@ -45,7 +45,7 @@ public final class MemberSwap {
         AWAIT_PLACEHOLDER,
         /** Joins as the claim, and removes the placeholder once the broker lists the claim. */
         JOIN_BESIDE_PLACEHOLDER,
-        /** Joins as the claim, and reports {@link ClaimOutcome.Locked} once the broker lists it. */
+        /** Joins as the claim, and reports {@link BrokerOutcome.Locked} once the broker lists it. */
         JOIN_ALONE,
         /** Leaves as the claim. */
         LEAVE,
@@ -63,10 +63,10 @@ public final class MemberSwap {
     private final ClassicMembers classic;
     private Step step = Step.DESCRIBE;
     private boolean hasPlaceholder;
-    private @Nullable ClaimOutcome outcome;
+    private @Nullable BrokerOutcome outcome;
 
     /** @param claimName the instance id of Muster's member */
-    public MemberSwap(ClaimOperation.TakeOver upgrade, String claimName) {
+    public MemberSwap(BrokerOperation.TakeOver upgrade, String claimName) {
         this(
                 true,
                 claimName,
@@ -75,7 +75,7 @@ public final class MemberSwap {
     }
 
     /** @param claimName the instance id of Muster's member */
-    public MemberSwap(ClaimOperation.Leave downgrade, String claimName) {
+    public MemberSwap(BrokerOperation.Leave downgrade, String claimName) {
         this(false, claimName, List.of(new MemberKey(downgrade.identity().memberId(), "")), downgrade.successors());
     }
 
@@ -134,17 +134,17 @@ public final class MemberSwap {
     }
 
     /** If others have entered the group, the broker never listed the claim, and so the placeholder is still there. */
-    public void onJoinEnded(ClaimOutcome answer) {
+    public void onJoinEnded(BrokerOutcome answer) {
         expect(hasPlaceholder ? Step.JOIN_BESIDE_PLACEHOLDER : Step.JOIN_ALONE);
         outcome = answer;
-        step = hasPlaceholder && answer instanceof ClaimOutcome.OwnedElsewhere ? Step.REMOVE_PLACEHOLDER : Step.DONE;
+        step = hasPlaceholder && answer instanceof BrokerOutcome.OwnedElsewhere ? Step.REMOVE_PLACEHOLDER : Step.DONE;
     }
 
     /** The outcome waits until the broker has stored the group without the claim, or a change of coordinator could bring it back. */
-    public void onLeaveEnded(ClaimOutcome answer) {
+    public void onLeaveEnded(BrokerOutcome answer) {
         expect(Step.LEAVE);
         outcome = answer;
-        step = hasPlaceholder && answer instanceof ClaimOutcome.Left ? Step.AWAIT_PLACEHOLDER : Step.REMOVE_PLACEHOLDER;
+        step = hasPlaceholder && answer instanceof BrokerOutcome.Left ? Step.AWAIT_PLACEHOLDER : Step.REMOVE_PLACEHOLDER;
     }
 
     /** The successors have arrived, or the time is up. */
@@ -180,7 +180,7 @@ public final class MemberSwap {
     }
 
     /** Known once the claim's join or leave has ended. */
-    public ClaimOutcome outcome() {
+    public BrokerOutcome outcome() {
         return Objects.requireNonNull(outcome);
     }
 

@@ -1,8 +1,8 @@
 package io.muster.core.migration;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
-import io.muster.core.message.ClaimOutcome.Occupants;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
+import io.muster.core.message.BrokerOutcome.Occupants;
 import io.muster.core.message.ConsumerGroupRecord.GroupSet;
 import io.muster.core.message.ConsumerGroupRecord.MigrationSet;
 import io.muster.core.message.ConsumerHeartbeat;
@@ -48,10 +48,10 @@ public final class Upgrade {
     }
 
     /** The first operation of an upgrade that this join causes. */
-    public static ClaimOperation begin(ConsumerHeartbeat join) {
+    public static BrokerOperation begin(ConsumerHeartbeat join) {
         ClientInfo client = join.client();
         String cause = "client " + client.clientId() + " at " + client.clientHost();
-        return new ClaimOperation.AskGateways(cause, false);
+        return new BrokerOperation.AskGateways(cause, false);
     }
 
     public static boolean isUnderWay(GroupDraft draft) {
@@ -59,24 +59,24 @@ public final class Upgrade {
     }
 
     /** The operation that the stored stage needs; empty while its topics are being looked up. */
-    public static Optional<ClaimOperation> nextOperation(GroupDraft draft) {
+    public static Optional<BrokerOperation> nextOperation(GroupDraft draft) {
         Migration migration = migration(draft);
         if (migration.isAt(Stage.TAKING_OVER)) {
             int sessionTimeoutMillis = draft.context().config().retention().claimSessionTimeoutMillis();
             List<String> protocols = Downgrade.classicMembers(draft).protocols();
-            return Optional.of(new ClaimOperation.TakeOver(sessionTimeoutMillis, classicMembers(draft), protocols));
+            return Optional.of(new BrokerOperation.TakeOver(sessionTimeoutMillis, classicMembers(draft), protocols));
         }
         return KnownTopics.of(draft).unknownAmong(migration.topics()).isEmpty()
-                ? Optional.of(new ClaimOperation.AskGateways("", true))
+                ? Optional.of(new BrokerOperation.AskGateways("", true))
                 : Optional.empty();
     }
 
     /** The operation that follows the gateways' answer; empty if the upgrade was given up meanwhile. */
-    public static Optional<ClaimOperation> onObserved(
-            GroupDraft draft, ClaimOperation.AskGateways asked, ObservedGroup seen) {
+    public static Optional<BrokerOperation> onObserved(
+            GroupDraft draft, BrokerOperation.AskGateways asked, ObservedGroup seen) {
         int maxSize = draft.context().config().consumer().maxSize();
         return isDue(draft, asked)
-                ? Optional.of(new ClaimOperation.ReadMembers(asked, seen, maxSize))
+                ? Optional.of(new BrokerOperation.ReadMembers(asked, seen, maxSize))
                 : Optional.empty();
     }
 
@@ -92,7 +92,7 @@ public final class Upgrade {
         TOPICS_CHANGED
     }
 
-    public static Reading onRead(GroupDraft draft, ClaimOperation.AskGateways asked, ClassicGroup group) {
+    public static Reading onRead(GroupDraft draft, BrokerOperation.AskGateways asked, ClassicGroup group) {
         if (!isDue(draft, asked)) {
             return Reading.OBSOLETE;
         }
@@ -131,7 +131,7 @@ public final class Upgrade {
     }
 
     /** Whether others may have joined upstream between the removal of the members and the claim. */
-    public static boolean wasInterrupted(GroupDraft draft, ClaimOutcome.Joined joined) {
+    public static boolean wasInterrupted(GroupDraft draft, BrokerOutcome.Joined joined) {
         return joined.identity().generation() > migration(draft).generation() + OWN_GENERATIONS;
     }
 
@@ -160,7 +160,7 @@ public final class Upgrade {
     }
 
     /** The upgrade may have been given up while the operation was under way. */
-    private static boolean isDue(GroupDraft draft, ClaimOperation.AskGateways asked) {
+    private static boolean isDue(GroupDraft draft, BrokerOperation.AskGateways asked) {
         return asked.intercepts()
                 ? migration(draft).isAt(Stage.INTERCEPTING)
                 : !draft.group().exists();

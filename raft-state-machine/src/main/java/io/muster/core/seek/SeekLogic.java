@@ -1,8 +1,8 @@
 package io.muster.core.seek;
 
 import io.muster.core.group.GroupLogic;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.CurrentAssignment;
 import io.muster.core.message.Effect;
@@ -98,20 +98,20 @@ public record SeekLogic(ClaimRules claims, GroupLogic<?, ?> logic, GroupDraft dr
     }
 
     /** Applies the brokers' answer. Ignores the report of any operation that the seek does not wait for. */
-    public void onReport(InternalCommand.ClaimReported report) {
+    public void onReport(InternalCommand.BrokersAnswered report) {
         Optional<Seek> running = latest().filter(Seek::isRunning);
         if (running.isEmpty() || !progress().operation().equals(Optional.of(report.operation()))) {
             return;
         }
         Seek seek = running.get();
-        if (report.outcome() instanceof ClaimOutcome.OffsetsRead read) {
+        if (report.outcome() instanceof BrokerOutcome.OffsetsRead read) {
             follow(seek, SeekPlan.of(seek.request(), read));
-        } else if (report.outcome() instanceof ClaimOutcome.OffsetsSet) {
+        } else if (report.outcome() instanceof BrokerOutcome.OffsetsSet) {
             claims.settleOwnCommit(draft);
             end(seek, Stage.DONE, seek.reason());
-        } else if (report.outcome() instanceof ClaimOutcome.OffsetsRefused refused) {
+        } else if (report.outcome() instanceof BrokerOutcome.OffsetsRefused refused) {
             end(seek, Stage.FAILED, refused.detail());
-        } else if (report.outcome() instanceof ClaimOutcome.Unavailable unavailable) {
+        } else if (report.outcome() instanceof BrokerOutcome.Unavailable unavailable) {
             // A commit may still reach the broker. Its admission stays, so a fence comes before the next try or owner.
             remember(progress().failed(unavailable.detail()));
             draft.arm(TIMER, BACKOFF.delayMillis(progress().failures()), 0);
@@ -157,8 +157,8 @@ public record SeekLogic(ClaimRules claims, GroupLogic<?, ?> logic, GroupDraft dr
                 .ifPresent(identity -> send(seek.stage() == Stage.READING ? read(seek) : commit(seek, identity)));
     }
 
-    private static ClaimOperation read(Seek seek) {
-        return new ClaimOperation.ReadOffsets(
+    private static BrokerOperation read(Seek seek) {
+        return new BrokerOperation.ReadOffsets(
                 seek.request().id(),
                 PartitionScope.of(seek.partitions()),
                 seek.request().position().timestampMillis(),
@@ -168,15 +168,15 @@ public record SeekLogic(ClaimRules claims, GroupLogic<?, ?> logic, GroupDraft dr
     }
 
     /** Streams keeps a task's stream time in the metadata, which is state like its stores. A consumer's describes the old offset. */
-    private ClaimOperation commit(Seek seek, ClaimIdentity identity) {
+    private BrokerOperation commit(Seek seek, ClaimIdentity identity) {
         claims.admitOwnCommit(draft, seek.partitions());
-        return new ClaimOperation.SetOffsets(
+        return new BrokerOperation.SetOffsets(
                 identity, seek.moves(), draft.group().is(GroupType.STREAMS));
     }
 
-    private void send(ClaimOperation operation) {
+    private void send(BrokerOperation operation) {
         remember(progress().started(operation));
-        draft.effect(new Effect.ClaimUpstream(draft.group().id(), operation));
+        draft.effect(new Effect.AskBrokers(draft.group().id(), operation));
     }
 
     private void end(Seek seek, Stage end, String reason) {

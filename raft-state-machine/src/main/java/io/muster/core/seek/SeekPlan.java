@@ -1,6 +1,6 @@
 package io.muster.core.seek;
 
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.value.steering.OffsetMove;
 import io.muster.core.value.steering.PartitionOffsets;
@@ -31,7 +31,7 @@ public record SeekPlan(Action action, List<OffsetMove> moves, String text) {
         moves = List.copyOf(moves);
     }
 
-    public static SeekPlan of(SeekRequest request, ClaimOutcome.OffsetsRead read) {
+    public static SeekPlan of(SeekRequest request, BrokerOutcome.OffsetsRead read) {
         return request.isSkip() ? ofSkip(request, read) : ofSeek(request, read.partitions());
     }
 
@@ -57,7 +57,7 @@ public record SeekPlan(Action action, List<OffsetMove> moves, String text) {
         return new SeekPlan(Action.MOVE, partitions.stream().map(position::move).toList(), "");
     }
 
-    private static SeekPlan ofSkip(SeekRequest request, ClaimOutcome.OffsetsRead read) {
+    private static SeekPlan ofSkip(SeekRequest request, BrokerOutcome.OffsetsRead read) {
         PartitionOffsets log = read.partitions().get(0);
         long offset = request.position().value();
         String absent = name(log) + " has no record at offset " + offset + ": ";

@@ -2,7 +2,7 @@ package io.muster.core.state;
 
 import static io.muster.core.state.LeaderMemory.NEVER;
 
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.member.ClientInfo;
 import java.util.Optional;
 
@@ -19,7 +19,7 @@ public record ClaimFailures(
         int count,
         String detail,
         long occupiedAtMillis,
-        Optional<ClaimOutcome.Occupants> occupants,
+        Optional<BrokerOutcome.Occupants> occupants,
         Optional<ClientInfo> waiter) {
     public static final ClaimFailures NONE = new ClaimFailures(0, "", NEVER, Optional.empty(), Optional.empty());
 

@@ -2,7 +2,7 @@ package io.muster.core.state;
 
 import static io.muster.core.state.LeaderMemory.NEVER;
 
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.value.claim.OffsetsDigest;
 import java.util.Optional;
 
@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param failures what went wrong lately
  */
 public record ClaimProgress(
-        Optional<ClaimOperation> operation,
+        Optional<BrokerOperation> operation,
         Wanted wanted,
         FirstJoin firstJoin,
         Optional<String> deletion,
@@ -42,7 +42,7 @@ public record ClaimProgress(
             ClaimFailures.NONE);
 
     public ClaimProgress {
-        if (operation.orElse(null) instanceof ClaimOperation.Prioritize) {
+        if (operation.orElse(null) instanceof BrokerOperation.Prioritize) {
             throw new IllegalStateException("a request to prioritize the join has replaced it");
         }
         if (operation.isEmpty() && firstJoin.stage() != FirstJoin.Stage.NONE) {
@@ -61,7 +61,7 @@ public record ClaimProgress(
         LEAVE
     }
 
-    public ClaimProgress started(ClaimOperation next) {
+    public ClaimProgress started(BrokerOperation next) {
         return withOperation(Optional.of(next)).wanting(Wanted.NOTHING);
     }
 
@@ -70,7 +70,7 @@ public record ClaimProgress(
         return withFirstJoin(firstJoin.at(FirstJoin.Stage.NONE)).withOperation(Optional.empty());
     }
 
-    private ClaimProgress withOperation(Optional<ClaimOperation> next) {
+    private ClaimProgress withOperation(Optional<BrokerOperation> next) {
         return new ClaimProgress(
                 next, wanted, firstJoin, deletion, retryArmed, releaseArmed, retention, listing, failures);
     }
@@ -81,7 +81,7 @@ public record ClaimProgress(
     }
 
     /** Whether the operation under way is of this kind. */
-    public boolean isRunning(Class<? extends ClaimOperation> kind) {
+    public boolean isRunning(Class<? extends BrokerOperation> kind) {
         return kind.isInstance(operation.orElse(null));
     }
 

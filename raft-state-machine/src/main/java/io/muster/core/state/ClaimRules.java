@@ -86,11 +86,11 @@ public interface ClaimRules {
     void release(GroupDraft draft, int index, Arrival arrival);
 
     /**
-     * Applies the outcome of a claim operation.
+     * Applies the outcome of a broker operation.
      *
      * @return whether other clients may have used the group upstream since its members joined; the caller then removes all members
      */
-    boolean onReport(GroupDraft draft, InternalCommand.ClaimReported report, long arrivedAtMillis);
+    boolean onReport(GroupDraft draft, InternalCommand.BrokersAnswered report, long arrivedAtMillis);
 
     /** Handles one of the claim's timers. Throws {@link IllegalStateException} for any other kind. */
     void onTimer(GroupDraft draft, TimerKey.Kind kind);
@@ -98,7 +98,7 @@ public interface ClaimRules {
     /** Resumes a held claim after the leader has loaded the group. */
     void onLoaded(GroupDraft draft, InternalCommand.Loaded loaded);
 
-    /** Starts the claim operation that the decision needs, if any. Called once, at the end of each decision. */
+    /** Starts the broker operation that the decision needs, if any. Called once, at the end of each decision. */
     void conclude(GroupDraft draft, List<Arrival> arrivals);
 
     /** Describes the state of the claim for operators. */

@@ -6,7 +6,7 @@ package io.muster.core.state;
  *
  * @param commits admitted commits that are not settled yet
  * @param connections the members' connections, as far as this leadership has seen them
- * @param claim the claim operation that is under way
+ * @param claim the broker operation that is under way
  * @param streams what the streams logic remembers
  * @param largeTarget the state of the target's computation in the background
  * @param patterns the state of the look-up of the group's patterns

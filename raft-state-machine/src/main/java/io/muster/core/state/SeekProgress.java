@@ -1,6 +1,6 @@
 package io.muster.core.state;
 
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import java.util.Optional;
 
 /**
@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param failure why the last one failed; empty if it did not
  */
 public record SeekProgress(
-        String holderId, Optional<ClaimOperation> operation, boolean backingOff, int failures, String failure) {
+        String holderId, Optional<BrokerOperation> operation, boolean backingOff, int failures, String failure) {
     public static final SeekProgress IDLE = new SeekProgress("", Optional.empty(), false, 0, "");
 
     public static SeekProgress waitingFor(String holderId) {
@@ -25,7 +25,7 @@ public record SeekProgress(
         return operation.isEmpty() && !backingOff;
     }
 
-    public SeekProgress started(ClaimOperation next) {
+    public SeekProgress started(BrokerOperation next) {
         return new SeekProgress("", Optional.of(next), false, failures, failure);
     }
 

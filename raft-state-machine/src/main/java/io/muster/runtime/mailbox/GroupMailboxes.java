@@ -1,7 +1,7 @@
 package io.muster.runtime.mailbox;
 
 import io.muster.core.claim.ClaimStatus;
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.value.GroupError;
 import io.muster.runtime.port.Clock;
@@ -46,8 +46,8 @@ public final class GroupMailboxes {
     public void deliver(InternalCommand command) {
         GroupMailbox mailbox = of(command.groupId());
         mailbox.add(PendingCommand.internal(command, clock.monotonicMillis()));
-        if (command instanceof InternalCommand.ClaimReported report
-                && report.operation() instanceof ClaimOperation.Fence) {
+        if (command instanceof InternalCommand.BrokersAnswered report
+                && report.operation() instanceof BrokerOperation.Fence) {
             // The group is one decision away from running, and the next group's fence waits for that.
             touch(mailbox, Priority.RUNNING);
         } else {

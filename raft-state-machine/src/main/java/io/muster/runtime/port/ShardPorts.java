@@ -12,7 +12,7 @@ import io.muster.runtime.log.ReplicatedLog;
 public record ShardPorts(
         ReplicatedLog log,
         AppliedGroups groups,
-        UpstreamClaims claims,
+        BrokerOperations operations,
         TopicWatch topics,
         ShardAnnouncements announcements,
         TimerService timers,

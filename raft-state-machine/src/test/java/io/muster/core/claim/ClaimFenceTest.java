@@ -5,8 +5,8 @@ import static io.muster.core.claim.ClaimStory.SESSION_MILLIS;
 import static io.muster.core.claim.ClaimStory.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.state.Decision;
 import io.muster.core.value.TimerChange;
@@ -43,8 +43,8 @@ class ClaimFenceTest {
 
         // Then
         assertThat(may).isFalse();
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
-        story.report(new ClaimOutcome.Fenced(SECOND));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Fence(FIRST, SESSION_MILLIS));
+        story.report(new BrokerOutcome.Fenced(SECOND));
         assertThat(story.claim()).isEqualTo(new Claim.Held(SECOND, SESSION_MILLIS));
         assertThat(story.mayHandOver(P0, "b")).isTrue();
     }
@@ -79,10 +79,10 @@ class ClaimFenceTest {
         story.newLeader();
 
         // Then
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Fence(FIRST, SESSION_MILLIS));
         assertThat(story.mayHandOver(P0, "b")).isFalse();
         assertThat(story.asked()).isEmpty();
-        story.report(new ClaimOutcome.Fenced(SECOND));
+        story.report(new BrokerOutcome.Fenced(SECOND));
         assertThat(story.mayHandOver(P0, "b")).isTrue();
     }
 
@@ -95,7 +95,7 @@ class ClaimFenceTest {
         story.newLeader();
 
         // Then
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Heartbeat(FIRST));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Heartbeat(FIRST));
     }
 
     @Test
@@ -103,17 +103,17 @@ class ClaimFenceTest {
         // Given
         story.heldAs(FIRST, "a");
         story.newLeader();
-        story.report(new ClaimOutcome.Unavailable("the gateway did not report in time"));
+        story.report(new BrokerOutcome.Unavailable("the gateway did not report in time"));
         story.fires(TimerKey.Kind.CLAIM_RETRY);
-        story.report(new ClaimOutcome.Fenced(SECOND));
+        story.report(new BrokerOutcome.Fenced(SECOND));
 
         // When
         story.accept(commit("c1", "a", P0));
         story.accept(new CommitCommand.Settled("g", "c1", true));
 
         // Then
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(SECOND, SESSION_MILLIS));
-        story.report(new ClaimOutcome.Fenced(new ClaimIdentity("third", 1)));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Fence(SECOND, SESSION_MILLIS));
+        story.report(new BrokerOutcome.Fenced(new ClaimIdentity("third", 1)));
         assertThat(story.openedUp()).isFalse();
     }
 
@@ -123,10 +123,10 @@ class ClaimFenceTest {
         story.heldAs(FIRST, "a", "b");
         story.newLeader();
         story.mayHandOver(P0, "b");
-        story.report(new ClaimOutcome.Fenced(SECOND));
+        story.report(new BrokerOutcome.Fenced(SECOND));
 
         // When
-        story.report(new ClaimOperation.Fence(FIRST, SESSION_MILLIS), new ClaimOutcome.Fenced(FIRST));
+        story.report(new BrokerOperation.Fence(FIRST, SESSION_MILLIS), new BrokerOutcome.Fenced(FIRST));
 
         // Then
         assertThat(story.claim()).isEqualTo(new Claim.Held(SECOND, SESSION_MILLIS));
@@ -140,13 +140,13 @@ class ClaimFenceTest {
         story.mayHandOver(P0, "b");
 
         // When
-        Decision failed = story.report(new ClaimOutcome.Unavailable("coordinator is away"));
+        Decision failed = story.report(new BrokerOutcome.Unavailable("coordinator is away"));
 
         // Then
         assertThat(failed.effects()).isEmpty();
         assertThat(story.described()).contains("coordinator is away").contains("hand-overs need a fence");
         story.fires(TimerKey.Kind.CLAIM_RETRY);
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Fence(FIRST, SESSION_MILLIS));
     }
 
     @Test
@@ -157,12 +157,12 @@ class ClaimFenceTest {
         story.fires(TimerKey.Kind.CLAIM_HEARTBEAT);
 
         // When
-        story.report(new ClaimOutcome.Unavailable("timed out"));
+        story.report(new BrokerOutcome.Unavailable("timed out"));
 
         // Then
         assertThat(story.last().timers())
                 .contains(new TimerChange.Arm(new TimerKey(TimerKey.Kind.CLAIM_HEARTBEAT, ""), 100, 0));
         assertThat(story.mayHandOver(P0, "b")).isFalse();
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Fence(FIRST, SESSION_MILLIS));
     }
 }

@@ -4,7 +4,7 @@ import static io.muster.core.claim.ClaimStory.P0;
 import static io.muster.core.claim.ClaimStory.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.Response;
 import io.muster.core.state.Decision;
@@ -50,8 +50,8 @@ class ClaimPhaseTest {
         ClaimStory story = switch (phase) {
             case UNCLAIMED -> new ClaimStory();
             case JOINING -> after(ClaimPhase.UNCLAIMED, before -> before.join(true));
-            case DEFERRED -> after(ClaimPhase.JOINING, new ClaimOutcome.Vacant(OffsetsDigest.EMPTY));
-            case LOCKED -> after(ClaimPhase.JOINING, new ClaimOutcome.Locked());
+            case DEFERRED -> after(ClaimPhase.JOINING, new BrokerOutcome.Vacant(OffsetsDigest.EMPTY));
+            case LOCKED -> after(ClaimPhase.JOINING, new BrokerOutcome.Locked());
             case HELD -> new ClaimStory().heldAs(CLAIM, "a");
             case INHERITED -> after(ClaimPhase.HELD, ClaimStory::newLeader);
             case FENCING ->
@@ -60,15 +60,15 @@ class ClaimPhaseTest {
                     before.accept(new CommitCommand.Settled("g", "refused", true));
                 });
             case LEAVING -> after(ClaimPhase.HELD, before -> before.admitsDelete("d", true));
-            case SUSPENDED -> after(ClaimPhase.LEAVING, new ClaimOutcome.Left());
-            case LOST -> after(ClaimPhase.FENCING, new ClaimOutcome.Lost("replaced", false));
-            case EXPOSED -> after(ClaimPhase.LOST, new ClaimOutcome.Lost("gone", true));
+            case SUSPENDED -> after(ClaimPhase.LEAVING, new BrokerOutcome.Left());
+            case LOST -> after(ClaimPhase.FENCING, new BrokerOutcome.Lost("replaced", false));
+            case EXPOSED -> after(ClaimPhase.LOST, new BrokerOutcome.Lost("gone", true));
         };
         assertThat(ClaimPhase.of(story.group(), story.memory())).isEqualTo(phase);
         return story;
     }
 
-    private static ClaimStory after(ClaimPhase phase, ClaimOutcome outcome) {
+    private static ClaimStory after(ClaimPhase phase, BrokerOutcome outcome) {
         return after(phase, story -> story.report(outcome));
     }
 

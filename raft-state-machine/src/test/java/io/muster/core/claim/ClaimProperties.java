@@ -2,8 +2,8 @@ package io.muster.core.claim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.Response;
@@ -60,7 +60,7 @@ class ClaimProperties {
     private record InFlight(String admissionId, String memberId, TopicPartition partition, ClaimIdentity identity) {}
 
     /** An operation on its way to upstream, and the leadership that asked for it. */
-    private record Asked(ClaimOperation operation, int leadership) {}
+    private record Asked(BrokerOperation operation, int leadership) {}
 
     /** What a leader believed when it was deposed; it may go on admitting for a while. */
     private record Deposed(Group group, LeaderMemory memory, Map<TopicPartition, String> owners) {}
@@ -170,27 +170,27 @@ class ClaimProperties {
                 return;
             }
             Asked next = asked.remove(random.nextInt(asked.size()));
-            ClaimOutcome outcome = executed(next.operation());
+            BrokerOutcome outcome = executed(next.operation());
             if (next.leadership() != leadership) {
                 return;
             }
-            collect(leader.report(next.operation(), reportLost ? new ClaimOutcome.Unavailable("lost") : outcome));
+            collect(leader.report(next.operation(), reportLost ? new BrokerOutcome.Unavailable("lost") : outcome));
         }
 
-        private ClaimOutcome executed(ClaimOperation operation) {
-            if (operation instanceof ClaimOperation.Join || operation instanceof ClaimOperation.Fence) {
+        private BrokerOutcome executed(BrokerOperation operation) {
+            if (operation instanceof BrokerOperation.Join || operation instanceof BrokerOperation.Fence) {
                 upstream = new ClaimIdentity("m" + ids++, 1);
-                return operation instanceof ClaimOperation.Join
-                        ? new ClaimOutcome.Joined(upstream, ClaimStory.SESSION_MILLIS)
-                        : new ClaimOutcome.Fenced(upstream);
+                return operation instanceof BrokerOperation.Join
+                        ? new BrokerOutcome.Joined(upstream, ClaimStory.SESSION_MILLIS)
+                        : new BrokerOutcome.Fenced(upstream);
             }
-            if (operation instanceof ClaimOperation.Heartbeat beat) {
+            if (operation instanceof BrokerOperation.Heartbeat beat) {
                 return beat.identity().equals(upstream)
-                        ? new ClaimOutcome.HeartbeatOk()
-                        : new ClaimOutcome.Lost("unknown member");
+                        ? new BrokerOutcome.HeartbeatOk()
+                        : new BrokerOutcome.Lost("unknown member");
             }
             upstream = null;
-            return new ClaimOutcome.Left();
+            return new BrokerOutcome.Left();
         }
 
         private void changeLeader() {

@@ -1,8 +1,8 @@
 package io.muster.core.claim;
 
 import io.muster.core.message.Arrival;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
@@ -62,9 +62,9 @@ final class ClaimStory {
         return last;
     }
 
-    List<ClaimOperation> asked() {
+    List<BrokerOperation> asked() {
         return last.effects().stream()
-                .map(effect -> ((Effect.ClaimUpstream) effect).operation())
+                .map(effect -> ((Effect.AskBrokers) effect).operation())
                 .toList();
     }
 
@@ -132,12 +132,12 @@ final class ClaimStory {
         return step(draft -> dispatch(draft, arrival(command, false)));
     }
 
-    Decision report(ClaimOperation operation, ClaimOutcome outcome) {
-        return accept(new InternalCommand.ClaimReported("g", operation, outcome));
+    Decision report(BrokerOperation operation, BrokerOutcome outcome) {
+        return accept(new InternalCommand.BrokersAnswered("g", operation, outcome));
     }
 
     /** Reports on the operation that is under way. */
-    Decision report(ClaimOutcome outcome) {
+    Decision report(BrokerOutcome outcome) {
         return report(memory.claim().operation().orElseThrow(), outcome);
     }
 
@@ -205,7 +205,7 @@ final class ClaimStory {
     /** Takes the claim as this identity; the group has these members afterwards. */
     ClaimStory heldAs(ClaimIdentity identity, String... memberIds) {
         join(true);
-        report(new ClaimOutcome.Joined(identity, SESSION_MILLIS));
+        report(new BrokerOutcome.Joined(identity, SESSION_MILLIS));
         members(memberIds);
         step(draft -> {});
         return this;
@@ -237,7 +237,7 @@ final class ClaimStory {
     private void dispatch(GroupDraft draft, Arrival arrival) {
         Command command = arrival.command();
         openedUp = false;
-        if (command instanceof InternalCommand.ClaimReported report) {
+        if (command instanceof InternalCommand.BrokersAnswered report) {
             openedUp = claims.onReport(draft, report, arrival.arrivedAtMillis());
         } else if (command instanceof InternalCommand.TimerFired fired) {
             claims.onTimer(draft, fired.timer().kind());

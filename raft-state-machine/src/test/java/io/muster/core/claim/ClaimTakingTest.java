@@ -5,8 +5,8 @@ import static io.muster.core.claim.ClaimStory.SESSION_MILLIS;
 import static io.muster.core.claim.ClaimStory.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.message.Response;
@@ -40,7 +40,7 @@ class ClaimTakingTest {
         // Then
         assertThat(admitted).isFalse();
         assertThat(story.last().waiting()).containsExactly(0);
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Join(SESSION_MILLIS, true));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Join(SESSION_MILLIS, true));
         assertThat(story.last().records()).isEmpty();
     }
 
@@ -60,7 +60,7 @@ class ClaimTakingTest {
     void join_onceLocked_isAdmittedWhileCommitsWait() {
         // Given
         story.join(true);
-        story.report(new ClaimOutcome.Locked());
+        story.report(new BrokerOutcome.Locked());
 
         // When
         boolean admitted = story.join(true);
@@ -78,7 +78,7 @@ class ClaimTakingTest {
         story.join(true);
 
         // When
-        Decision decision = story.report(new ClaimOutcome.Joined(FIRST, 300_000));
+        Decision decision = story.report(new BrokerOutcome.Joined(FIRST, 300_000));
 
         // Then
         assertThat(story.claim()).isEqualTo(new Claim.Held(FIRST, 300_000));
@@ -99,7 +99,7 @@ class ClaimTakingTest {
     void join_ofGroupOwnedElsewhere_isRefusedAndALaterOneAsksAgain() {
         // Given
         story.join(true);
-        story.report(new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.CONSUMERS, "a classic group lives there"));
+        story.report(new BrokerOutcome.OwnedElsewhere(BrokerOutcome.Occupants.CONSUMERS, "a classic group lives there"));
 
         // When
         boolean waiting = story.joinFrom(5);
@@ -117,7 +117,7 @@ class ClaimTakingTest {
     void join_ofGroupThatAnotherClusterOfOurNameClaims_getsARetriableError_andALaterOneAsksAgain() {
         // Given
         story.join(true);
-        story.report(new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.OTHER_CLUSTER, "the reason"));
+        story.report(new BrokerOutcome.OwnedElsewhere(BrokerOutcome.Occupants.OTHER_CLUSTER, "the reason"));
 
         // When
         story.joinFrom(5);
@@ -134,7 +134,7 @@ class ClaimTakingTest {
     void join_afterUpstreamWasUnavailable_waitsForTheRetry() {
         // Given
         story.join(true);
-        story.report(new ClaimOutcome.Unavailable("no coordinator"));
+        story.report(new BrokerOutcome.Unavailable("no coordinator"));
 
         // When
         story.join(true);
@@ -142,7 +142,7 @@ class ClaimTakingTest {
         // Then
         assertThat(story.asked()).isEmpty();
         story.fires(TimerKey.Kind.CLAIM_RETRY);
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Join(SESSION_MILLIS, true));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Join(SESSION_MILLIS, true));
     }
 
     @Test
@@ -152,7 +152,7 @@ class ClaimTakingTest {
         for (int i = 0; i < 100; i++) {
             story.resume(Group.absent("group-" + i), LeaderMemory.UNKNOWN);
             story.join(true);
-            seconds.add(heartbeatDelayMillis(story.report(new ClaimOutcome.Joined(FIRST, 300_000))) / 1_000);
+            seconds.add(heartbeatDelayMillis(story.report(new BrokerOutcome.Joined(FIRST, 300_000))) / 1_000);
         }
 
         // Then
@@ -164,11 +164,11 @@ class ClaimTakingTest {
         // Given
         story.heldAs(FIRST, "a");
         story.fires(TimerKey.Kind.CLAIM_HEARTBEAT);
-        story.report(new ClaimOutcome.Unavailable("timed out"));
+        story.report(new BrokerOutcome.Unavailable("timed out"));
         story.fires(TimerKey.Kind.CLAIM_HEARTBEAT);
 
         // When
-        Decision decision = story.report(new ClaimOutcome.HeartbeatOk());
+        Decision decision = story.report(new BrokerOutcome.HeartbeatOk());
 
         // Then
         assertThat(heartbeatDelayMillis(decision)).isBetween(SESSION_MILLIS / 4L, SESSION_MILLIS / 3L);
@@ -209,7 +209,7 @@ class ClaimTakingTest {
         // Then
         assertThat(story.asked()).isEmpty();
         story.accept(new CommitCommand.Settled("g", "d", false));
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Join(SESSION_MILLIS, true));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Join(SESSION_MILLIS, true));
     }
 
     @Test
@@ -222,10 +222,10 @@ class ClaimTakingTest {
 
     @ParameterizedTest
     @CsvSource({"CLASSIC_STREAMS, true", "CONSUMERS, false"})
-    void streamsInstance_keepsWaitingOnlyForAClassicApplication(ClaimOutcome.Occupants occupants, boolean waits) {
+    void streamsInstance_keepsWaitingOnlyForAClassicApplication(BrokerOutcome.Occupants occupants, boolean waits) {
         story.join(true);
 
-        story.report(new ClaimOutcome.OwnedElsewhere(occupants, "others"));
+        story.report(new BrokerOutcome.OwnedElsewhere(occupants, "others"));
 
         story.step(draft -> assertThat(ClassicOccupancy.keepsWaiting(draft, new ClientInfo("client", "/10.0.0.1")))
                 .isEqualTo(waits));

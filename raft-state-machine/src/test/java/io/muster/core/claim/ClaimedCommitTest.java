@@ -6,8 +6,8 @@ import static io.muster.core.claim.ClaimStory.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.collection.Partitions;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.Response;
@@ -35,7 +35,7 @@ class ClaimedCommitTest {
 
         // When
         Decision during = story.accept(commit("c1", "a", P0));
-        story.report(new ClaimOutcome.Fenced(SECOND));
+        story.report(new BrokerOutcome.Fenced(SECOND));
         Decision after = story.accept(commit("c1", "a", P0));
 
         // Then
@@ -53,7 +53,7 @@ class ClaimedCommitTest {
         story.accept(new CommitCommand.Settled("g", "c1", true));
 
         // Then
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Fence(FIRST, SESSION_MILLIS));
     }
 
     @Test
@@ -71,8 +71,8 @@ class ClaimedCommitTest {
         story.fires(TimerKey.Kind.CLAIM_SETTLE);
 
         // Then
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
-        story.report(new ClaimOutcome.Fenced(SECOND));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Fence(FIRST, SESSION_MILLIS));
+        story.report(new BrokerOutcome.Fenced(SECOND));
         assertThat(story.memory().commits().inFlight().keys()).isEmpty();
     }
 
@@ -112,7 +112,7 @@ class ClaimedCommitTest {
         story.step(draft -> draft.emit(new ConsumerGroupRecord.MemberRemoved("a")));
 
         // Then
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Fence(FIRST, SESSION_MILLIS));
     }
 
     @Test
@@ -126,7 +126,7 @@ class ClaimedCommitTest {
 
         // Then
         assertThat(reset.waiting()).containsExactly(0);
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Fence(FIRST, SESSION_MILLIS));
     }
 
     @Test
@@ -134,14 +134,14 @@ class ClaimedCommitTest {
         // Given
         story.heldAs(FIRST);
         story.newLeader();
-        story.report(new ClaimOutcome.HeartbeatOk());
+        story.report(new BrokerOutcome.HeartbeatOk());
 
         // When
         Decision reset = story.accept(commit("c1", "", P0));
 
         // Then
         assertThat(reset.waiting()).containsExactly(0);
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Fence(FIRST, SESSION_MILLIS));
     }
 
     @Test
@@ -150,7 +150,7 @@ class ClaimedCommitTest {
         story.heldAs(FIRST, "a", "b");
         story.accept(commit("c1", "a", P0));
         story.mayHandOver(P0, "b");
-        story.report(new ClaimOutcome.Fenced(SECOND));
+        story.report(new BrokerOutcome.Fenced(SECOND));
 
         // When
         story.accept(new CommitCommand.Settled("g", "c1", true));
@@ -179,7 +179,7 @@ class ClaimedCommitTest {
 
         story.step(draft -> assertThat(OwnCommits.awaitExclusive(draft, SOUGHT)).isEmpty());
 
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Fence(FIRST, SESSION_MILLIS));
     }
 
     @Test
@@ -195,6 +195,6 @@ class ClaimedCommitTest {
                 .containsExactly(new TimerChange.Arm(new TimerKey(TimerKey.Kind.CLAIM_SETTLE, ""), 30_000, 0));
         story.pass(29_999);
         story.fires(TimerKey.Kind.CLAIM_SETTLE);
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Fence(FIRST, SESSION_MILLIS));
     }
 }

@@ -6,8 +6,8 @@ import static io.muster.core.claim.ClaimStory.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.collection.Partitions;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.OffsetsDigest;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class DeferredClaimTest {
     private static final OffsetsDigest SOME = new OffsetsDigest(7);
     private static final OffsetsDigest OTHERS = new OffsetsDigest(8);
-    private static final ClaimOperation PRIORITIZE = new ClaimOperation.Prioritize();
+    private static final BrokerOperation PRIORITIZE = new BrokerOperation.Prioritize();
 
     private final ClaimStory story = new ClaimStory();
 
@@ -89,7 +89,7 @@ class DeferredClaimTest {
         servedOn(SOME);
 
         // When
-        story.report(new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.CONSUMERS, "others"));
+        story.report(new BrokerOutcome.OwnedElsewhere(BrokerOutcome.Occupants.CONSUMERS, "others"));
 
         // Then
         assertThat(story.mayKeep()).isFalse();
@@ -102,7 +102,7 @@ class DeferredClaimTest {
         // Given
         servedOn(SOME);
         failOnce();
-        story.report(new ClaimOutcome.Vacant(OTHERS));
+        story.report(new BrokerOutcome.Vacant(OTHERS));
 
         // When
         joinedWith(OTHERS);
@@ -134,7 +134,7 @@ class DeferredClaimTest {
         servedOn(SOME);
 
         // When
-        story.report(new ClaimOutcome.Lost("replaced"));
+        story.report(new BrokerOutcome.Lost("replaced"));
         story.fires(TimerKey.Kind.CLAIM_RETRY);
         joinedWith(SOME);
 
@@ -146,7 +146,7 @@ class DeferredClaimTest {
     void vacancy_doesNotOutliveItsMembersAndItsJoin() {
         // Given
         servedOn(SOME);
-        story.report(new ClaimOutcome.Unavailable("away"));
+        story.report(new BrokerOutcome.Unavailable("away"));
 
         // When
         story.members();
@@ -164,7 +164,7 @@ class DeferredClaimTest {
 
         // When
         story.newLeader();
-        story.report(new ClaimOutcome.Vacant(OffsetsDigest.EMPTY));
+        story.report(new BrokerOutcome.Vacant(OffsetsDigest.EMPTY));
 
         // Then
         assertThat(story.mayHandOver(P0, "a")).isTrue();
@@ -179,7 +179,7 @@ class DeferredClaimTest {
 
         // When
         story.newLeader();
-        story.report(new ClaimOutcome.Vacant(OTHERS));
+        story.report(new BrokerOutcome.Vacant(OTHERS));
 
         // Then
         assertThat(story.asked()).containsExactly(PRIORITIZE);
@@ -195,9 +195,9 @@ class DeferredClaimTest {
         story.newLeader();
 
         // When
-        story.report(new ClaimOutcome.Lost("replaced"));
+        story.report(new BrokerOutcome.Lost("replaced"));
         story.fires(TimerKey.Kind.CLAIM_RETRY);
-        story.report(new ClaimOutcome.Joined(new ClaimIdentity("second", 1), SESSION_MILLIS, true, OTHERS));
+        story.report(new BrokerOutcome.Joined(new ClaimIdentity("second", 1), SESSION_MILLIS, true, OTHERS));
 
         // Then
         assertThat(story.openedUp()).isTrue();
@@ -221,17 +221,17 @@ class DeferredClaimTest {
 
     private void servedOn(OffsetsDigest offsets) {
         story.join(true);
-        story.report(new ClaimOutcome.Vacant(offsets));
+        story.report(new BrokerOutcome.Vacant(offsets));
         assertThat(story.join(true)).isTrue();
         story.members("a");
     }
 
     private void failOnce() {
-        story.report(new ClaimOutcome.Unavailable("away"));
+        story.report(new BrokerOutcome.Unavailable("away"));
         story.fires(TimerKey.Kind.CLAIM_RETRY);
     }
 
     private void joinedWith(OffsetsDigest offsets) {
-        story.report(new ClaimOutcome.Joined(new ClaimIdentity("first", 1), SESSION_MILLIS, false, offsets));
+        story.report(new BrokerOutcome.Joined(new ClaimIdentity("first", 1), SESSION_MILLIS, false, offsets));
     }
 }

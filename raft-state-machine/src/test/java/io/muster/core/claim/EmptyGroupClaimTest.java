@@ -5,8 +5,8 @@ import static io.muster.core.claim.ClaimStory.SESSION_MILLIS;
 import static io.muster.core.claim.ClaimStory.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.GroupCommand;
@@ -60,8 +60,8 @@ class EmptyGroupClaimTest {
         assertThat(waiting.waiting()).containsExactly(0);
         assertThat(waiting.effects()).isEmpty();
         assertThat(late.waiting()).containsExactly(0);
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Leave(FIRST));
-        story.report(new ClaimOutcome.Left());
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Leave(FIRST));
+        story.report(new BrokerOutcome.Left());
         assertThat(story.accept(new GroupCommand.Delete("g")).replies().get(0).response())
                 .isEqualTo(new Response.Done());
         assertThat(story.group().exists()).isFalse();
@@ -80,10 +80,10 @@ class EmptyGroupClaimTest {
 
         // Then
         assertThat(refusal()).isEqualTo(GroupError.COORDINATOR_NOT_AVAILABLE);
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
-        story.report(new ClaimOutcome.Fenced(SECOND));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Fence(FIRST, SESSION_MILLIS));
+        story.report(new BrokerOutcome.Fenced(SECOND));
         story.accept(new GroupCommand.Delete("g"));
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Leave(SECOND));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Leave(SECOND));
     }
 
     @Test
@@ -100,11 +100,11 @@ class EmptyGroupClaimTest {
         story.fires(TimerKey.Kind.CLAIM_EARLY_FENCE);
 
         // Then
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
-        story.report(new ClaimOutcome.Fenced(SECOND));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Fence(FIRST, SESSION_MILLIS));
+        story.report(new BrokerOutcome.Fenced(SECOND));
         story.accept(new GroupCommand.Delete("g"));
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Leave(SECOND));
-        story.report(new ClaimOutcome.Left());
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Leave(SECOND));
+        story.report(new BrokerOutcome.Left());
         assertThat(story.accept(new GroupCommand.Delete("g")).replies().get(0).response())
                 .isEqualTo(new Response.Done());
     }
@@ -116,14 +116,14 @@ class EmptyGroupClaimTest {
         story.accept(commit("c1", "", P0));
         story.pass(30_000);
         story.fires(TimerKey.Kind.CLAIM_SETTLE);
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
-        story.report(new ClaimOutcome.Fenced(SECOND));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Fence(FIRST, SESSION_MILLIS));
+        story.report(new BrokerOutcome.Fenced(SECOND));
 
         // When
         story.fires(TimerKey.Kind.CLAIM_RELEASE);
 
         // Then
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Leave(SECOND));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Leave(SECOND));
     }
 
     @Test
@@ -135,22 +135,22 @@ class EmptyGroupClaimTest {
         story.firesTogether(TimerKey.Kind.CLAIM_RELEASE, TimerKey.Kind.CLAIM_HEARTBEAT);
 
         // Then
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Leave(FIRST));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Leave(FIRST));
     }
 
     @Test
     void emptyGroup_leftAlone_isGivenUp() {
         // Given
         story.join(true);
-        story.report(new ClaimOutcome.Joined(FIRST, SESSION_MILLIS));
+        story.report(new BrokerOutcome.Joined(FIRST, SESSION_MILLIS));
         assertThat(story.last().timers())
                 .contains(new TimerChange.Arm(new TimerKey(TimerKey.Kind.CLAIM_RELEASE, ""), 600_000, 0));
         story.members();
 
         // When
         story.fires(TimerKey.Kind.CLAIM_RELEASE);
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Leave(FIRST));
-        story.report(new ClaimOutcome.Left());
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Leave(FIRST));
+        story.report(new BrokerOutcome.Left());
 
         // Then
         assertThat(story.claim()).isEqualTo(new Claim.None());
@@ -166,8 +166,8 @@ class EmptyGroupClaimTest {
 
         // When
         story.fires(TimerKey.Kind.CLAIM_RELEASE);
-        assertThat(story.asked()).hasSize(1).first().isInstanceOf(ClaimOperation.CheckExistence.class);
-        Decision decision = story.report(new ClaimOutcome.Absent());
+        assertThat(story.asked()).hasSize(1).first().isInstanceOf(BrokerOperation.CheckExistence.class);
+        Decision decision = story.report(new BrokerOutcome.Absent());
 
         // Then
         assertThat(story.group().exists()).isFalse();
@@ -181,9 +181,9 @@ class EmptyGroupClaimTest {
         story.fires(TimerKey.Kind.CLAIM_RELEASE);
 
         // When
-        Decision present = story.report(new ClaimOutcome.Present());
+        Decision present = story.report(new BrokerOutcome.Present());
         story.fires(TimerKey.Kind.CLAIM_RELEASE);
-        Decision unavailable = story.report(new ClaimOutcome.Unavailable("away"));
+        Decision unavailable = story.report(new BrokerOutcome.Unavailable("away"));
 
         // Then
         TimerChange again = new TimerChange.Arm(new TimerKey(TimerKey.Kind.CLAIM_RELEASE, ""), 600_000, 0);
@@ -200,11 +200,11 @@ class EmptyGroupClaimTest {
 
         // When
         assertThat(story.join(true)).isFalse();
-        story.report(new ClaimOutcome.Absent());
+        story.report(new BrokerOutcome.Absent());
 
         // Then
         assertThat(story.group().exists()).isTrue();
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Join(SESSION_MILLIS, true));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Join(SESSION_MILLIS, true));
     }
 
     @Test
@@ -260,15 +260,15 @@ class EmptyGroupClaimTest {
         assertThat(story.accept(commit("c1", "", P0)).waiting()).containsExactly(0);
 
         // Then
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Join(SESSION_MILLIS, true));
-        assertThat(story.report(new ClaimOutcome.Joined(SECOND, SESSION_MILLIS)).timers())
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Join(SESSION_MILLIS, true));
+        assertThat(story.report(new BrokerOutcome.Joined(SECOND, SESSION_MILLIS)).timers())
                 .contains(new TimerChange.Arm(TimerKey.RELEASE, OffsetRetention.BRIEF_HOLD_MILLIS, 0));
         assertThat(story.accept(commit("c1", "", P0)).replies().get(0).response())
                 .isEqualTo(new Response.CommitAdmitted(SECOND));
         story.accept(new CommitCommand.Settled("g", "c1", false));
         story.fires(TimerKey.Kind.CLAIM_RELEASE);
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Leave(SECOND));
-        story.report(new ClaimOutcome.Left());
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Leave(SECOND));
+        story.report(new BrokerOutcome.Left());
         assertThat(story.accept(commit("c2", "", P0)).replies().get(0).response())
                 .isEqualTo(PASSED_ON);
     }
@@ -281,13 +281,13 @@ class EmptyGroupClaimTest {
         story.accept(commit("c1", "", P0));
 
         // When
-        story.report(new ClaimOutcome.Unavailable("the gateway disconnected"));
+        story.report(new BrokerOutcome.Unavailable("the gateway disconnected"));
 
         // Then
         assertThat(story.accept(commit("c1", "", P0)).waiting()).containsExactly(0);
         story.fires(TimerKey.Kind.CLAIM_RETRY);
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Join(SESSION_MILLIS, true));
-        assertThat(story.report(new ClaimOutcome.Joined(SECOND, SESSION_MILLIS)).timers())
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Join(SESSION_MILLIS, true));
+        assertThat(story.report(new BrokerOutcome.Joined(SECOND, SESSION_MILLIS)).timers())
                 .contains(new TimerChange.Arm(TimerKey.RELEASE, OffsetRetention.BRIEF_HOLD_MILLIS, 0));
         assertThat(story.accept(commit("c1", "", P0)).replies().get(0).response())
                 .isEqualTo(new Response.CommitAdmitted(SECOND));
@@ -305,7 +305,7 @@ class EmptyGroupClaimTest {
             if (attempt > 0) {
                 story.fires(TimerKey.Kind.CLAIM_RETRY);
             }
-            story.report(new ClaimOutcome.Unavailable("Muster's own principal may not READ group g"));
+            story.report(new BrokerOutcome.Unavailable("Muster's own principal may not READ group g"));
         }
 
         // Then
@@ -320,7 +320,7 @@ class EmptyGroupClaimTest {
         story.pass(600_000);
         story.accept(commit("c1", "", P0));
         story.members("a");
-        story.report(new ClaimOutcome.Joined(SECOND, SESSION_MILLIS));
+        story.report(new BrokerOutcome.Joined(SECOND, SESSION_MILLIS));
 
         // When
         story.members();
@@ -365,12 +365,12 @@ class EmptyGroupClaimTest {
         story.fires(TimerKey.Kind.CLAIM_RELEASE);
 
         // When
-        story.report(new ClaimOutcome.Unavailable("no answer"));
+        story.report(new BrokerOutcome.Unavailable("no answer"));
 
         // Then
         assertThat(story.accept(commit("c1", "", P0)).waiting()).containsExactly(0);
         story.fires(TimerKey.Kind.CLAIM_RETRY);
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Leave(FIRST));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Leave(FIRST));
     }
 
     @Test
@@ -378,17 +378,17 @@ class EmptyGroupClaimTest {
         story.heldAs(FIRST);
         story.fires(TimerKey.Kind.CLAIM_RELEASE);
 
-        story.report(new ClaimOutcome.Lost("fenced"));
+        story.report(new BrokerOutcome.Lost("fenced"));
 
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Fence(FIRST, SESSION_MILLIS));
     }
 
     @ParameterizedTest
     @MethodSource("endsOfAClaim")
-    void claim_whoseFirstMemberNeverJoined_leavesNothingBehind(TimerKey.Kind timer, ClaimOutcome end) {
+    void claim_whoseFirstMemberNeverJoined_leavesNothingBehind(TimerKey.Kind timer, BrokerOutcome end) {
         // Given
         story.join(true);
-        story.report(new ClaimOutcome.Joined(FIRST, SESSION_MILLIS));
+        story.report(new BrokerOutcome.Joined(FIRST, SESSION_MILLIS));
 
         // When
         story.fires(timer);
@@ -401,11 +401,11 @@ class EmptyGroupClaimTest {
 
     static List<Arguments> endsOfAClaim() {
         return List.of(
-                Arguments.of(TimerKey.Kind.CLAIM_RELEASE, new ClaimOutcome.Left()),
-                Arguments.of(TimerKey.Kind.CLAIM_HEARTBEAT, new ClaimOutcome.Lost("no member of ours", true)),
+                Arguments.of(TimerKey.Kind.CLAIM_RELEASE, new BrokerOutcome.Left()),
+                Arguments.of(TimerKey.Kind.CLAIM_HEARTBEAT, new BrokerOutcome.Lost("no member of ours", true)),
                 Arguments.of(
                         TimerKey.Kind.CLAIM_HEARTBEAT,
-                        new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.CONSUMERS, "others")));
+                        new BrokerOutcome.OwnedElsewhere(BrokerOutcome.Occupants.CONSUMERS, "others")));
     }
 
     @ParameterizedTest
@@ -415,11 +415,11 @@ class EmptyGroupClaimTest {
         story.heldAs(FIRST);
         story.accept(commit("c1", "", P0));
         story.fires(TimerKey.Kind.CLAIM_HEARTBEAT);
-        story.report(new ClaimOutcome.Lost("no member of ours", true));
+        story.report(new BrokerOutcome.Lost("no member of ours", true));
 
         // When
         story.join(true);
-        story.report(vacant ? new ClaimOutcome.Vacant(OffsetsDigest.EMPTY) : new ClaimOutcome.Locked());
+        story.report(vacant ? new BrokerOutcome.Vacant(OffsetsDigest.EMPTY) : new BrokerOutcome.Locked());
         story.members("a");
 
         // Then
@@ -430,7 +430,7 @@ class EmptyGroupClaimTest {
     private void leftAlone() {
         story.heldAs(FIRST);
         story.fires(TimerKey.Kind.CLAIM_RELEASE);
-        story.report(new ClaimOutcome.Left());
+        story.report(new BrokerOutcome.Left());
     }
 
     private GroupError refusal() {

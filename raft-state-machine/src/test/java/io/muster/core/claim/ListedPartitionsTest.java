@@ -5,8 +5,8 @@ import static io.muster.core.claim.ClaimStory.SESSION_MILLIS;
 import static io.muster.core.claim.ClaimStory.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.TimerChange;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ListedPartitionsTest {
     private static final ClaimIdentity FIRST = new ClaimIdentity("first", 1);
     private static final ClaimIdentity SECOND = new ClaimIdentity("second", 2);
-    private static final ClaimOutcome REASSIGNED = new ClaimOutcome.Fenced(SECOND, true, 1, true);
+    private static final BrokerOutcome REASSIGNED = new BrokerOutcome.Fenced(SECOND, true, 1, true);
     private static final TimerChange SOON =
             new TimerChange.Arm(new TimerKey(TimerKey.Kind.CLAIM_HEARTBEAT, ""), ListedPartitions.DELAY_MILLIS, 0);
 
@@ -46,9 +46,9 @@ class ListedPartitionsTest {
         assertThat(story.report(REASSIGNED).timers()).doesNotContain(SOON);
         assertThat(story.openedUp()).isFalse();
         story.fires(TimerKey.Kind.CLAIM_HEARTBEAT);
-        story.report(new ClaimOperation.Heartbeat(SECOND), new ClaimOutcome.HeartbeatOk());
+        story.report(new BrokerOperation.Heartbeat(SECOND), new BrokerOutcome.HeartbeatOk());
         story.fires(TimerKey.Kind.CLAIM_HEARTBEAT);
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Heartbeat(SECOND));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Heartbeat(SECOND));
     }
 
     @Test
@@ -62,7 +62,7 @@ class ListedPartitionsTest {
         assertThat(story.last().timers()).isEmpty();
         story.members();
         story.fires(TimerKey.Kind.CLAIM_HEARTBEAT);
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Heartbeat(SECOND));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Heartbeat(SECOND));
     }
 
     @Test
@@ -84,7 +84,7 @@ class ListedPartitionsTest {
     void commits_waitOnceAnUpdatesOutcomeIsUnknown() {
         updating(Map.of("t", 3));
 
-        story.report(new ClaimOutcome.Unavailable("the gateway disconnected"));
+        story.report(new BrokerOutcome.Unavailable("the gateway disconnected"));
 
         assertThat(story.accept(commit("c1", "a", P0)).waiting()).containsExactly(0);
         story.fires(TimerKey.Kind.CLAIM_RETRY);
@@ -104,7 +104,7 @@ class ListedPartitionsTest {
         ClaimIdentity replaced = new ClaimIdentity("second", 1);
         updating(Map.of("t", 3));
 
-        assertThat(story.report(new ClaimOutcome.Fenced(replaced, true, 0, false))
+        assertThat(story.report(new BrokerOutcome.Fenced(replaced, true, 0, false))
                         .timers())
                 .doesNotContain(SOON);
 
@@ -126,7 +126,7 @@ class ListedPartitionsTest {
     void topicsPastTheSizeLimit_areLeftOut() {
         updating(Map.of("a", 30_000, "b", 30_000, "c", 1));
 
-        assertThat(story.asked()).singleElement().isInstanceOfSatisfying(ClaimOperation.Fence.class, fence -> {
+        assertThat(story.asked()).singleElement().isInstanceOfSatisfying(BrokerOperation.Fence.class, fence -> {
             assertThat(fence.partitionCounts()).isEqualTo(Map.of("a", 30_000, "c", 1));
             assertThat(fence.subscription().topics()).containsExactly("a", "b", "c");
         });
@@ -137,7 +137,7 @@ class ListedPartitionsTest {
     void generations_thatTheClaimDidNotBegin_meanALoss(boolean inPlace, int generation, int own, boolean lost) {
         updating(Map.of("t", 3));
 
-        story.report(new ClaimOutcome.Fenced(new ClaimIdentity("next", generation), inPlace, own, true));
+        story.report(new BrokerOutcome.Fenced(new ClaimIdentity("next", generation), inPlace, own, true));
 
         assertThat(story.openedUp()).isEqualTo(lost);
     }
@@ -163,8 +163,8 @@ class ListedPartitionsTest {
         story.step(draft -> {});
     }
 
-    private static ClaimOperation fence(ClaimIdentity replaced, Map<String, Integer> partitionCounts) {
-        return new ClaimOperation.Fence(
+    private static BrokerOperation fence(ClaimIdentity replaced, Map<String, Integer> partitionCounts) {
+        return new BrokerOperation.Fence(
                 replaced,
                 SESSION_MILLIS,
                 new TreeMap<>(partitionCounts),

@@ -2,8 +2,8 @@ package io.muster.core.claim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.value.TimerKey;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Which topics the claim subscribes to, and when. */
 class ListedTopicsTest {
     private static final ClaimIdentity CLAIM = new ClaimIdentity("claim", 1);
-    private static final ClaimOperation HEARTBEAT = new ClaimOperation.Heartbeat(CLAIM);
+    private static final BrokerOperation HEARTBEAT = new BrokerOperation.Heartbeat(CLAIM);
     private static final long RELEASE_MILLIS = Duration.ofMinutes(10).toMillis();
     private static final TopicPartition U0 = new TopicPartition("u", 0);
 
@@ -48,7 +48,7 @@ class ListedTopicsTest {
         names(Coverage.WIDER, "t");
         story.pass(RELEASE_MILLIS / 2);
         assertThat(renewal()).isEqualTo(HEARTBEAT);
-        story.report(new ClaimOutcome.HeartbeatOk());
+        story.report(new BrokerOutcome.HeartbeatOk());
 
         // When
         story.pass(RELEASE_MILLIS / 2);
@@ -81,7 +81,7 @@ class ListedTopicsTest {
         // When
         story.accept(ClaimStory.commit("c1", "a", ClaimStory.P0));
         story.mayHandOver(ClaimStory.P0, "b");
-        story.report(new ClaimOutcome.Fenced(CLAIM, inPlace, 0, true, Coverage.WIDER));
+        story.report(new BrokerOutcome.Fenced(CLAIM, inPlace, 0, true, Coverage.WIDER));
         story.pass(RELEASE_MILLIS / 2);
 
         // Then
@@ -113,7 +113,7 @@ class ListedTopicsTest {
         story.atLevel(FeatureLevel.CLAIM_SUBSCRIPTIONS - 1);
         subscribes("t");
         assertThat(renewal()).isEqualTo(HEARTBEAT);
-        story.report(new ClaimOutcome.HeartbeatOk());
+        story.report(new BrokerOutcome.HeartbeatOk());
 
         story.atLevel(FeatureLevel.CLAIM_SUBSCRIPTIONS);
 
@@ -142,17 +142,17 @@ class ListedTopicsTest {
         story.resume(story.group().withTyped(Seats.subscribedTo(List.of(topics), "a")), story.memory());
     }
 
-    private ClaimOperation renewal() {
+    private BrokerOperation renewal() {
         story.fires(TimerKey.Kind.CLAIM_HEARTBEAT);
         return story.asked().get(0);
     }
 
     private void fenced(Coverage coverage) {
-        story.report(new ClaimOutcome.Fenced(CLAIM, true, 0, true, coverage));
+        story.report(new BrokerOutcome.Fenced(CLAIM, true, 0, true, coverage));
     }
 
-    private static ClaimOperation fence(boolean dropsOthers, String... topics) {
-        return new ClaimOperation.Fence(
+    private static BrokerOperation fence(boolean dropsOthers, String... topics) {
+        return new BrokerOperation.Fence(
                 CLAIM, ClaimStory.SESSION_MILLIS, new TreeMap<>(), ClaimSubscription.of(List.of(topics)), dropsOthers);
     }
 }

@@ -4,8 +4,8 @@ import static io.muster.core.claim.ClaimStory.P0;
 import static io.muster.core.claim.ClaimStory.SESSION_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.claim.Claim;
 import io.muster.core.value.claim.ClaimIdentity;
@@ -25,18 +25,18 @@ class LostClaimTest {
         // Given
         story.heldAs(FIRST, "a", "b");
         story.fires(TimerKey.Kind.CLAIM_HEARTBEAT);
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Heartbeat(FIRST));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Heartbeat(FIRST));
 
         // When
-        story.report(new ClaimOutcome.Lost("unknown member", true));
+        story.report(new BrokerOutcome.Lost("unknown member", true));
 
         // Then
         assertThat(story.claim()).isEqualTo(new Claim.Lost("unknown member", true));
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Join(SESSION_MILLIS));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Join(SESSION_MILLIS));
         assertThat(story.mayHandOver(P0, "b")).isFalse();
         assertThat(story.mayKeep()).isFalse();
         assertThat(story.described()).startsWith("in trouble: lost: unknown member");
-        story.report(new ClaimOutcome.Joined(SECOND, SESSION_MILLIS));
+        story.report(new BrokerOutcome.Joined(SECOND, SESSION_MILLIS));
         assertThat(story.mayHandOver(P0, "b")).isTrue();
     }
 
@@ -44,21 +44,21 @@ class LostClaimTest {
     void lock_thatFallsBeforeItIsDurable_costsMembersWhatTheyHave_untilTheClaimIsHeld() {
         // Given
         story.join(true);
-        story.report(new ClaimOutcome.Locked());
+        story.report(new BrokerOutcome.Locked());
         story.members("a");
         assertThat(story.mayKeep()).isTrue();
 
         // When
-        story.report(new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.CONSUMERS, "a classic group lives there"));
+        story.report(new BrokerOutcome.OwnedElsewhere(BrokerOutcome.Occupants.CONSUMERS, "a classic group lives there"));
 
         // Then
         assertThat(story.claim()).isEqualTo(new Claim.Lost("a classic group lives there", true));
         assertThat(story.mayKeep()).isFalse();
         story.fires(TimerKey.Kind.CLAIM_RETRY);
-        story.report(new ClaimOutcome.Unavailable("no coordinator"));
+        story.report(new BrokerOutcome.Unavailable("no coordinator"));
         assertThat(story.mayKeep()).isFalse();
         story.fires(TimerKey.Kind.CLAIM_RETRY);
-        story.report(new ClaimOutcome.Joined(FIRST, SESSION_MILLIS));
+        story.report(new BrokerOutcome.Joined(FIRST, SESSION_MILLIS));
         assertThat(story.mayKeep()).isTrue();
     }
 
@@ -66,13 +66,13 @@ class LostClaimTest {
     void lock_thatTheNextLeaderSeesAnew_mayBeAnotherOne_andCostsMembersWhatTheyHave() {
         // Given
         story.join(true);
-        story.report(new ClaimOutcome.Locked());
+        story.report(new BrokerOutcome.Locked());
         story.members("a");
 
         // When
         story.newLeader();
-        story.report(new ClaimOutcome.Locked());
-        story.report(new ClaimOutcome.Joined(FIRST, SESSION_MILLIS, false));
+        story.report(new BrokerOutcome.Locked());
+        story.report(new BrokerOutcome.Joined(FIRST, SESSION_MILLIS, false));
 
         // Then
         assertThat(story.openedUp()).isTrue();
@@ -82,14 +82,14 @@ class LostClaimTest {
     void memberOfOurs_thatAnUnansweredJoinMayHaveBroughtIn_doesNotTellThatNobodyElseWasThere() {
         // Given
         story.join(true);
-        story.report(new ClaimOutcome.Locked());
+        story.report(new BrokerOutcome.Locked());
         story.members("a");
         story.newLeader();
-        story.report(new ClaimOutcome.Unavailable("no answer"));
+        story.report(new BrokerOutcome.Unavailable("no answer"));
 
         // When
         story.fires(TimerKey.Kind.CLAIM_RETRY);
-        story.report(new ClaimOutcome.Joined(FIRST, SESSION_MILLIS, true));
+        story.report(new BrokerOutcome.Joined(FIRST, SESSION_MILLIS, true));
 
         // Then
         assertThat(story.openedUp()).isTrue();
@@ -99,12 +99,12 @@ class LostClaimTest {
     void memberOfOurs_inAGroupOfALaterGeneration_doesNotTellThatNobodyElseWasThere() {
         // Given
         story.join(true);
-        story.report(new ClaimOutcome.Locked());
+        story.report(new BrokerOutcome.Locked());
         story.members("a");
 
         // When a join of the earlier leadership came late, after others had come and gone
         story.newLeader();
-        story.report(new ClaimOutcome.Joined(new ClaimIdentity("late", 4), SESSION_MILLIS, true));
+        story.report(new BrokerOutcome.Joined(new ClaimIdentity("late", 4), SESSION_MILLIS, true));
 
         // Then
         assertThat(story.openedUp()).isTrue();
@@ -115,13 +115,13 @@ class LostClaimTest {
         // Given
         story.heldAs(FIRST, "a");
         story.fires(TimerKey.Kind.CLAIM_HEARTBEAT);
-        story.report(new ClaimOutcome.Lost("unknown member", true));
+        story.report(new BrokerOutcome.Lost("unknown member", true));
 
         // When
         story.newLeader();
 
         // Then
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Join(SESSION_MILLIS));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Join(SESSION_MILLIS));
     }
 
     @Test
@@ -131,7 +131,7 @@ class LostClaimTest {
         story.newLeader();
 
         // When
-        story.report(new ClaimOutcome.Fenced(SECOND, false));
+        story.report(new BrokerOutcome.Fenced(SECOND, false));
 
         // Then
         assertThat(story.openedUp()).isTrue();
@@ -145,13 +145,13 @@ class LostClaimTest {
         story.fires(TimerKey.Kind.CLAIM_HEARTBEAT);
 
         // When
-        story.report(new ClaimOutcome.Lost("no member of ours", true));
+        story.report(new BrokerOutcome.Lost("no member of ours", true));
 
         // Then
         assertThat(story.mayKeep()).isFalse();
         assertThat(story.openedUp()).isFalse();
         story.newLeader();
-        story.report(new ClaimOutcome.Joined(SECOND, SESSION_MILLIS, true));
+        story.report(new BrokerOutcome.Joined(SECOND, SESSION_MILLIS, true));
         assertThat(story.openedUp()).isTrue();
     }
 
@@ -162,12 +162,12 @@ class LostClaimTest {
         story.fires(TimerKey.Kind.CLAIM_HEARTBEAT);
 
         // When
-        story.report(new ClaimOutcome.Lost("fenced"));
+        story.report(new BrokerOutcome.Lost("fenced"));
 
         // Then
         assertThat(story.mayKeep()).isTrue();
-        assertThat(story.memory().claim().operation()).contains(new ClaimOperation.Fence(FIRST, SESSION_MILLIS));
-        story.report(new ClaimOutcome.Fenced(SECOND));
+        assertThat(story.memory().claim().operation()).contains(new BrokerOperation.Fence(FIRST, SESSION_MILLIS));
+        story.report(new BrokerOutcome.Fenced(SECOND));
         assertThat(story.openedUp()).isFalse();
     }
 
@@ -178,7 +178,7 @@ class LostClaimTest {
         story.newLeader();
 
         // When
-        story.report(new ClaimOutcome.Fenced(new ClaimIdentity("second", FIRST.generation() + 4), true));
+        story.report(new BrokerOutcome.Fenced(new ClaimIdentity("second", FIRST.generation() + 4), true));
 
         // Then
         assertThat(story.openedUp()).isTrue();
@@ -189,15 +189,15 @@ class LostClaimTest {
         // Given
         story.heldAs(FIRST, "a", "b");
         story.fires(TimerKey.Kind.CLAIM_HEARTBEAT);
-        story.report(new ClaimOutcome.Lost("fenced"));
+        story.report(new BrokerOutcome.Lost("fenced"));
 
         // When (the fence's answer)
-        story.report(new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.CONSUMERS, "a classic group lives there"));
+        story.report(new BrokerOutcome.OwnedElsewhere(BrokerOutcome.Occupants.CONSUMERS, "a classic group lives there"));
 
         // Then
         assertThat(story.mayKeep()).isFalse();
         story.fires(TimerKey.Kind.CLAIM_RETRY);
-        story.report(new ClaimOutcome.Joined(SECOND, SESSION_MILLIS));
+        story.report(new BrokerOutcome.Joined(SECOND, SESSION_MILLIS));
         assertThat(story.openedUp()).isTrue();
     }
 
@@ -208,14 +208,14 @@ class LostClaimTest {
         // Given
         story.heldAs(FIRST, "a");
         story.newLeader();
-        story.report(new ClaimOutcome.Lost("replaced"));
+        story.report(new BrokerOutcome.Lost("replaced"));
         if (failedBefore) {
-            story.report(new ClaimOutcome.Unavailable("no answer"));
+            story.report(new BrokerOutcome.Unavailable("no answer"));
             story.fires(TimerKey.Kind.CLAIM_RETRY);
         }
 
         // When
-        story.report(new ClaimOutcome.Joined(SECOND, SESSION_MILLIS, inPlace));
+        story.report(new BrokerOutcome.Joined(SECOND, SESSION_MILLIS, inPlace));
 
         // Then
         assertThat(story.openedUp()).isEqualTo(openedUp);

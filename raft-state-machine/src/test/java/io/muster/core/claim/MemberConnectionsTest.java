@@ -6,8 +6,8 @@ import static io.muster.core.claim.ClaimStory.commit;
 import static io.muster.core.claim.ClaimStory.commitElsewhere;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.Effect;
@@ -64,12 +64,12 @@ class MemberConnectionsTest {
         // When
         story.pass(500);
         Decision fences = story.accept(commitElsewhere("c2", "a", P0));
-        story.report(new ClaimOutcome.Fenced(SECOND));
+        story.report(new BrokerOutcome.Fenced(SECOND));
 
         // Then
         assertThat(fences.waiting()).containsExactly(0);
         assertThat(fences.effects())
-                .containsExactly(new Effect.ClaimUpstream("g", new ClaimOperation.Fence(FIRST, SESSION_MILLIS)));
+                .containsExactly(new Effect.AskBrokers("g", new BrokerOperation.Fence(FIRST, SESSION_MILLIS)));
         assertThat(story.accept(commitElsewhere("c2", "a", P0)).replies().get(0).response())
                 .isEqualTo(new Response.CommitAdmitted(SECOND));
     }
@@ -231,18 +231,18 @@ class MemberConnectionsTest {
         story.forget();
         story.pass(1_000);
         Decision waits = story.accept(commitBy("since", 500, "c2"));
-        story.report(new ClaimOutcome.Fenced(SECOND));
+        story.report(new BrokerOutcome.Fenced(SECOND));
 
         // Then
         assertThat(waits.waiting()).containsExactly(0);
         assertThat(waits.effects())
-                .containsExactly(new Effect.ClaimUpstream("g", new ClaimOperation.Fence(FIRST, SESSION_MILLIS)));
+                .containsExactly(new Effect.AskBrokers("g", new BrokerOperation.Fence(FIRST, SESSION_MILLIS)));
         assertThat(answer(commitBy("since", 600, "c2"))).isEqualTo(new Response.CommitAdmitted(SECOND));
     }
 
     private void fenceOfNewLeader() {
         story.newLeader();
-        story.report(new ClaimOutcome.Fenced(SECOND));
+        story.report(new BrokerOutcome.Fenced(SECOND));
     }
 
     private Response answer(CommitCommand.Admit commit) {

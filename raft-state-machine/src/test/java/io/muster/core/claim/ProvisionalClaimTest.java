@@ -5,8 +5,8 @@ import static io.muster.core.claim.ClaimStory.SESSION_MILLIS;
 import static io.muster.core.claim.ClaimStory.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.Response;
 import io.muster.core.state.Decision;
@@ -27,14 +27,14 @@ class ProvisionalClaimTest {
     private static final OffsetsDigest CHANGED = new OffsetsDigest(8);
     private static final ClaimIdentity EARLY = new ClaimIdentity("first", 0);
     private static final ClaimIdentity JOINED = new ClaimIdentity("first", 1);
-    private static final ClaimOperation FENCE = new ClaimOperation.Fence(EARLY, SESSION_MILLIS);
+    private static final BrokerOperation FENCE = new BrokerOperation.Fence(EARLY, SESSION_MILLIS);
 
     private final ClaimStory story = new ClaimStory();
 
     @BeforeEach
     void serve() {
         story.join(true);
-        story.report(new ClaimOutcome.Vacant(SOME));
+        story.report(new BrokerOutcome.Vacant(SOME));
         story.members("a", "b");
         assertThat(admit("c1")).isEmpty();
     }
@@ -65,7 +65,7 @@ class ProvisionalClaimTest {
     @Test
     void identity_ofAJoinThatHasFailed_isIgnored() {
         // Given
-        story.report(new ClaimOutcome.Unavailable("away"));
+        story.report(new BrokerOutcome.Unavailable("away"));
 
         // When
         reportProvisional(SOME);
@@ -129,18 +129,18 @@ class ProvisionalClaimTest {
         assertThat(story.mayHandOver(P0, "b")).isFalse();
     }
 
-    static List<ClaimOutcome> otherEnds() {
+    static List<BrokerOutcome> otherEnds() {
         return List.of(
-                new ClaimOutcome.Unavailable("the broker has restarted"),
-                new ClaimOutcome.Lost("replaced", false),
-                new ClaimOutcome.Lost("removed", true),
+                new BrokerOutcome.Unavailable("the broker has restarted"),
+                new BrokerOutcome.Lost("replaced", false),
+                new BrokerOutcome.Lost("removed", true),
                 joined(new ClaimIdentity("another", 1)),
                 joined(EARLY));
     }
 
     @ParameterizedTest
     @MethodSource("otherEnds")
-    void join_thatEndsOtherwise_isFollowedByAFence_whichFindsAGap(ClaimOutcome end) {
+    void join_thatEndsOtherwise_isFollowedByAFence_whichFindsAGap(BrokerOutcome end) {
         // Given
         commitEarly();
 
@@ -151,12 +151,12 @@ class ProvisionalClaimTest {
         // Then
         assertThat(story.memory().claim().operation()).contains(FENCE);
         assertThat(story.mayHandOver(P0, "b")).isFalse();
-        story.report(new ClaimOutcome.Fenced(new ClaimIdentity("next", 1), false));
+        story.report(new BrokerOutcome.Fenced(new ClaimIdentity("next", 1), false));
         assertThat(story.openedUp()).isTrue();
     }
 
     private void reportProvisional(OffsetsDigest offsets) {
-        story.report(new ClaimOperation.Prioritize(), new ClaimOutcome.Joined(EARLY, SESSION_MILLIS, false, offsets));
+        story.report(new BrokerOperation.Prioritize(), new BrokerOutcome.Joined(EARLY, SESSION_MILLIS, false, offsets));
     }
 
     private void commitEarly() {
@@ -172,7 +172,7 @@ class ProvisionalClaimTest {
                 .findFirst();
     }
 
-    private static ClaimOutcome joined(ClaimIdentity identity) {
-        return new ClaimOutcome.Joined(identity, SESSION_MILLIS, false, CHANGED);
+    private static BrokerOutcome joined(ClaimIdentity identity) {
+        return new BrokerOutcome.Joined(identity, SESSION_MILLIS, false, CHANGED);
     }
 }

@@ -5,8 +5,8 @@ import static io.muster.core.claim.ClaimStory.SESSION_MILLIS;
 import static io.muster.core.claim.ClaimStory.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.claim.ClaimIdentity;
@@ -26,7 +26,7 @@ class SuspendedClaimTest {
         assertThat(story.join(true)).isFalse();
 
         // When
-        story.report(new ClaimOutcome.Locked());
+        story.report(new BrokerOutcome.Locked());
 
         // Then
         assertThat(story.join(true)).isTrue();
@@ -37,14 +37,14 @@ class SuspendedClaimTest {
     void commit_waitsUntilTheClaimIsHeld() {
         // Given
         suspend();
-        story.report(new ClaimOutcome.Locked());
+        story.report(new BrokerOutcome.Locked());
 
         // When
         boolean waits = story.accept(commit("c1", "a", P0)).waiting().contains(0);
 
         // Then
         assertThat(waits).isTrue();
-        story.report(new ClaimOutcome.Joined(SECOND, SESSION_MILLIS));
+        story.report(new BrokerOutcome.Joined(SECOND, SESSION_MILLIS));
         assertThat(story.openedUp()).isFalse();
         assertThat(story.accept(commit("c1", "a", P0)).waiting()).isEmpty();
     }
@@ -56,16 +56,16 @@ class SuspendedClaimTest {
 
         // When
         assertThat(story.admitsDelete("d1", true)).isFalse();
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Leave(FIRST));
-        story.report(new ClaimOutcome.Left());
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Leave(FIRST));
+        story.report(new BrokerOutcome.Left());
 
         // Then
         assertThat(story.asked()).isEmpty();
         assertThat(story.admitsDelete("d1", true)).isTrue();
         assertThat(story.accept(commit("c1", "a", P0)).waiting()).containsExactly(0);
         story.accept(new CommitCommand.Settled("g", "d1", false));
-        assertThat(story.asked()).containsExactly(new ClaimOperation.Join(SESSION_MILLIS));
-        story.report(new ClaimOutcome.Joined(SECOND, SESSION_MILLIS));
+        assertThat(story.asked()).containsExactly(new BrokerOperation.Join(SESSION_MILLIS));
+        story.report(new BrokerOutcome.Joined(SECOND, SESSION_MILLIS));
         assertThat(story.openedUp()).isFalse();
     }
 
@@ -74,14 +74,14 @@ class SuspendedClaimTest {
         // Given
         story.heldAs(FIRST, "a");
         story.admitsDelete("d1", true);
-        story.report(new ClaimOutcome.Left());
+        story.report(new BrokerOutcome.Left());
         story.admitsDelete("d1", true);
         story.accept(new CommitCommand.Settled("g", "d1", false));
 
         // When
-        story.report(new ClaimOutcome.Unavailable("upstream is away"));
+        story.report(new BrokerOutcome.Unavailable("upstream is away"));
         story.fires(TimerKey.Kind.CLAIM_RETRY);
-        story.report(new ClaimOutcome.Joined(SECOND, SESSION_MILLIS));
+        story.report(new BrokerOutcome.Joined(SECOND, SESSION_MILLIS));
 
         // Then
         assertThat(story.openedUp()).isTrue();
@@ -91,11 +91,11 @@ class SuspendedClaimTest {
     void newLeader_thatReplacesTheMemberOfAFailedJoin_leavesNobodyWhatTheyHave() {
         // Given
         suspend();
-        story.report(new ClaimOutcome.Unavailable("no answer"));
+        story.report(new BrokerOutcome.Unavailable("no answer"));
 
         // When
         story.newLeader();
-        story.report(new ClaimOutcome.Joined(SECOND, SESSION_MILLIS, true));
+        story.report(new BrokerOutcome.Joined(SECOND, SESSION_MILLIS, true));
 
         // Then
         assertThat(story.openedUp()).isTrue();
@@ -105,9 +105,9 @@ class SuspendedClaimTest {
     private void suspend() {
         story.heldAs(FIRST, "a");
         assertThat(story.admitsDelete("d", true)).isFalse();
-        story.report(new ClaimOutcome.Left());
+        story.report(new BrokerOutcome.Left());
         assertThat(story.admitsDelete("d", true)).isTrue();
         story.accept(new CommitCommand.Settled("g", "d", false));
-        assertThat(story.asked()).hasOnlyElementsOfType(ClaimOperation.Join.class);
+        assertThat(story.asked()).hasOnlyElementsOfType(BrokerOperation.Join.class);
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.consumer.ConsumerGroupLogic;
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.ConsumerGroupRecord.GroupSet;
 import io.muster.core.message.ConsumerGroupRecord.MemberSet;
 import io.muster.core.message.Effect;
@@ -77,7 +77,7 @@ class ProducerFencesTest {
     }
 
     private static Effect fenceOf(TransactionalProducer producer) {
-        return new Effect.ClaimUpstream("g", new ClaimOperation.FenceProducer(producer));
+        return new Effect.AskBrokers("g", new BrokerOperation.FenceProducer(producer));
     }
 
     private static GroupDraft draftWith(String... memberIds) {

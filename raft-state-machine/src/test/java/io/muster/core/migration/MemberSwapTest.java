@@ -3,8 +3,8 @@ package io.muster.core.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.GroupCommand.MemberKey;
 import io.muster.core.migration.MemberSwap.Step;
 import io.muster.core.value.claim.ClaimIdentity;
@@ -20,14 +20,14 @@ class MemberSwapTest {
     private static final MemberKey LISTED_STATIC = new MemberKey("restarted", "i");
     private static final MemberKey LISTED_PLACEHOLDER = new MemberKey("p", PLACEHOLDER.instanceId());
     private static final MemberKey LISTED_CLAIM = new MemberKey(CLAIM.memberId(), "muster-blue");
-    private static final ClaimOutcome JOINED = new ClaimOutcome.Joined(CLAIM, 1_800_000, false);
-    private static final ClaimOutcome OCCUPIED =
-            new ClaimOutcome.OwnedElsewhere(ClaimOutcome.Occupants.CLASSIC_CONSUMERS, "others");
+    private static final BrokerOutcome JOINED = new BrokerOutcome.Joined(CLAIM, 1_800_000, false);
+    private static final BrokerOutcome OCCUPIED =
+            new BrokerOutcome.OwnedElsewhere(BrokerOutcome.Occupants.CLASSIC_CONSUMERS, "others");
 
     private final MemberSwap upgrade = new MemberSwap(
-            new ClaimOperation.TakeOver(1_800_000, List.of(DYNAMIC, STATIC), List.of("range")), "muster-blue");
+            new BrokerOperation.TakeOver(1_800_000, List.of(DYNAMIC, STATIC), List.of("range")), "muster-blue");
     private final MemberSwap downgrade =
-            new MemberSwap(new ClaimOperation.Leave(CLAIM, new ClassicMembers(2, List.of("range"))), "muster-blue");
+            new MemberSwap(new BrokerOperation.Leave(CLAIM, new ClassicMembers(2, List.of("range"))), "muster-blue");
 
     @Test
     void upgrade_removesTheMembersBesideAPlaceholder_beforeTheClaimJoins() {
@@ -88,12 +88,12 @@ class MemberSwapTest {
 
     @Test
     void downgrade_keepsThePlaceholderForTheSuccessors_onceTheBrokerHasStoredTheLeave() {
-        leaveBesideAPlaceholder(new ClaimOutcome.Left());
+        leaveBesideAPlaceholder(new BrokerOutcome.Left());
         assertThat(downgrade.step()).isEqualTo(Step.AWAIT_PLACEHOLDER);
 
         downgrade.onPlaceholderJoinEnded(true);
         assertThat(downgrade.step()).isEqualTo(Step.AWAIT_SUCCESSORS);
-        assertThat(downgrade.outcome()).isEqualTo(new ClaimOutcome.Left());
+        assertThat(downgrade.outcome()).isEqualTo(new BrokerOutcome.Left());
 
         downgrade.onSuccessorsAwaited();
         assertThat(downgrade.step()).isEqualTo(Step.REMOVE_PLACEHOLDER);
@@ -101,7 +101,7 @@ class MemberSwapTest {
 
     @Test
     void downgrade_whoseLeaveWasNotStored_removesThePlaceholderAtOnce() {
-        leaveBesideAPlaceholder(new ClaimOutcome.Left());
+        leaveBesideAPlaceholder(new BrokerOutcome.Left());
         downgrade.onPlaceholderJoinEnded(false);
 
         assertThat(downgrade.step()).isEqualTo(Step.REMOVE_PLACEHOLDER);
@@ -109,7 +109,7 @@ class MemberSwapTest {
 
     @Test
     void downgrade_whoseLeaveFails_removesThePlaceholderAtOnce() {
-        leaveBesideAPlaceholder(new ClaimOutcome.Unavailable("away"));
+        leaveBesideAPlaceholder(new BrokerOutcome.Unavailable("away"));
 
         assertThat(downgrade.step()).isEqualTo(Step.REMOVE_PLACEHOLDER);
     }
@@ -119,7 +119,7 @@ class MemberSwapTest {
         downgrade.onDescribed(List.of(new MemberKey("claim-2", "muster-blue")));
         assertThat(downgrade.step()).isEqualTo(Step.LEAVE);
 
-        downgrade.onLeaveEnded(new ClaimOutcome.Left());
+        downgrade.onLeaveEnded(new BrokerOutcome.Left());
         assertThat(downgrade.step()).isEqualTo(Step.REMOVE_PLACEHOLDER);
     }
 
@@ -146,7 +146,7 @@ class MemberSwapTest {
         assertThat(upgrade.step()).isEqualTo(Step.DONE);
     }
 
-    private void leaveBesideAPlaceholder(ClaimOutcome answer) {
+    private void leaveBesideAPlaceholder(BrokerOutcome answer) {
         downgrade.onDescribed(List.of(LISTED_CLAIM));
         downgrade.onPlaceholderAdded(true);
         assertThat(downgrade.step()).isEqualTo(Step.LEAVE);

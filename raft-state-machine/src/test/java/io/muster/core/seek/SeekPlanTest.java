@@ -3,7 +3,7 @@ package io.muster.core.seek;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.collection.Partitions;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.steering.OffsetMove;
 import io.muster.core.value.steering.PartitionOffsets;
 import io.muster.core.value.steering.PrecedingRecords;
@@ -53,6 +53,6 @@ class SeekPlanTest {
         PartitionOffsets log = new PartitionOffsets("t", 0, committed, 5, 100, PartitionOffsets.NONE);
         return SeekPlan.of(
                 new SeekRequest("s", Partitions.of("t", 0), position, false, "ops", ""),
-                new ClaimOutcome.OffsetsRead(List.of(log), Optional.of(preceding)));
+                new BrokerOutcome.OffsetsRead(List.of(log), Optional.of(preceding)));
     }
 }

@@ -3,13 +3,13 @@ package io.muster.core.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.state.ClaimProgress.FirstJoin;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ClaimProgressTest {
-    private static final ClaimProgress JOINING = ClaimProgress.IDLE.started(new ClaimOperation.Join(1_000, true));
+    private static final ClaimProgress JOINING = ClaimProgress.IDLE.started(new BrokerOperation.Join(1_000, true));
     private static final FirstJoin LOCKED = FirstJoin.NONE.at(FirstJoin.Stage.LOCKED);
 
     @Test
@@ -27,7 +27,7 @@ class ClaimProgressTest {
 
     @Test
     void prioritize_doesNotReplaceTheJoin() {
-        assertThatIllegalStateException().isThrownBy(() -> JOINING.started(new ClaimOperation.Prioritize()));
+        assertThatIllegalStateException().isThrownBy(() -> JOINING.started(new BrokerOperation.Prioritize()));
     }
 
     @Test

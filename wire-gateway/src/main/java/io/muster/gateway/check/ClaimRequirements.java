@@ -1,7 +1,7 @@
 package io.muster.gateway.check;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.Durations;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.ClaimMarks;
@@ -55,7 +55,7 @@ final class ClaimRequirements {
 
     private String claim() {
         ClaimIdentity identity = claims.join().identity();
-        claims.expect(ClaimOutcome.HeartbeatOk.class, new ClaimOperation.Heartbeat(identity));
+        claims.expect(BrokerOutcome.HeartbeatOk.class, new BrokerOperation.Heartbeat(identity));
         expectStored(identity, "the claim's identity");
         return "Muster's member joins, and commits under its identity are stored; its session lasts "
                 + Durations.text(claims.sessionTimeoutMillis());
@@ -70,19 +70,19 @@ final class ClaimRequirements {
         Violation.unless(
                 group.joinAsConsumer() != Errors.NONE, "A member of the consumer protocol got into the claimed group");
         expectRefused(ScratchGroup.NO_MEMBER, "no member");
-        claims.expect(ClaimOutcome.HeartbeatOk.class, new ClaimOperation.Heartbeat(identity));
+        claims.expect(BrokerOutcome.HeartbeatOk.class, new BrokerOperation.Heartbeat(identity));
         return "Other consumers and commits without a member are refused";
     }
 
     private String fence() {
         ClaimIdentity old = claims.join().identity();
-        ClaimOutcome.Fenced fenced = claims.fence(old);
+        BrokerOutcome.Fenced fenced = claims.fence(old);
         expectRefused(old, "a replaced identity");
         expectStored(fenced.identity(), "the new identity");
         Violation.unless(
                 fenced.continues(old), "A fence looks like a lost claim, so each one would remove all members");
         Violation.unless(
-                !claims.expect(ClaimOutcome.Lost.class, new ClaimOperation.Heartbeat(old))
+                !claims.expect(BrokerOutcome.Lost.class, new BrokerOperation.Heartbeat(old))
                         .gone(),
                 "A replaced identity looks like a lost claim");
         Violation.unless(claims.join().inPlace(), "A repeated join looks like a lost claim");
@@ -108,7 +108,7 @@ final class ClaimRequirements {
     private String retention() {
         ClaimIdentity first = claims.join().identity();
         expectStored(first, "the claim's identity");
-        claims.expect(ClaimOutcome.Left.class, new ClaimOperation.Leave(first));
+        claims.expect(BrokerOutcome.Left.class, new BrokerOperation.Leave(first));
         ClaimIdentity second = claims.join().identity();
         expectOffsetKept("that the group had before the claim");
         ClaimIdentity elsewhere = subscribe(second, ClaimSubscription.of(List.of(group.name() + "-other")));
@@ -120,7 +120,7 @@ final class ClaimRequirements {
     }
 
     private ClaimIdentity subscribe(ClaimIdentity replaced, ClaimSubscription topics) {
-        ClaimOutcome.Fenced fenced = claims.fence(replaced, Map.of(), topics);
+        BrokerOutcome.Fenced fenced = claims.fence(replaced, Map.of(), topics);
         Violation.unless(
                 fenced.coverage() == ClaimSubscription.Coverage.EXACT, "The claim cannot change its subscription");
         return fenced.identity();
@@ -137,10 +137,10 @@ final class ClaimRequirements {
         ClaimIdentity identity = claims.join().identity();
         ClaimMarks clone = new ClaimMarks("clone", List.of("clone"), false, true);
         int sessionMillis = claims.sessionTimeoutMillis();
-        claims.expect(ClaimOutcome.OwnedElsewhere.class, new ClaimOperation.Join(sessionMillis), clone);
+        claims.expect(BrokerOutcome.OwnedElsewhere.class, new BrokerOperation.Join(sessionMillis), clone);
         claims.expect(
-                ClaimOutcome.OwnedElsewhere.class,
-                new ClaimOperation.Fence(new ClaimIdentity("older", 1), sessionMillis),
+                BrokerOutcome.OwnedElsewhere.class,
+                new BrokerOperation.Fence(new ClaimIdentity("older", 1), sessionMillis),
                 clone);
         expectStored(identity, "the claim's identity");
         return "Another Muster cluster of the same name leaves the claim alone";
@@ -148,7 +148,7 @@ final class ClaimRequirements {
 
     private String assignment() {
         ClaimIdentity old = claims.join().identity();
-        ClaimOutcome.Fenced fenced = claims.fence(
+        BrokerOutcome.Fenced fenced = claims.fence(
                 old, Map.of(group.name(), ScratchResources.PARTITIONS), ClaimSubscription.of(List.of(group.name())));
         Violation.unless(fenced.continues(old), "A new assignment looks like a lost claim, which removes all members");
         expectStored(fenced.identity(), "the new identity");
@@ -163,14 +163,14 @@ final class ClaimRequirements {
 
     private String release() {
         ClaimIdentity old = claims.join().identity();
-        claims.expect(ClaimOutcome.Left.class, new ClaimOperation.Leave(old));
+        claims.expect(BrokerOutcome.Left.class, new BrokerOperation.Leave(old));
         Violation.unless(
-                claims.expect(ClaimOutcome.Lost.class, new ClaimOperation.Heartbeat(old))
+                claims.expect(BrokerOutcome.Lost.class, new BrokerOperation.Heartbeat(old))
                         .gone(),
                 "A heartbeat does not show that the claim is gone");
         expectRefused(old, "a claim that has left");
         expectStored(ScratchGroup.NO_MEMBER, "no member");
-        ClaimOutcome.Fenced again = claims.fence(old);
+        BrokerOutcome.Fenced again = claims.fence(old);
         Violation.unless(
                 !again.inPlace() && again.identity().generation() > old.generation(),
                 "A fence does not show that the claim was gone");

@@ -2,8 +2,8 @@ package io.muster.gateway.coordinator;
 
 import io.muster.cluster.KnownNodes;
 import io.muster.cluster.NodeDirectory;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
 import io.muster.core.message.FeatureLevel;
@@ -18,7 +18,7 @@ import io.muster.gateway.coordinator.PendingRequest.Question;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.OwnedChange;
-import io.muster.session.ConnectedGateway.RequestedClaim;
+import io.muster.session.ConnectedGateway.RequestedOperation;
 import io.muster.session.ConnectedGateway.TopicRefresh;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.GatewayPresence;
@@ -48,7 +48,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     private static final long MIN_WAY_BACK_NANOS = 1_500_000_000;
 
     private final CoordinatorClientConfig config;
-    private final ClaimExecutor claims;
+    private final OperationExecutor operations;
     private final LeasedTopics topics;
     private final ShardRouting routing;
     private final OwnedGroupIds owned = new OwnedGroupIds();
@@ -67,21 +67,21 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
      * Begins to connect to all nodes and returns at once.
      *
      * @param own the node of this process, if it has one
-     * @param claims executes claim operations upstream
+     * @param operations executes what the leaders ask of the brokers
      * @param topics watches upstream topics
      */
     public ClusterCoordinator(
-            CoordinatorClientConfig config, Optional<LocalCoordinator> own, ClaimExecutor claims, TopicWatcher topics) {
-        this(config, new NodeLinks(config, own), claims, topics);
+            CoordinatorClientConfig config, Optional<LocalCoordinator> own, OperationExecutor operations, TopicWatcher topics) {
+        this(config, new NodeLinks(config, own), operations, topics);
     }
 
     ClusterCoordinator(
-            CoordinatorClientConfig config, NodeTransport transport, ClaimExecutor claims, TopicWatcher topics) {
+            CoordinatorClientConfig config, NodeTransport transport, OperationExecutor operations, TopicWatcher topics) {
         this.config = config;
         this.routing = new ShardRouting(config.cluster().shards());
         this.transport = transport;
         this.timer = transport.timers();
-        this.claims = claims;
+        this.operations = operations;
         this.topics = new LeasedTopics(topics);
         this.observed = new ObservedGroups(timer::nanoTime);
         this.reaches = new ReachExchange(config.gatewayId());
@@ -207,11 +207,11 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
 
     @Override
     public void onEpochBump(long producerId, int endedEpoch) {
-        claims.onEpochBump(producerId, endedEpoch);
+        operations.onEpochBump(producerId, endedEpoch);
     }
 
     /** The announcement of the group may lag behind the leader's question, so the question itself begins the interception. */
-    private ObservedGroup observe(String groupId, ClaimOperation.AskGateways asked) {
+    private ObservedGroup observe(String groupId, BrokerOperation.AskGateways asked) {
         if (asked.intercepts()) {
             owned.add(routing.shardOf(groupId), groupId);
         }
@@ -282,18 +282,18 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         return transport.nodes();
     }
 
-    private void startClaim(NodeSession session, RequestedClaim task) {
-        if (task.operation() instanceof ClaimOperation.AskGateways asked) {
+    private void startOperation(NodeSession session, RequestedOperation task) {
+        if (task.operation() instanceof BrokerOperation.AskGateways asked) {
             session.reports()
-                    .claimReported(task.operationId(), new ClaimOutcome.Observed(observe(task.groupId(), asked)));
+                    .claimReported(task.operationId(), new BrokerOutcome.Observed(observe(task.groupId(), asked)));
             return;
         }
         long startedNanos = timer.nanoTime();
         int brokerLosses = reaches.brokerLosses();
         long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(task.timeoutMillis());
         // A later leader knows nothing of this operation: a deferred join would leave a claim without an owner.
-        claims.start(
-                new ClaimExecutor.Task(task.groupId(), task.operation(), task.marks()),
+        operations.start(
+                new OperationExecutor.Task(task.groupId(), task.operation(), task.marks()),
                 () -> session.hasEnded()
                         || reaches.brokerLosses() != brokerLosses
                         || timer.nanoTime() - startedNanos > timeoutNanos
@@ -417,8 +417,8 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         }
 
         @Override
-        public void claim(RequestedClaim task) {
-            eventThread.execute(() -> startClaim(session, task));
+        public void perform(RequestedOperation task) {
+            eventThread.execute(() -> startOperation(session, task));
         }
 
         @Override

@@ -5,7 +5,7 @@ import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.muster.core.limit.MessageSizeLimits;
 import io.muster.core.limit.ServiceLimit;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
@@ -18,7 +18,7 @@ import io.muster.session.GatewayReports;
 import io.muster.session.LimitUse;
 import io.muster.session.ReachReport;
 import io.muster.session.RefusalTally;
-import io.muster.wire.ClaimCodec;
+import io.muster.wire.OperationCodec;
 import io.muster.wire.InvalidFrameException;
 import io.muster.wire.LimitsCodec;
 import io.muster.wire.NodeFrames;
@@ -170,11 +170,11 @@ final class NodeStream
     }
 
     @Override
-    public void claimReported(long operationId, ClaimOutcome outcome) {
+    public void claimReported(long operationId, BrokerOutcome outcome) {
         send(Wire.GatewayFrame.newBuilder()
                 .setClaimReport(Wire.ClaimReport.newBuilder()
                         .setOperationId(operationId)
-                        .setOutcome(ClaimCodec.encode(outcome))));
+                        .setOutcome(OperationCodec.encode(outcome))));
     }
 
     @Override
@@ -294,12 +294,12 @@ final class NodeStream
     /** An unknown operation is reported as failed at once, so that the leader tries again without waiting for its timeout. */
     private void onClaimRequest(Wire.ClaimRequest request) {
         try {
-            listener.claim(NodeFrames.decode(request));
+            listener.perform(NodeFrames.decode(request));
         } catch (InvalidFrameException e) {
             unknown.add(nodeId, String.valueOf(e.getMessage()));
             claimReported(
                     request.getOperationId(),
-                    new ClaimOutcome.Unavailable("the gateway is older than the node: " + e.getMessage()));
+                    new BrokerOutcome.Unavailable("the gateway is older than the node: " + e.getMessage()));
         }
     }
 

@@ -73,7 +73,7 @@ final class ReachExchange {
         return open.stream().noneMatch(node -> node.session == session && node.isSilent());
     }
 
-    /** Rises whenever the gateway begins to miss a broker. The nodes then give its claim operations to others. */
+    /** Rises whenever the gateway begins to miss a broker. The nodes then give its broker operations to others. */
     int brokerLosses() {
         return brokerLosses.get();
     }

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.core.collection.Partitions;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.ClaimMarks;
 import io.muster.core.value.topic.TopicInfo;
 import io.muster.gateway.StandInBroker;
-import io.muster.gateway.broker.claim.BrokerClaimExecutor;
+import io.muster.gateway.broker.claim.BrokerOperationExecutor;
 import io.muster.gateway.broker.metadata.BrokerGroupReader;
 import io.muster.gateway.broker.metadata.BrokerRefresh;
 import io.muster.gateway.broker.metadata.BrokerWatch;
@@ -19,7 +19,7 @@ import io.muster.gateway.broker.metadata.GroupOffsets;
 import io.muster.gateway.broker.metadata.TopicPoller;
 import io.muster.gateway.config.BrokerWatchConfig;
 import io.muster.gateway.config.UpstreamConfig;
-import io.muster.gateway.coordinator.ClaimExecutor;
+import io.muster.gateway.coordinator.OperationExecutor;
 import io.muster.gateway.coordinator.TopicLease;
 import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.UpstreamVersions;
@@ -206,9 +206,9 @@ class KnownBrokersTest {
         learnTheBrokers();
         teach(first, ApiKeys.FIND_COORDINATOR, () -> coordinator(Errors.COORDINATOR_NOT_AVAILABLE));
 
-        try (BrokerClaimExecutor claims = new BrokerClaimExecutor(client, 1)) {
-            assertThat(heartbeat(claims)).isInstanceOf(ClaimOutcome.Unavailable.class);
-            assertThat(heartbeat(claims)).isInstanceOf(ClaimOutcome.HeartbeatOk.class);
+        try (BrokerOperationExecutor claims = new BrokerOperationExecutor(client, 1)) {
+            assertThat(heartbeat(claims)).isInstanceOf(BrokerOutcome.Unavailable.class);
+            assertThat(heartbeat(claims)).isInstanceOf(BrokerOutcome.HeartbeatOk.class);
         }
     }
 
@@ -299,11 +299,11 @@ class KnownBrokersTest {
 
     private void assertEveryCallWorks(BrokerClient brokers) throws Exception {
         assertThat(firstReport(brokers).present()).extracting(TopicInfo::name).containsExactly("t");
-        try (BrokerClaimExecutor claims = new BrokerClaimExecutor(brokers, 1)) {
+        try (BrokerOperationExecutor claims = new BrokerOperationExecutor(brokers, 1)) {
             GroupOffsets ends = new GroupOffsets(brokers);
             GroupOffsets lag = new GroupOffsets(brokers);
             ControllerTopicCreator controller = new ControllerTopicCreator(brokers);
-            assertThat(heartbeat(claims)).isInstanceOf(ClaimOutcome.HeartbeatOk.class);
+            assertThat(heartbeat(claims)).isInstanceOf(BrokerOutcome.HeartbeatOk.class);
             assertThat(ends.read(PARTITION).get(30, TimeUnit.SECONDS))
                     .extracting("offset")
                     .containsExactly(7L);
@@ -321,10 +321,10 @@ class KnownBrokersTest {
         }
     }
 
-    private static ClaimOutcome heartbeat(BrokerClaimExecutor claims) throws Exception {
-        CompletableFuture<ClaimOutcome> outcome = new CompletableFuture<>();
-        ClaimOperation heartbeat = new ClaimOperation.Heartbeat(new ClaimIdentity("m", 1));
-        claims.start(new ClaimExecutor.Task("g", heartbeat, ClaimMarks.NONE), () -> false, outcome::complete);
+    private static BrokerOutcome heartbeat(BrokerOperationExecutor claims) throws Exception {
+        CompletableFuture<BrokerOutcome> outcome = new CompletableFuture<>();
+        BrokerOperation heartbeat = new BrokerOperation.Heartbeat(new ClaimIdentity("m", 1));
+        claims.start(new OperationExecutor.Task("g", heartbeat, ClaimMarks.NONE), () -> false, outcome::complete);
         return outcome.get(30, TimeUnit.SECONDS);
     }
 

@@ -3,8 +3,8 @@ package io.muster.gateway.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.GroupCommand;
@@ -45,7 +45,7 @@ abstract class ClusterCoordinatorContract {
     static final Duration LONG_TIMEOUT = Duration.ofMinutes(2);
 
     private final Scheduler timer = new Scheduler("timer");
-    final ClaimRecorder claims = new ClaimRecorder();
+    final OperationRecorder claims = new OperationRecorder();
     private final WatcherRecorder watcher = new WatcherRecorder();
     ScriptedNode one = new ScriptedNode("one", timer);
     private ScriptedNode two = new ScriptedNode("two", timer);
@@ -336,20 +336,20 @@ abstract class ClusterCoordinatorContract {
 
     @Test
     void claim_isExecutedByTheGatewayAndReported() {
-        List<ClaimOutcome> reports = new CopyOnWriteArrayList<>();
+        List<BrokerOutcome> reports = new CopyOnWriteArrayList<>();
 
-        one.gateways.upstreamClaims().start("g", new ClaimOperation.Join(1_000), reports::add);
+        one.gateways.brokerOperations().start("g", new BrokerOperation.Join(1_000), reports::add);
 
-        ClaimOutcome joined = new ClaimOutcome.Joined(new ClaimIdentity("m", 1), 1_000);
+        BrokerOutcome joined = new BrokerOutcome.Joined(new ClaimIdentity("m", 1), 1_000);
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(reports).isEqualTo(List.of(new ClaimOutcome.Locked(), joined)));
+                .untilAsserted(() -> assertThat(reports).isEqualTo(List.of(new BrokerOutcome.Locked(), joined)));
     }
 
     @Test
     void claim_ofAFormerLeader_isGivenUp() {
         one.lead(1);
         await().atMost(TIMEOUT).until(() -> coordinator.hasLeader("g"));
-        one.gateways.upstreamClaims().start("g", new ClaimOperation.Join(1_000), outcome -> {});
+        one.gateways.brokerOperations().start("g", new BrokerOperation.Join(1_000), outcome -> {});
         await().atMost(TIMEOUT).until(() -> !claims.givenUp.isEmpty());
         assertThat(claims.givenUp.get(0).getAsBoolean()).isFalse();
 
@@ -366,7 +366,7 @@ abstract class ClusterCoordinatorContract {
         // Given
         one.lead(1);
         one.follow(1, "");
-        one.gateways.upstreamClaims().start("g", new ClaimOperation.Join(1_000), outcome -> {});
+        one.gateways.brokerOperations().start("g", new BrokerOperation.Join(1_000), outcome -> {});
         await().atMost(TIMEOUT).until(() -> !claims.givenUp.isEmpty());
 
         // When the transfer fails
@@ -386,11 +386,11 @@ abstract class ClusterCoordinatorContract {
     void claim_withoutAGateway_isUnavailable() {
         coordinator.close();
         await().atMost(TIMEOUT).until(() -> one.gateways.count() == 0);
-        List<ClaimOutcome> reports = new ArrayList<>();
+        List<BrokerOutcome> reports = new ArrayList<>();
 
-        one.gateways.upstreamClaims().start("g", new ClaimOperation.Join(1_000), reports::add);
+        one.gateways.brokerOperations().start("g", new BrokerOperation.Join(1_000), reports::add);
 
-        assertThat(reports).singleElement().isInstanceOf(ClaimOutcome.Unavailable.class);
+        assertThat(reports).singleElement().isInstanceOf(BrokerOutcome.Unavailable.class);
     }
 
     @Test
@@ -459,14 +459,14 @@ abstract class ClusterCoordinatorContract {
     void claimOperation_carriesTheMarksOfTheShard() {
         // When
         two.lead(1);
-        two.gateways.upstreamClaims().start("g", new ClaimOperation.Join(1_000), outcome -> {});
+        two.gateways.brokerOperations().start("g", new BrokerOperation.Join(1_000), outcome -> {});
 
         // Then
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(claims.tasks)
-                        .containsExactly(new ClaimExecutor.Task(
+                        .containsExactly(new OperationExecutor.Task(
                                 "g",
-                                new ClaimOperation.Join(1_000),
+                                new BrokerOperation.Join(1_000),
                                 new ClaimMarks("now", List.of("before", "now"), true, true))));
     }
 

@@ -1,6 +1,6 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.runtime.port.TopicReport;
 import io.muster.session.GatewayPresence;
 import io.muster.session.GatewayReports;
@@ -60,7 +60,7 @@ final class ListeningNode implements NodeSession, GatewayReports {
     public void send(PendingRequest request) {}
 
     @Override
-    public void claimReported(long operationId, ClaimOutcome outcome) {}
+    public void claimReported(long operationId, BrokerOutcome outcome) {}
 
     @Override
     public void topicsReported(int shard, long lease, TopicReport report) {}

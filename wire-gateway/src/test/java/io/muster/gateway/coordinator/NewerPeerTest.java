@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.grpc.ServerInterceptors;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand;
@@ -34,7 +34,7 @@ class NewerPeerTest {
     private final Scheduler timer = new Scheduler("timer");
     private final ScriptedNode node = new ScriptedNode("one", timer);
     private final NewerRelease newer = new NewerRelease();
-    private final ClaimRecorder claims = new ClaimRecorder();
+    private final OperationRecorder claims = new OperationRecorder();
     private ClusterCoordinator gateway;
 
     @BeforeEach
@@ -121,7 +121,7 @@ class NewerPeerTest {
         };
 
         assertThat(firstOutcomeOfAClaim())
-                .isEqualTo(new ClaimOutcome.Unavailable("the gateway is older than the node: unknown claim operation"));
+                .isEqualTo(new BrokerOutcome.Unavailable("the gateway is older than the node: unknown broker operation"));
         assertThat(claims.tasks).isEmpty();
     }
 
@@ -134,16 +134,16 @@ class NewerPeerTest {
         };
 
         assertThat(firstOutcomeOfAClaim())
-                .isEqualTo(new ClaimOutcome.Unavailable("the node is older than the gateway: unknown claim outcome"));
+                .isEqualTo(new BrokerOutcome.Unavailable("the node is older than the gateway: unknown claim outcome"));
     }
 
     private CompletableFuture<Response> delete(String groupId) {
         return gateway.submit(new GroupCommand.Delete(groupId));
     }
 
-    private ClaimOutcome firstOutcomeOfAClaim() {
-        List<ClaimOutcome> outcomes = new CopyOnWriteArrayList<>();
-        node.gateways.upstreamClaims().start("g", new ClaimOperation.Join(1_000), outcomes::add);
+    private BrokerOutcome firstOutcomeOfAClaim() {
+        List<BrokerOutcome> outcomes = new CopyOnWriteArrayList<>();
+        node.gateways.brokerOperations().start("g", new BrokerOperation.Join(1_000), outcomes::add);
         await().atMost(TIMEOUT).until(() -> !outcomes.isEmpty());
         return outcomes.get(0);
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.core.limit.MessageSizeLimits;
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.Command;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
@@ -56,7 +56,7 @@ class RemoteNodesTest extends ClusterCoordinatorContract {
 
     @Test
     void claim_whoseNodeIsGone_isGivenUp() {
-        one.gateways.upstreamClaims().start("g", new ClaimOperation.Join(1_000), outcome -> {});
+        one.gateways.brokerOperations().start("g", new BrokerOperation.Join(1_000), outcome -> {});
         await().atMost(TIMEOUT).until(() -> claims.givenUp.size() == 1);
         assertThat(claims.givenUp.get(0).getAsBoolean()).isFalse();
 

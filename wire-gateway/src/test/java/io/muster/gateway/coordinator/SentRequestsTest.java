@@ -24,7 +24,7 @@ final class SentRequestsTest {
 
     private final RecordedStream stream = new RecordedStream();
     private final ClusterCoordinator coordinator =
-            new ClusterCoordinator(config(1), stream, new ClaimRecorder(), new WatcherRecorder());
+            new ClusterCoordinator(config(1), stream, new OperationRecorder(), new WatcherRecorder());
 
     @Test
     void plainSettled_beforeAnotherRequest_leavesInItsFrame_andAheadOfIt() {
@@ -79,7 +79,7 @@ final class SentRequestsTest {
         ScriptedNode node = new ScriptedNode("one", timer);
         node.lead(1);
         try (ClusterCoordinator remote = new ClusterCoordinator(
-                config(node.server.port()), Optional.empty(), new ClaimRecorder(), new WatcherRecorder())) {
+                config(node.server.port()), Optional.empty(), new OperationRecorder(), new WatcherRecorder())) {
             assertThat(remote.submit(OTHER, () -> true, Duration.ofMinutes(1))).succeedsWithin(Duration.ofSeconds(30));
 
             assertThat(node.timeoutsMillis).hasSize(1);

@@ -2,8 +2,8 @@ package io.muster.gateway.broker.claim;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.GroupCommand.MemberKey;
 import io.muster.core.value.claim.ClaimIdentity;
@@ -37,7 +37,7 @@ import org.apache.kafka.common.requests.LeaveGroupResponse;
 import org.apache.kafka.common.requests.SyncGroupRequest;
 import org.apache.kafka.common.requests.SyncGroupResponse;
 
-/** Sends the requests of one claim operation on one connection, and translates the answers. Confined to the network's thread. */
+/** Sends the requests of one broker operation on one connection, and translates the answers. Confined to the network's thread. */
 final class ClaimCalls {
     private static final String PROTOCOL_TYPE = ClassicCommand.CONSUMER_PROTOCOL;
     private static final int REBALANCE_TIMEOUT_MILLIS = 300_000;
@@ -45,20 +45,20 @@ final class ClaimCalls {
     private static final int TIMEOUT_MILLIS = ConnectionPool.TIMEOUT_MILLIS;
     private static final int MAX_REJOINS = 5;
     private static final int MAX_FURTHER_GUESSES = 32;
-    private static final ClaimOutcome KEEPS_REBALANCING =
-            new ClaimOutcome.Unavailable("the group keeps rebalancing upstream");
+    private static final BrokerOutcome KEEPS_REBALANCING =
+            new BrokerOutcome.Unavailable("the group keeps rebalancing upstream");
 
     private final SessionTimeouts timeouts;
     private final String claimName;
     private final BrokerConnection connection;
     private final GroupInspector inspector;
-    private final ClaimTask task;
+    private final OperationTask task;
     private final String groupId;
 
     /** What the assignment of a new generation names; nothing once the broker has refused that as too large. */
     private SortedMap<String, Integer> firstPartitions;
 
-    ClaimCalls(BrokerClaims.Shared shared, BrokerConnection connection, GroupInspector inspector, ClaimTask task) {
+    ClaimCalls(OperationsAtBroker.Shared shared, BrokerConnection connection, GroupInspector inspector, OperationTask task) {
         this.timeouts = shared.timeouts();
         this.claimName = shared.claimName();
         this.connection = connection;
@@ -73,7 +73,7 @@ final class ClaimCalls {
      *
      * @param before the group just before this
      */
-    CompletableFuture<ClaimOutcome> join(int sessionTimeoutMillis, DescribedGroup before) {
+    CompletableFuture<BrokerOutcome> join(int sessionTimeoutMillis, DescribedGroup before) {
         boolean isAbsent = before.errorCode() == Errors.GROUP_ID_NOT_FOUND.code() && GroupInspector.isVacant(before);
         ClaimSubscription asked = asked().subscription();
         return (isAbsent && task.marks().namesTopics() ? completedFuture(asked) : keepingAllOffsets(asked))
@@ -81,15 +81,15 @@ final class ClaimCalls {
     }
 
     /** What a first assignment shall name. Operations other than a join leave that to a fence. */
-    private ClaimOperation.Join asked() {
-        return task.operation() instanceof ClaimOperation.Join join ? join : new ClaimOperation.Join(0);
+    private BrokerOperation.Join asked() {
+        return task.operation() instanceof BrokerOperation.Join join ? join : new BrokerOperation.Join(0);
     }
 
     /** A member that was replaced keeps the assignment and the subscription that it had. */
-    private ClaimOutcome joined(Entry entry, int sessionTimeoutMillis) {
+    private BrokerOutcome joined(Entry entry, int sessionTimeoutMillis) {
         StoredClaim now = new StoredClaim(entry.synced().filter(any -> !entry.inPlace()), entry.topics());
         boolean knowsTopics = task.marks().namesTopics() && now.assignment().isPresent();
-        return new ClaimOutcome.Joined(
+        return new BrokerOutcome.Joined(
                 entry.identity(),
                 sessionTimeoutMillis,
                 entry.inPlace(),
@@ -100,7 +100,7 @@ final class ClaimCalls {
                         : ClaimSubscription.Coverage.UNKNOWN);
     }
 
-    private CompletableFuture<ClaimOutcome> join(
+    private CompletableFuture<BrokerOutcome> join(
             int sessionTimeoutMillis, DescribedGroup before, ClaimSubscription topics) {
         int asked = timeouts.atMost(sessionTimeoutMillis);
         return enter(before, topics, asked, FIRST_JOIN_TIMEOUT_MILLIS, MAX_REJOINS)
@@ -112,13 +112,13 @@ final class ClaimCalls {
                 });
     }
 
-    private CompletableFuture<ClaimOutcome> joinShorterThan(
+    private CompletableFuture<BrokerOutcome> joinShorterThan(
             int refusedMillis, DescribedGroup before, ClaimSubscription topics) {
         OptionalInt shorter = timeouts.onRefused(refusedMillis);
         return shorter.isPresent()
                 ? join(shorter.getAsInt(), before, topics)
                 : completedFuture(
-                        new ClaimOutcome.Unavailable("upstream takes no session timeout of 30 seconds or more"));
+                        new BrokerOutcome.Unavailable("upstream takes no session timeout of 30 seconds or more"));
     }
 
     /** These topics, and all that have offsets. An offset that comes after this is new, and so has a whole retention before it. */
@@ -135,11 +135,11 @@ final class ClaimCalls {
      *
      * @param before the group just before this
      */
-    CompletableFuture<ClaimOutcome> fence(ClaimOperation.Fence asked, DescribedGroup before) {
+    CompletableFuture<BrokerOutcome> fence(BrokerOperation.Fence asked, DescribedGroup before) {
         // A cluster that was restored at a lower level may find a claim that names topics, and would never add to them.
-        ClaimOperation.Fence fence = task.marks().namesTopics()
+        BrokerOperation.Fence fence = task.marks().namesTopics()
                 ? asked
-                : new ClaimOperation.Fence(
+                : new BrokerOperation.Fence(
                         asked.replaced(),
                         asked.sessionTimeoutMillis(),
                         asked.partitionCounts(),
@@ -168,7 +168,7 @@ final class ClaimCalls {
      * topics' names.
      */
     private CompletableFuture<StoredClaim> reassign(
-            ClaimOperation.Fence fence,
+            BrokerOperation.Fence fence,
             SortedMap<String, Integer> partitionCounts,
             ClaimSubscription topics,
             Optional<ClaimAssignment> stored) {
@@ -210,20 +210,20 @@ final class ClaimCalls {
         return error == Errors.UNKNOWN_SERVER_ERROR && !topics.all();
     }
 
-    private CompletableFuture<ClaimOutcome> replace(
-            ClaimOperation.Fence fence, DescribedGroup before, StoredClaim stored) {
+    private CompletableFuture<BrokerOutcome> replace(
+            BrokerOperation.Fence fence, DescribedGroup before, StoredClaim stored) {
         return enter(before, stored.subscription(), fence.sessionTimeoutMillis(), TIMEOUT_MILLIS, MAX_REJOINS)
                 .thenCompose(entry -> switch (entry.error()) {
                     case NONE -> completedFuture(fenced(fence, entry, stored.assignment()));
                     case INVALID_SESSION_TIMEOUT ->
-                        completedFuture(new ClaimOutcome.Lost("upstream does not take the session timeout any more"));
+                        completedFuture(new BrokerOutcome.Lost("upstream does not take the session timeout any more"));
                     case REBALANCE_IN_PROGRESS -> completedFuture(KEEPS_REBALANCING);
                     default -> refusal(entry.error());
                 });
     }
 
     /** An assignment counts only in its own generation. */
-    private ClaimOutcome fenced(ClaimOperation.Fence fence, Entry entry, Optional<ClaimAssignment> assignment) {
+    private BrokerOutcome fenced(BrokerOperation.Fence fence, Entry entry, Optional<ClaimAssignment> assignment) {
         int generation = entry.identity().generation();
         Optional<ClaimAssignment> current = entry.inPlace()
                 ? assignment.filter(any -> any.author().generation() == generation)
@@ -231,7 +231,7 @@ final class ClaimCalls {
         int ownRebalances =
                 generation - current.map(ClaimAssignment::firstGeneration).orElse(generation);
         StoredClaim now = new StoredClaim(current, entry.topics());
-        return new ClaimOutcome.Fenced(
+        return new BrokerOutcome.Fenced(
                 entry.identity(),
                 entry.inPlace(),
                 ownRebalances,
@@ -367,10 +367,10 @@ final class ClaimCalls {
         return call(new SyncGroupRequest.Builder(data), TIMEOUT_MILLIS).thenApply(SyncGroupResponse.class::cast);
     }
 
-    CompletableFuture<ClaimOutcome> heartbeat(ClaimIdentity identity) {
+    CompletableFuture<BrokerOutcome> heartbeat(ClaimIdentity identity) {
         return sendHeartbeat(identity)
                 .thenCompose(error ->
-                        error == Errors.NONE ? completedFuture(new ClaimOutcome.HeartbeatOk()) : refusal(error));
+                        error == Errors.NONE ? completedFuture(new BrokerOutcome.HeartbeatOk()) : refusal(error));
     }
 
     /**
@@ -400,7 +400,7 @@ final class ClaimCalls {
                 .thenApply(response -> ((HeartbeatResponse) response).error());
     }
 
-    CompletableFuture<ClaimOutcome> leave(ClaimIdentity identity) {
+    CompletableFuture<BrokerOutcome> leave(ClaimIdentity identity) {
         MemberIdentity member = new MemberIdentity()
                 .setMemberId(identity.memberId())
                 .setGroupInstanceId(claimName)
@@ -411,7 +411,7 @@ final class ClaimCalls {
                     boolean gone = error == Errors.NONE
                             || error == Errors.UNKNOWN_MEMBER_ID
                             || error == Errors.GROUP_ID_NOT_FOUND;
-                    return gone ? completedFuture(new ClaimOutcome.Left()) : refusal(error);
+                    return gone ? completedFuture(new BrokerOutcome.Left()) : refusal(error);
                 });
     }
 
@@ -439,27 +439,27 @@ final class ClaimCalls {
                 : CompletableFuture.failedFuture(new UpstreamException("the operation was given up"));
     }
 
-    private CompletableFuture<ClaimOutcome> refusal(Errors error) {
+    private CompletableFuture<BrokerOutcome> refusal(Errors error) {
         return switch (error) {
             case INCONSISTENT_GROUP_PROTOCOL, GROUP_MAX_SIZE_REACHED, GROUP_ID_NOT_FOUND ->
                 inspector.describe(groupId).thenApply(group -> GroupOccupants.of(group, error));
             case UNKNOWN_MEMBER_ID ->
-                completedFuture(new ClaimOutcome.Lost("upstream has no member of ours any more", true));
+                completedFuture(new BrokerOutcome.Lost("upstream has no member of ours any more", true));
             case FENCED_INSTANCE_ID, ILLEGAL_GENERATION, REBALANCE_IN_PROGRESS ->
                 completedFuture(
-                        new ClaimOutcome.Lost("upstream does not know our member any more (" + error.name() + ")"));
+                        new BrokerOutcome.Lost("upstream does not know our member any more (" + error.name() + ")"));
             default -> completedFuture(unavailable(groupId, error));
         };
     }
 
     /** The outcome for an error that says nothing about who has the group. */
-    static ClaimOutcome.Unavailable unavailable(String groupId, Errors error) {
+    static BrokerOutcome.Unavailable unavailable(String groupId, Errors error) {
         return switch (error) {
             case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS ->
-                new ClaimOutcome.Unavailable("upstream's coordinator is away (" + error.name() + ")");
+                new BrokerOutcome.Unavailable("upstream's coordinator is away (" + error.name() + ")");
             case GROUP_AUTHORIZATION_FAILED ->
-                new ClaimOutcome.Unavailable("Muster's own principal may not READ group " + groupId);
-            default -> new ClaimOutcome.Unavailable("upstream answered " + error.name() + ": " + error.message());
+                new BrokerOutcome.Unavailable("Muster's own principal may not READ group " + groupId);
+            default -> new BrokerOutcome.Unavailable("upstream answered " + error.name() + ": " + error.message());
         };
     }
 }

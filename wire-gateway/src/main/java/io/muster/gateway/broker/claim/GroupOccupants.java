@@ -1,8 +1,8 @@
 package io.muster.gateway.broker.claim;
 
 import io.muster.core.limit.ClientText;
-import io.muster.core.message.ClaimOutcome.Occupants;
-import io.muster.core.message.ClaimOutcome.OwnedElsewhere;
+import io.muster.core.message.BrokerOutcome.Occupants;
+import io.muster.core.message.BrokerOutcome.OwnedElsewhere;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.value.claim.MusterMembers;
 import java.util.List;

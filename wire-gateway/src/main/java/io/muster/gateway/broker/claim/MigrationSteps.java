@@ -2,8 +2,8 @@ package io.muster.gateway.broker.claim;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.GroupCommand.MemberKey;
 import io.muster.core.migration.ClassicConversion;
@@ -23,19 +23,19 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Performs the steps of a {@link MemberSwap} at the broker, and decides nothing. Confined to the network's thread. */
 final class MigrationSteps {
-    private final BrokerClaims broker;
-    private final ClaimTask task;
+    private final OperationsAtBroker broker;
+    private final OperationTask task;
     private final MemberSwap swap;
     private CompletableFuture<Errors> placeholderJoin = completedFuture(Errors.UNKNOWN_MEMBER_ID);
 
-    MigrationSteps(BrokerClaims broker, ClaimTask task, MemberSwap swap) {
+    MigrationSteps(OperationsAtBroker broker, OperationTask task, MemberSwap swap) {
         this.broker = broker;
         this.task = task;
         this.swap = swap;
     }
 
     /** Performs the current step and all that follow. Fails if the broker does not answer one. */
-    CompletableFuture<ClaimOutcome> run() {
+    CompletableFuture<BrokerOutcome> run() {
         return switch (swap.step()) {
             case DESCRIBE -> then(broker.inspector().describe(task.groupId()), group -> swap.onDescribed(keys(group)));
             case ADD_PLACEHOLDER -> then(addPlaceholder(), swap::onPlaceholderAdded);
@@ -48,7 +48,7 @@ final class MigrationSteps {
                         }),
                         swap::onJoinEnded);
             case JOIN_ALONE -> then(broker.joinNow(task, sessionTimeoutMillis()), swap::onJoinEnded);
-            case LEAVE -> then(broker.leave(task, (ClaimOperation.Leave) task.operation()), swap::onLeaveEnded);
+            case LEAVE -> then(broker.leave(task, (BrokerOperation.Leave) task.operation()), swap::onLeaveEnded);
             case AWAIT_SUCCESSORS -> {
                 var unused = then(awaitSuccessors(), arrived -> swap.onSuccessorsAwaited());
                 yield completedFuture(swap.outcome());
@@ -58,12 +58,12 @@ final class MigrationSteps {
         };
     }
 
-    private <T> CompletableFuture<ClaimOutcome> then(CompletableFuture<T> answer, Consumer<T> transition) {
+    private <T> CompletableFuture<BrokerOutcome> then(CompletableFuture<T> answer, Consumer<T> transition) {
         return answer.thenAccept(transition).thenCompose(moved -> run());
     }
 
     private int sessionTimeoutMillis() {
-        return ((ClaimOperation.TakeOver) task.operation()).sessionTimeoutMillis();
+        return ((BrokerOperation.TakeOver) task.operation()).sessionTimeoutMillis();
     }
 
     /** Beside classic members, the placeholder subscribes to nothing. */
@@ -107,7 +107,7 @@ final class MigrationSteps {
     }
 
     /** Translates the broker's description for {@link ClassicConversion}. */
-    static ClassicConversion.Result convert(DescribedGroup group, ClaimOperation.ReadMembers read) {
+    static ClassicConversion.Result convert(DescribedGroup group, BrokerOperation.ReadMembers read) {
         if (group.errorCode() != Errors.NONE.code()) {
             return new ClassicConversion.Result(
                     ClaimCalls.unavailable(group.groupId(), Errors.forCode(group.errorCode())), List.of());

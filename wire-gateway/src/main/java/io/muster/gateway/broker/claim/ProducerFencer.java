@@ -2,7 +2,7 @@ package io.muster.gateway.broker.claim;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.TransactionalProducer;
 import io.muster.gateway.broker.BrokerCalls;
 import io.muster.gateway.broker.BrokerConnection;
@@ -57,7 +57,7 @@ final class ProducerFencer {
     }
 
     /** @param broker any that answers */
-    CompletableFuture<ClaimOutcome> fence(Node broker, String groupId, TransactionalProducer producer) {
+    CompletableFuture<BrokerOutcome> fence(Node broker, String groupId, TransactionalProducer producer) {
         return findCoordinator(broker, producer.transactionalId())
                 .thenCompose(coordinator ->
                         calls.use(coordinator, connection -> abortIfOpen(connection, producer, MAX_DESCRIPTIONS)))
@@ -70,7 +70,7 @@ final class ProducerFencer {
                                 .addKeyValue("reason", reason)
                                 .log(
                                         "a removed member's producer could not be fenced, so its transaction stays open until it times out");
-                        return new ClaimOutcome.Unavailable(reason);
+                        return new BrokerOutcome.Unavailable(reason);
                     }
                     if (result == Result.ABORTED) {
                         LOG.atInfo()
@@ -79,7 +79,7 @@ final class ProducerFencer {
                                 .addKeyValue("transactionalId", producer.transactionalId())
                                 .log("a removed member's open transaction is aborted");
                     }
-                    return result == Result.OWNER_UNKNOWN ? new ClaimOutcome.Present() : new ClaimOutcome.Absent();
+                    return result == Result.OWNER_UNKNOWN ? new BrokerOutcome.Present() : new BrokerOutcome.Absent();
                 });
     }
 

@@ -1,6 +1,6 @@
 package io.muster.gateway.broker.claim;
 
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.support.Futures;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
@@ -33,10 +33,10 @@ final class SeekRefusal extends RuntimeException {
     }
 
     /** Passes any other failure on. */
-    static CompletableFuture<ClaimOutcome> toOutcome(Throwable failure) {
+    static CompletableFuture<BrokerOutcome> toOutcome(Throwable failure) {
         return Futures.unwrap(failure) instanceof SeekRefusal refusal
                 ? CompletableFuture.completedFuture(
-                        new ClaimOutcome.OffsetsRefused(String.valueOf(refusal.getMessage())))
+                        new BrokerOutcome.OffsetsRefused(String.valueOf(refusal.getMessage())))
                 : CompletableFuture.failedFuture(failure);
     }
 }

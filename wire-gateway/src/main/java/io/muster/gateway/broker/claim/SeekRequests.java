@@ -3,8 +3,8 @@ package io.muster.gateway.broker.claim;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.muster.core.collection.Partitions;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.steering.OffsetMove;
 import io.muster.core.value.steering.PartitionOffsets;
 import io.muster.core.value.steering.PartitionScope;
@@ -63,7 +63,7 @@ final class SeekRequests {
     }
 
     /** The logs are read after the commits, so that no commit lies past an end. */
-    CompletableFuture<ClaimOutcome> read(Node coordinator, String groupId, ClaimOperation.ReadOffsets read) {
+    CompletableFuture<BrokerOutcome> read(Node coordinator, String groupId, BrokerOperation.ReadOffsets read) {
         if (read.bestEffort()) {
             return readAvailable(groupId, read.scope().partitions());
         }
@@ -76,12 +76,12 @@ final class SeekRequests {
                 .exceptionallyCompose(SeekRefusal::toOutcome);
     }
 
-    private CompletableFuture<ClaimOutcome> readAvailable(String groupId, Partitions<String> wanted) {
+    private CompletableFuture<BrokerOutcome> readAvailable(String groupId, Partitions<String> wanted) {
         List<TopicPartition> partitions = new ArrayList<>();
         wanted.forEach((topic, number) -> partitions.add(new TopicPartition(topic, number)));
         return quickOffsets.committed(groupId, RETRY_MILLIS).thenCompose(committed -> quickOffsets
                 .logs(partitions, PartitionOffsets.NONE, RETRY_MILLIS)
-                .thenApply(logs -> new ClaimOutcome.OffsetsRead(partitions.stream()
+                .thenApply(logs -> new BrokerOutcome.OffsetsRead(partitions.stream()
                         .map(each -> offsetsOf(each, committed.values().get(each), logs.values().getOrDefault(each, OffsetReader.LogOffsets.UNKNOWN)))
                         .toList())));
     }
@@ -113,8 +113,8 @@ final class SeekRequests {
                 .thenApply(SeekRequests::complete);
     }
 
-    private CompletableFuture<ClaimOutcome> withLogs(
-            ClaimOperation.ReadOffsets read,
+    private CompletableFuture<BrokerOutcome> withLogs(
+            BrokerOperation.ReadOffsets read,
             List<TopicPartition> partitions,
             Map<TopicPartition, OffsetAndMetadata> committed,
             long deadlineNanos) {
@@ -128,11 +128,11 @@ final class SeekRequests {
                     if (all.size() != 1
                             || skipped < all.get(0).firstUncommitted()
                             || skipped >= all.get(0).end()) {
-                        return completedFuture(new ClaimOutcome.OffsetsRead(all));
+                        return completedFuture(new BrokerOutcome.OffsetsRead(all));
                     }
                     return new RecordCounter(partitions.get(0), all.get(0).firstUncommitted(), skipped)
                             .count(fetcher, logs.values().iterator().next().leader(), deadlineNanos)
-                            .thenApply(preceding -> new ClaimOutcome.OffsetsRead(all, Optional.of(preceding)));
+                            .thenApply(preceding -> new BrokerOutcome.OffsetsRead(all, Optional.of(preceding)));
                 });
     }
 
@@ -159,7 +159,7 @@ final class SeekRequests {
     }
 
     /** Commits with the claim's identity, so that a fence stops it like any other commit. */
-    CompletableFuture<ClaimOutcome> set(Node coordinator, ClaimTask task, ClaimOperation.SetOffsets set) {
+    CompletableFuture<BrokerOutcome> set(Node coordinator, OperationTask task, BrokerOperation.SetOffsets set) {
         List<TopicPartition> partitions = set.moves().stream()
                 .map(move -> new TopicPartition(move.topic(), move.partition()))
                 .toList();
@@ -178,7 +178,7 @@ final class SeekRequests {
 
     /** It names no leader epoch, because that of the old offset would make a consumer suspect a truncated log. */
     private static OffsetCommitRequest.Builder commitRequest(
-            String groupId, ClaimOperation.SetOffsets set, Map<TopicPartition, OffsetAndMetadata> kept) {
+            String groupId, BrokerOperation.SetOffsets set, Map<TopicPartition, OffsetAndMetadata> kept) {
         Map<String, OffsetCommitRequestTopic> topics = new TreeMap<>();
         for (OffsetMove move : set.moves()) {
             OffsetAndMetadata old = kept.get(new TopicPartition(move.topic(), move.partition()));
@@ -196,7 +196,7 @@ final class SeekRequests {
                 .setTopics(new ArrayList<>(topics.values())));
     }
 
-    private CompletableFuture<ClaimOutcome> outcomeOf(Node coordinator, OffsetCommitResponse response) {
+    private CompletableFuture<BrokerOutcome> outcomeOf(Node coordinator, OffsetCommitResponse response) {
         for (OffsetCommitResponseTopic topic : response.data().topics()) {
             for (OffsetCommitResponsePartition each : topic.partitions()) {
                 Errors error = Errors.forCode(each.errorCode());
@@ -213,6 +213,6 @@ final class SeekRequests {
                 }
             }
         }
-        return completedFuture(new ClaimOutcome.OffsetsSet());
+        return completedFuture(new BrokerOutcome.OffsetsSet());
     }
 }

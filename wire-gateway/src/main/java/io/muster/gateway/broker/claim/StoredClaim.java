@@ -1,6 +1,6 @@
 package io.muster.gateway.broker.claim;
 
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.value.claim.ClaimSubscription;
 import io.muster.core.value.claim.ClaimSubscription.Coverage;
 import java.util.Map;
@@ -25,7 +25,7 @@ record StoredClaim(Optional<ClaimAssignment> assignment, ClaimSubscription subsc
     }
 
     /** A broker takes an assignment or a subscription only with a new generation. A provisional identity needs one too. */
-    boolean needsRebalanceFor(ClaimOperation.Fence fence) {
+    boolean needsRebalanceFor(BrokerOperation.Fence fence) {
         boolean isProvisional = assignment
                 .filter(stored -> stored.firstGeneration() > fence.replaced().generation())
                 .isPresent();

@@ -1,6 +1,6 @@
 package io.muster.gateway.broker.claim;
 
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.gateway.broker.BrokerConnection;
 import java.util.Optional;
@@ -17,9 +17,9 @@ import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup
  * @param pastGeneration the group's generation is at least this one
  */
 record WaitingJoin(
-        BrokerClaims broker,
-        BrokerClaims.Shared shared,
-        ClaimTask task,
+        OperationsAtBroker broker,
+        OperationsAtBroker.Shared shared,
+        OperationTask task,
         BrokerConnection connection,
         Future<?> join,
         int pastGeneration) {
@@ -27,18 +27,18 @@ record WaitingJoin(
     private static final long CHECK_AFTER_MILLIS = 5_000;
 
     /** Reports the provisional identity, with the offsets as they are once the member is listed. After any failure it reports nothing, and commits wait for the join. */
-    void reportIdentity(int sessionTimeoutMillis, Consumer<ClaimOutcome> report) {
+    void reportIdentity(int sessionTimeoutMillis, Consumer<BrokerOutcome> report) {
         var unused = broker.inspector()
                 .await(task.groupId(), group -> broker.ourMemberIn(group).isPresent(), join::isDone)
                 .thenAccept(group ->
                         group.flatMap(broker::ourMemberIn).ifPresent(id -> onListed(id, sessionTimeoutMillis, report)));
     }
 
-    private void onListed(String memberId, int sessionTimeoutMillis, Consumer<ClaimOutcome> report) {
+    private void onListed(String memberId, int sessionTimeoutMillis, Consumer<BrokerOutcome> report) {
         var unused = broker.findGeneration(task, new ClaimIdentity(memberId, pastGeneration))
                 .thenAcceptBoth(broker.inspector().offsets(task.groupId()), (identity, offsets) -> {
                     if (identity.isPresent() && !join.isDone()) {
-                        report.accept(new ClaimOutcome.Joined(
+                        report.accept(new BrokerOutcome.Joined(
                                 identity.get(), shared.timeouts().atMost(sessionTimeoutMillis), false, offsets));
                         shared.network().schedule(CHECK_AFTER_MILLIS, () -> endOnceReplaced(memberId));
                     }

@@ -3,8 +3,8 @@ package io.muster.gateway.broker.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.collection.Partitions;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.GroupCommand.MemberKey;
 import io.muster.core.message.ObservedGroup;
 import io.muster.core.message.ObservedGroup.Member;
@@ -92,7 +92,7 @@ class ClassicConversionTest {
         observed.add(new Member("b", 2, OWNS_ONE, null, false));
 
         // Then
-        assertThat(conversion().outcome()).isInstanceOf(ClaimOutcome.Unavailable.class);
+        assertThat(conversion().outcome()).isInstanceOf(BrokerOutcome.Unavailable.class);
     }
 
     @Test
@@ -102,7 +102,7 @@ class ClassicConversionTest {
         observed.add(new Member("a", -1, subscription(PROFILE), null, false));
 
         // Then
-        assertThat(conversion().outcome()).isInstanceOf(ClaimOutcome.Unavailable.class);
+        assertThat(conversion().outcome()).isInstanceOf(BrokerOutcome.Unavailable.class);
     }
 
     @Test
@@ -116,7 +116,7 @@ class ClassicConversionTest {
         complete = false;
 
         // Then
-        assertThat(conversion().outcome()).isInstanceOf(ClaimOutcome.Unavailable.class);
+        assertThat(conversion().outcome()).isInstanceOf(BrokerOutcome.Unavailable.class);
     }
 
     @Test
@@ -126,7 +126,7 @@ class ClassicConversionTest {
         observed.add(new Member("a", 3, null, null, false));
 
         // Then
-        assertThat(conversion().outcome()).isInstanceOf(ClaimOutcome.Unavailable.class);
+        assertThat(conversion().outcome()).isInstanceOf(BrokerOutcome.Unavailable.class);
     }
 
     @Test
@@ -138,7 +138,7 @@ class ClassicConversionTest {
         observed.add(new Member("follower", 3, OWNS_ONE, null, false));
 
         // Then
-        assertThat(conversion().outcome()).isInstanceOf(ClaimOutcome.Unavailable.class);
+        assertThat(conversion().outcome()).isInstanceOf(BrokerOutcome.Unavailable.class);
         group.members().remove(1);
         assertThat(converted().members()).hasSize(1);
     }
@@ -159,7 +159,7 @@ class ClassicConversionTest {
         conclusive = false;
 
         // Then
-        assertThat(conversion().outcome()).isInstanceOf(ClaimOutcome.Unavailable.class);
+        assertThat(conversion().outcome()).isInstanceOf(BrokerOutcome.Unavailable.class);
     }
 
     @Test
@@ -228,10 +228,10 @@ class ClassicConversionTest {
     @Test
     void group_thatIsEmptyOrCannotBeDescribed_isTriedAgain() {
         // Then
-        assertThat(conversion().outcome()).isInstanceOf(ClaimOutcome.Unavailable.class);
+        assertThat(conversion().outcome()).isInstanceOf(BrokerOutcome.Unavailable.class);
         listed("a");
         group.setErrorCode(Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
-        assertThat(conversion().outcome()).isInstanceOf(ClaimOutcome.Unavailable.class);
+        assertThat(conversion().outcome()).isInstanceOf(BrokerOutcome.Unavailable.class);
     }
 
     @Test
@@ -255,7 +255,7 @@ class ClassicConversionTest {
         listed("p").setGroupInstanceId("muster-blue.placeholder");
 
         // Then
-        assertThat(conversion().outcome()).isInstanceOf(ClaimOutcome.Unavailable.class);
+        assertThat(conversion().outcome()).isInstanceOf(BrokerOutcome.Unavailable.class);
     }
 
     private DescribedGroupMember listed(String memberId) {
@@ -282,19 +282,19 @@ class ClassicConversionTest {
     }
 
     private ClassicConversion.Result conversion() {
-        ClaimOperation.AskGateways asked = new ClaimOperation.AskGateways("", intercepts);
+        BrokerOperation.AskGateways asked = new BrokerOperation.AskGateways("", intercepts);
         return MigrationSteps.convert(
-                group, new ClaimOperation.ReadMembers(asked, new ObservedGroup(observed, conclusive, complete), 3));
+                group, new BrokerOperation.ReadMembers(asked, new ObservedGroup(observed, conclusive, complete), 3));
     }
 
     private ClassicGroup converted() {
-        return ((ClaimOutcome.Convertible) conversion().outcome()).group();
+        return ((BrokerOutcome.Convertible) conversion().outcome()).group();
     }
 
     private String refusal() {
-        ClaimOutcome.OwnedElsewhere refusal =
-                (ClaimOutcome.OwnedElsewhere) conversion().outcome();
-        assertThat(refusal.occupants()).isEqualTo(ClaimOutcome.Occupants.UNCONVERTIBLE_CONSUMERS);
+        BrokerOutcome.OwnedElsewhere refusal =
+                (BrokerOutcome.OwnedElsewhere) conversion().outcome();
+        assertThat(refusal.occupants()).isEqualTo(BrokerOutcome.Occupants.UNCONVERTIBLE_CONSUMERS);
         return refusal.detail();
     }
 }

@@ -2,15 +2,15 @@ package io.muster.gateway.broker.claim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.ClaimMarks;
 import io.muster.core.value.claim.ClaimSubscription;
 import io.muster.core.value.claim.ClaimSubscription.Coverage;
 import io.muster.gateway.StandInBroker;
 import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.config.UpstreamConfig;
-import io.muster.gateway.coordinator.ClaimExecutor;
+import io.muster.gateway.coordinator.OperationExecutor;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import java.io.IOException;
@@ -76,7 +76,7 @@ final class FirstAssignmentTest {
 
     @Test
     void join_ofAnAbsentGroup_namesItsTopicsAndPartitions() throws Exception {
-        ClaimOutcome.Joined joined = join();
+        BrokerOutcome.Joined joined = join();
 
         assertThat(subscribed).containsExactly(TOPICS);
         assertThat(assigned).isEqualTo(List.of(PARTITIONS));
@@ -88,7 +88,7 @@ final class FirstAssignmentTest {
     void join_whoseAssignmentIsTooLarge_fallsBackToNoPartitions() throws Exception {
         refusesPartitions = true;
 
-        ClaimOutcome.Joined joined = join();
+        BrokerOutcome.Joined joined = join();
 
         assertThat(subscribed).containsExactly(TOPICS, TOPICS);
         assertThat(assigned).isEqualTo(List.of(PARTITIONS, Map.of()));
@@ -99,21 +99,21 @@ final class FirstAssignmentTest {
     void join_thatReplacesOurMember_promisesNothing() throws Exception {
         replacesMember = true;
 
-        ClaimOutcome.Joined joined = join();
+        BrokerOutcome.Joined joined = join();
 
         assertThat(joined.assigned()).isFalse();
         assertThat(joined.coverage()).isEqualTo(Coverage.UNKNOWN);
     }
 
-    private ClaimOutcome.Joined join() throws Exception {
-        ClaimOperation join = new ClaimOperation.Join(60_000, false, new TreeMap<>(PARTITIONS), TOPICS, 0);
-        CompletableFuture<ClaimOutcome> outcome = new CompletableFuture<>();
-        try (BrokerClaimExecutor claims = new BrokerClaimExecutor(client, 1)) {
+    private BrokerOutcome.Joined join() throws Exception {
+        BrokerOperation join = new BrokerOperation.Join(60_000, false, new TreeMap<>(PARTITIONS), TOPICS, 0);
+        CompletableFuture<BrokerOutcome> outcome = new CompletableFuture<>();
+        try (BrokerOperationExecutor claims = new BrokerOperationExecutor(client, 1)) {
             claims.start(
-                    new ClaimExecutor.Task("g", join, new ClaimMarks("mark", List.of("mark"), false, true)),
+                    new OperationExecutor.Task("g", join, new ClaimMarks("mark", List.of("mark"), false, true)),
                     () -> false,
                     outcome::complete);
-            return (ClaimOutcome.Joined) outcome.get(30, TimeUnit.SECONDS);
+            return (BrokerOutcome.Joined) outcome.get(30, TimeUnit.SECONDS);
         }
     }
 

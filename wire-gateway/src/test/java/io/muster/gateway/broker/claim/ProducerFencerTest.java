@@ -2,7 +2,7 @@ package io.muster.gateway.broker.claim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.TransactionalProducer;
 import io.muster.gateway.StandInBroker;
 import io.muster.gateway.broker.BrokerClient;
@@ -59,16 +59,16 @@ class ProducerFencerTest {
     void epoch_thatTheProducerHasReachedByItself_isFenced_alsoAfterARepeatedRequest() {
         end(4, 5, 6, 6, 7);
 
-        assertThat(fenceAtEpoch(8)).isEqualTo(new ClaimOutcome.Absent());
+        assertThat(fenceAtEpoch(8)).isEqualTo(new BrokerOutcome.Absent());
         assertThat(aborts).hasValue(1);
     }
 
     @Test
     void successor_isNotFenced_beforeOrAfterItsOwnTransactions() {
         end(4, 5);
-        assertThat(fenceAtEpoch(7)).isEqualTo(new ClaimOutcome.Present());
+        assertThat(fenceAtEpoch(7)).isEqualTo(new BrokerOutcome.Present());
         end(7, 8);
-        assertThat(fenceAtEpoch(9)).isEqualTo(new ClaimOutcome.Present());
+        assertThat(fenceAtEpoch(9)).isEqualTo(new BrokerOutcome.Present());
         assertThat(aborts).hasValue(0);
     }
 
@@ -77,7 +77,7 @@ class ProducerFencerTest {
         end(4, 5);
         LongStream.range(0, EpochBumps.MAX_PRODUCERS).forEach(other -> bumps.add(100 + other, 0));
 
-        assertThat(fenceAtEpoch(6)).isEqualTo(new ClaimOutcome.Present());
+        assertThat(fenceAtEpoch(6)).isEqualTo(new BrokerOutcome.Present());
     }
 
     @Test
@@ -86,7 +86,7 @@ class ProducerFencerTest {
 
         assertThat(fenceAtEpoch(5).toString()).contains("quota");
         assertThat(aborts).hasValue(0);
-        assertThat(fenceAtEpoch(5)).isEqualTo(new ClaimOutcome.Absent());
+        assertThat(fenceAtEpoch(5)).isEqualTo(new BrokerOutcome.Absent());
         assertThat(aborts).hasValue(1);
     }
 
@@ -94,7 +94,7 @@ class ProducerFencerTest {
         IntStream.of(epochs).forEach(epoch -> bumps.add(PRODUCER.producerId(), epoch));
     }
 
-    private ClaimOutcome fenceAtEpoch(int epoch) {
+    private BrokerOutcome fenceAtEpoch(int epoch) {
         var open = new DescribeTransactionsResponseData.TransactionState()
                 .setTransactionalId(PRODUCER.transactionalId())
                 .setTransactionState("Ongoing")

@@ -2,7 +2,7 @@ package io.muster.gateway.broker.claim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.ClaimSubscription;
 import java.util.Optional;
@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 
 class StoredClaimTest {
     private static final ClaimIdentity IDENTITY = new ClaimIdentity("claim", 1);
-    private static final ClaimOperation.Fence KEEPING_ALL_OFFSETS =
-            new ClaimOperation.Fence(IDENTITY, 60_000, new TreeMap<>(), ClaimSubscription.ALL, false);
+    private static final BrokerOperation.Fence KEEPING_ALL_OFFSETS =
+            new BrokerOperation.Fence(IDENTITY, 60_000, new TreeMap<>(), ClaimSubscription.ALL, false);
 
     /** A leader of 0.2 takes a new generation for a lost claim, and removes the group's members. */
     @Test

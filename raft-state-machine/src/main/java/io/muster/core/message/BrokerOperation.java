@@ -12,8 +12,11 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A request to the upstream cluster that acquires, keeps or releases the claim, which is Muster's own member in a group. */
-public sealed interface ClaimOperation {
+/**
+ * What a shard's leader has a gateway do for a group at the brokers, as Muster's own principal: the steps of the claim and of a migration,
+ * reading and setting offsets, and producer fences. Its wire form keeps the name {@code Wire.ClaimOperation}, which releases have published.
+ */
+public sealed interface BrokerOperation {
     /** One method per operation, so that an unhandled operation is a compile error. */
     interface Handler<T> {
         T on(Join operation);
@@ -55,10 +58,10 @@ public sealed interface ClaimOperation {
     }
 
     /**
-     * Joins the group. Reports {@link ClaimOutcome.Locked} as soon as upstream lists the member, then {@link ClaimOutcome.Joined}.
+     * Joins the group. Reports {@link BrokerOutcome.Locked} as soon as upstream lists the member, then {@link BrokerOutcome.Joined}.
      *
      * @param deferrable whether members may be served before the join. If the group is empty upstream, a deferrable join reports
-     *     {@link ClaimOutcome.Vacant} instead of {@link ClaimOutcome.Locked} and queues behind the urgent joins
+     *     {@link BrokerOutcome.Vacant} instead of {@link BrokerOutcome.Locked} and queues behind the urgent joins
      * @param partitionCounts by topic, what the claim's first assignment shall name
      * @param subscription what the claim shall subscribe to, besides the topics that the group has offsets of
      * @param pastGeneration one that the group has had upstream, from which on a provisional identity is searched for; 0 if none is known
@@ -69,7 +72,7 @@ public sealed interface ClaimOperation {
             SortedMap<String, Integer> partitionCounts,
             ClaimSubscription subscription,
             int pastGeneration)
-            implements ClaimOperation {
+            implements BrokerOperation {
         public Join {
             partitionCounts = Collections.unmodifiableSortedMap(new TreeMap<>(partitionCounts));
         }
@@ -91,10 +94,10 @@ public sealed interface ClaimOperation {
 
     /**
      * Moves the group's deferred join ahead of the other deferred joins. While that join waits for the broker's initial rebalance delay, this
-     * may report {@link ClaimOutcome.Joined} with a provisional identity, under which the broker takes commits until the join ends (ADR 5).
+     * may report {@link BrokerOutcome.Joined} with a provisional identity, under which the broker takes commits until the join ends (ADR 5).
      * It reports nothing else.
      */
-    record Prioritize() implements ClaimOperation {
+    record Prioritize() implements BrokerOperation {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);
@@ -102,7 +105,7 @@ public sealed interface ClaimOperation {
     }
 
     /**
-     * Replaces our static member by a JoinGroup with its instance id and an empty member id. Reports {@link ClaimOutcome.Fenced}.
+     * Replaces our static member by a JoinGroup with its instance id and an empty member id. Reports {@link BrokerOutcome.Fenced}.
      *
      * @param replaced the identity that becomes invalid; it also matches a report to this fence
      * @param partitionCounts by topic, what the claim's assignment shall name; empty to leave the assignment as it is
@@ -115,7 +118,7 @@ public sealed interface ClaimOperation {
             SortedMap<String, Integer> partitionCounts,
             ClaimSubscription subscription,
             boolean dropsOthers)
-            implements ClaimOperation {
+            implements BrokerOperation {
         public Fence {
             partitionCounts = Collections.unmodifiableSortedMap(new TreeMap<>(partitionCounts));
         }
@@ -132,7 +135,7 @@ public sealed interface ClaimOperation {
     }
 
     /** Keeps the session alive. */
-    record Heartbeat(ClaimIdentity identity) implements ClaimOperation {
+    record Heartbeat(ClaimIdentity identity) implements BrokerOperation {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);
@@ -144,7 +147,7 @@ public sealed interface ClaimOperation {
      *
      * @param successors the classic members that wait to join it
      */
-    record Leave(ClaimIdentity identity, ClassicMembers successors) implements ClaimOperation {
+    record Leave(ClaimIdentity identity, ClassicMembers successors) implements BrokerOperation {
         /** Leaves the group empty. */
         public Leave(ClaimIdentity identity) {
             this(identity, ClassicMembers.NONE);
@@ -157,13 +160,13 @@ public sealed interface ClaimOperation {
     }
 
     /**
-     * Checks whether an unclaimed group still exists upstream. Reports {@link ClaimOutcome.Absent} or
-     * {@link ClaimOutcome.Present}.
+     * Checks whether an unclaimed group still exists upstream. Reports {@link BrokerOutcome.Absent} or
+     * {@link BrokerOutcome.Present}.
      *
      * @param askedAtMillis the leader's monotonic time; it matches a report to this check
      * @param findsUsers whether the outcome shall have what shows who uses the group
      */
-    record CheckExistence(long askedAtMillis, boolean findsUsers) implements ClaimOperation {
+    record CheckExistence(long askedAtMillis, boolean findsUsers) implements BrokerOperation {
         public CheckExistence(long askedAtMillis) {
             this(askedAtMillis, false);
         }
@@ -180,12 +183,12 @@ public sealed interface ClaimOperation {
     }
 
     /**
-     * Asks every gateway what it has seen of a classic group. Reports {@link ClaimOutcome.Observed}.
+     * Asks every gateway what it has seen of a classic group. Reports {@link BrokerOutcome.Observed}.
      *
      * @param cause who wants the group upgraded, for the history
      * @param intercepts whether a gateway's answer also says that it passes none of the group's requests any more
      */
-    record AskGateways(String cause, boolean intercepts) implements ClaimOperation {
+    record AskGateways(String cause, boolean intercepts) implements BrokerOperation {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);
@@ -193,12 +196,12 @@ public sealed interface ClaimOperation {
     }
 
     /**
-     * Describes a classic group upstream, and adds what the gateways have seen. Reports {@link ClaimOutcome.Convertible}, or
-     * {@link ClaimOutcome.OwnedElsewhere} with the reason why it is not.
+     * Describes a classic group upstream, and adds what the gateways have seen. Reports {@link BrokerOutcome.Convertible}, or
+     * {@link BrokerOutcome.OwnedElsewhere} with the reason why it is not.
      *
      * @param maxSize the most members that a consumer group may have
      */
-    record ReadMembers(AskGateways asked, ObservedGroup observed, int maxSize) implements ClaimOperation {
+    record ReadMembers(AskGateways asked, ObservedGroup observed, int maxSize) implements BrokerOperation {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);
@@ -207,12 +210,12 @@ public sealed interface ClaimOperation {
 
     /**
      * Removes these classic members upstream, and goes on as a {@link Join} that members wait for. It reports
-     * {@link ClaimOutcome.Locked} only if it has to wait for the broker's initial rebalance delay.
+     * {@link BrokerOutcome.Locked} only if it has to wait for the broker's initial rebalance delay.
      *
      * @param protocols the assignors of one of the members
      */
     record TakeOver(int sessionTimeoutMillis, List<GroupCommand.MemberKey> members, List<String> protocols)
-            implements ClaimOperation {
+            implements BrokerOperation {
         public TakeOver {
             members = List.copyOf(members);
             protocols = List.copyOf(protocols);
@@ -225,7 +228,7 @@ public sealed interface ClaimOperation {
     }
 
     /**
-     * Reads a group's offsets, and those of its partitions' logs. Reports {@link ClaimOutcome.OffsetsRead} or {@link ClaimOutcome.OffsetsRefused}.
+     * Reads a group's offsets, and those of its partitions' logs. Reports {@link BrokerOutcome.OffsetsRead} or {@link BrokerOutcome.OffsetsRefused}.
      *
      * @param seekId matches a report to its seek
      * @param scope all partitions stands for the topics that the group has offsets of
@@ -243,7 +246,7 @@ public sealed interface ClaimOperation {
             boolean requireStable,
             long skippedOffset,
             int searchMillis, boolean bestEffort)
-            implements ClaimOperation {
+            implements BrokerOperation {
         /** For partitions that are about to get a first commit. */
         public static ReadOffsets stable(PartitionScope scope) {
             return new ReadOffsets("", scope, PartitionOffsets.NONE, true, PartitionOffsets.NONE, 0, false);
@@ -266,11 +269,11 @@ public sealed interface ClaimOperation {
     }
 
     /**
-     * Commits a seek's offsets with the claim's identity. Reports {@link ClaimOutcome.OffsetsSet} or {@link ClaimOutcome.OffsetsRefused}.
+     * Commits a seek's offsets with the claim's identity. Reports {@link BrokerOutcome.OffsetsSet} or {@link BrokerOutcome.OffsetsRefused}.
      *
      * @param keepsMetadata whether each offset gets the metadata of the one that it replaces
      */
-    record SetOffsets(ClaimIdentity identity, List<OffsetMove> moves, boolean keepsMetadata) implements ClaimOperation {
+    record SetOffsets(ClaimIdentity identity, List<OffsetMove> moves, boolean keepsMetadata) implements BrokerOperation {
         public SetOffsets {
             moves = List.copyOf(moves);
         }
@@ -282,10 +285,10 @@ public sealed interface ClaimOperation {
     }
 
     /**
-     * Aborts the open transaction of a removed member. Reports {@link ClaimOutcome.Absent} if the member has none any more, and
-     * {@link ClaimOutcome.Present} if the gateway cannot tell whose the open transaction is.
+     * Aborts the open transaction of a removed member. Reports {@link BrokerOutcome.Absent} if the member has none any more, and
+     * {@link BrokerOutcome.Present} if the gateway cannot tell whose the open transaction is.
      */
-    record FenceProducer(TransactionalProducer producer) implements ClaimOperation {
+    record FenceProducer(TransactionalProducer producer) implements BrokerOperation {
         @Override
         public int featureLevel() {
             return FeatureLevel.PRODUCER_FENCES;

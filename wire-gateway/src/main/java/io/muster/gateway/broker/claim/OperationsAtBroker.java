@@ -2,9 +2,9 @@ package io.muster.gateway.broker.claim;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
-import io.muster.core.message.ClaimOutcome.Occupants;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
+import io.muster.core.message.BrokerOutcome.Occupants;
 import io.muster.core.message.GroupCommand.MemberKey;
 import io.muster.core.migration.MemberSwap;
 import io.muster.core.value.claim.ClaimIdentity;
@@ -24,10 +24,10 @@ import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Executes the claim operations of one broker, on connections and in queues that no other broker shares. A first join blocks its
+ * Executes the operations that go to one broker, on connections and in queues that no other broker shares. A first join blocks its
  * connection for the broker's initial rebalance delay, so first joins have connections of their own. Confined to the network's thread.
  */
-final class BrokerClaims {
+final class OperationsAtBroker {
 
     private static final int OTHER_CONNECTIONS = 32;
 
@@ -56,7 +56,7 @@ final class BrokerClaims {
             ProducerFencer producers) {}
 
     /** Opens no connection yet. */
-    BrokerClaims(Node broker, Shared shared) {
+    OperationsAtBroker(Node broker, Shared shared) {
         this.broker = broker;
         this.shared = shared;
         this.joins = new ConnectionPool(shared.network(), broker, shared.joinConnections());
@@ -66,53 +66,53 @@ final class BrokerClaims {
     }
 
     /** Gives the end of the operation, or fails if the broker did not answer. */
-    CompletableFuture<ClaimOutcome> execute(ClaimTask task) {
-        return task.operation().accept(new ClaimOperation.Handler<CompletableFuture<ClaimOutcome>>() {
+    CompletableFuture<BrokerOutcome> execute(OperationTask task) {
+        return task.operation().accept(new BrokerOperation.Handler<CompletableFuture<BrokerOutcome>>() {
             @Override
-            public CompletableFuture<ClaimOutcome> on(ClaimOperation.Join join) {
+            public CompletableFuture<BrokerOutcome> on(BrokerOperation.Join join) {
                 return join.deferrable()
                         ? describeAndJoin(task, join.sessionTimeoutMillis())
                         : joinNow(task, join.sessionTimeoutMillis());
             }
 
             @Override
-            public CompletableFuture<ClaimOutcome> on(ClaimOperation.Prioritize prioritize) {
+            public CompletableFuture<BrokerOutcome> on(BrokerOperation.Prioritize prioritize) {
                 throw new IllegalArgumentException("Prioritize is never sent to a broker");
             }
 
             @Override
-            public CompletableFuture<ClaimOutcome> on(ClaimOperation.Fence fence) {
+            public CompletableFuture<BrokerOutcome> on(BrokerOperation.Fence fence) {
                 return fence(task, fence);
             }
 
             @Override
-            public CompletableFuture<ClaimOutcome> on(ClaimOperation.Heartbeat heartbeat) {
+            public CompletableFuture<BrokerOutcome> on(BrokerOperation.Heartbeat heartbeat) {
                 return others.use(connection -> calls(connection, task).heartbeat(heartbeat.identity()));
             }
 
             @Override
-            public CompletableFuture<ClaimOutcome> on(ClaimOperation.Leave leave) {
+            public CompletableFuture<BrokerOutcome> on(BrokerOperation.Leave leave) {
                 return leave.successors().count() == 0
                         ? leave(task, leave)
                         : migrate(task, new MemberSwap(leave, shared.claimName()));
             }
 
             @Override
-            public CompletableFuture<ClaimOutcome> on(ClaimOperation.CheckExistence check) {
+            public CompletableFuture<BrokerOutcome> on(BrokerOperation.CheckExistence check) {
                 return inspector
                         .describe(task.groupId())
-                        .thenCompose(group -> check.findsUsers() && presence(group) instanceof ClaimOutcome.Present
+                        .thenCompose(group -> check.findsUsers() && presence(group) instanceof BrokerOutcome.Present
                                 ? findUsers(group)
                                 : completedFuture(presence(group)));
             }
 
             @Override
-            public CompletableFuture<ClaimOutcome> on(ClaimOperation.AskGateways ask) {
+            public CompletableFuture<BrokerOutcome> on(BrokerOperation.AskGateways ask) {
                 throw new IllegalArgumentException("a gateway answers this without a broker");
             }
 
             @Override
-            public CompletableFuture<ClaimOutcome> on(ClaimOperation.ReadMembers read) {
+            public CompletableFuture<BrokerOutcome> on(BrokerOperation.ReadMembers read) {
                 return inspector
                         .describe(task.groupId())
                         .thenApply(group -> MigrationSteps.convert(group, read))
@@ -121,22 +121,22 @@ final class BrokerClaims {
             }
 
             @Override
-            public CompletableFuture<ClaimOutcome> on(ClaimOperation.TakeOver takeOver) {
+            public CompletableFuture<BrokerOutcome> on(BrokerOperation.TakeOver takeOver) {
                 return migrate(task, new MemberSwap(takeOver, shared.claimName()));
             }
 
             @Override
-            public CompletableFuture<ClaimOutcome> on(ClaimOperation.ReadOffsets read) {
+            public CompletableFuture<BrokerOutcome> on(BrokerOperation.ReadOffsets read) {
                 return shared.seeks().read(broker, task.groupId(), read);
             }
 
             @Override
-            public CompletableFuture<ClaimOutcome> on(ClaimOperation.SetOffsets set) {
+            public CompletableFuture<BrokerOutcome> on(BrokerOperation.SetOffsets set) {
                 return shared.seeks().set(broker, task, set);
             }
 
             @Override
-            public CompletableFuture<ClaimOutcome> on(ClaimOperation.FenceProducer fence) {
+            public CompletableFuture<BrokerOutcome> on(BrokerOperation.FenceProducer fence) {
                 return shared.producers().fence(broker, task.groupId(), fence.producer());
             }
         });
@@ -147,15 +147,15 @@ final class BrokerClaims {
     }
 
     /** A restarted broker has forgotten all provisional members. Their fences are first joins, which must not hold up other fences. */
-    private CompletableFuture<ClaimOutcome> fence(ClaimTask task, ClaimOperation.Fence fence) {
+    private CompletableFuture<BrokerOutcome> fence(OperationTask task, BrokerOperation.Fence fence) {
         String memberId = fence.replaced().memberId();
         return others.use(connection -> unlessForeignClaim(
                         task,
                         memberId,
                         group -> GroupInspector.isVacant(group)
-                                ? completedFuture(new ClaimOutcome.Vacant(OffsetsDigest.UNKNOWN))
+                                ? completedFuture(new BrokerOutcome.Vacant(OffsetsDigest.UNKNOWN))
                                 : fenceClassicGroup(calls(connection, task), fence, group)))
-                .thenCompose(outcome -> outcome instanceof ClaimOutcome.Vacant
+                .thenCompose(outcome -> outcome instanceof BrokerOutcome.Vacant
                         ? onJoinConnection(
                                 task,
                                 calls -> unlessForeignClaim(
@@ -167,61 +167,61 @@ final class BrokerClaims {
      * In a group of another type, a join would count the generations from 1 again, and the next fence could take the new member for the old
      * one. So the loss must be in the log first.
      */
-    private static CompletableFuture<ClaimOutcome> fenceClassicGroup(
-            ClaimCalls calls, ClaimOperation.Fence fence, DescribedGroup group) {
+    private static CompletableFuture<BrokerOutcome> fenceClassicGroup(
+            ClaimCalls calls, BrokerOperation.Fence fence, DescribedGroup group) {
         return group.errorCode() == Errors.GROUP_ID_NOT_FOUND.code() && !GroupInspector.isVacant(group)
-                ? completedFuture(new ClaimOutcome.Lost("upstream has a group of another type now", true))
+                ? completedFuture(new BrokerOutcome.Lost("upstream has a group of another type now", true))
                 : calls.fence(fence, group);
     }
 
-    private CompletableFuture<ClaimOutcome> migrate(ClaimTask task, MemberSwap swap) {
+    private CompletableFuture<BrokerOutcome> migrate(OperationTask task, MemberSwap swap) {
         return new MigrationSteps(this, task, swap).run();
     }
 
     /** Lends a connection on which a join may block. */
-    <T> CompletableFuture<T> onJoinConnection(ClaimTask task, Function<ClaimCalls, CompletableFuture<T>> user) {
+    <T> CompletableFuture<T> onJoinConnection(OperationTask task, Function<ClaimCalls, CompletableFuture<T>> user) {
         return joins.use(connection -> user.apply(calls(connection, task)));
     }
 
-    CompletableFuture<Optional<ClaimIdentity>> findGeneration(ClaimTask task, ClaimIdentity guess) {
+    CompletableFuture<Optional<ClaimIdentity>> findGeneration(OperationTask task, ClaimIdentity guess) {
         return others.use(connection -> calls(connection, task).findGeneration(guess));
     }
 
-    CompletableFuture<ClaimOutcome> leave(ClaimTask task, ClaimOperation.Leave leave) {
+    CompletableFuture<BrokerOutcome> leave(OperationTask task, BrokerOperation.Leave leave) {
         return others.use(connection -> calls(connection, task).leave(leave.identity()));
     }
 
-    CompletableFuture<?> remove(ClaimTask task, List<MemberKey> members) {
+    CompletableFuture<?> remove(OperationTask task, List<MemberKey> members) {
         return members.isEmpty()
                 ? completedFuture(members)
                 : others.use(connection -> calls(connection, task).remove(members));
     }
 
-    private CompletableFuture<ClaimOutcome> describeAndJoin(ClaimTask task, int sessionTimeoutMillis) {
+    private CompletableFuture<BrokerOutcome> describeAndJoin(OperationTask task, int sessionTimeoutMillis) {
         return inspector
                 .describe(task.groupId())
                 .thenCompose(group -> GroupInspector.isVacant(group)
                         ? joinLater(task, sessionTimeoutMillis, group)
                         : joinNow(task, sessionTimeoutMillis))
-                .thenCompose(outcome -> outcome instanceof ClaimOutcome.Joined joined
+                .thenCompose(outcome -> outcome instanceof BrokerOutcome.Joined joined
                         ? withOffsets(task, joined)
                         : completedFuture(outcome));
     }
 
     /** The claim is held even if the offsets cannot be read. Members that were served before it then rejoin. */
-    private CompletableFuture<ClaimOutcome> withOffsets(ClaimTask task, ClaimOutcome.Joined joined) {
+    private CompletableFuture<BrokerOutcome> withOffsets(OperationTask task, BrokerOutcome.Joined joined) {
         return inspector
                 .offsets(task.groupId())
                 .exceptionallyCompose(failure -> inspector.offsets(task.groupId()))
                 .handle((offsets, failure) -> failure == null ? joined.withOffsets(offsets) : joined);
     }
 
-    private CompletableFuture<ClaimOutcome> joinLater(ClaimTask task, int sessionTimeoutMillis, DescribedGroup vacant) {
+    private CompletableFuture<BrokerOutcome> joinLater(OperationTask task, int sessionTimeoutMillis, DescribedGroup vacant) {
         CompletableFuture<OffsetsDigest> offsets = GroupInspector.isDead(vacant)
                 ? completedFuture(OffsetsDigest.EMPTY)
                 : inspector.offsets(task.groupId());
         return offsets.thenCompose(digest -> {
-            task.report(new ClaimOutcome.Vacant(digest));
+            task.report(new BrokerOutcome.Vacant(digest));
             return yieldingInABurst(
                     task,
                     () -> joins.useLater(
@@ -231,8 +231,8 @@ final class BrokerClaims {
     }
 
     /** Claims compete with the members' own joins for the processors of nodes and brokers, so most of a burst's claims pause first. */
-    private CompletableFuture<ClaimOutcome> yieldingInABurst(
-            ClaimTask task, Supplier<CompletableFuture<ClaimOutcome>> join) {
+    private CompletableFuture<BrokerOutcome> yieldingInABurst(
+            OperationTask task, Supplier<CompletableFuture<BrokerOutcome>> join) {
         if (!pause.isOn() && promptJoins < Math.max(BURST_JOINS, shared.joinConnections() / 4)) {
             promptJoins++;
             return join.get().whenComplete((outcome, failure) -> promptJoins--);
@@ -243,22 +243,22 @@ final class BrokerClaims {
     }
 
     /** The first description may be minutes old. A member of our name that came since is a later leader's or another cluster's, and must stay. */
-    private CompletableFuture<ClaimOutcome> joinUnlessOvertaken(
-            BrokerConnection connection, ClaimTask task, int sessionTimeoutMillis) {
+    private CompletableFuture<BrokerOutcome> joinUnlessOvertaken(
+            BrokerConnection connection, OperationTask task, int sessionTimeoutMillis) {
         return inspector
                 .describe(task.groupId())
                 .thenCompose(group -> hasOurMember(group)
                         ? completedFuture(
-                                new ClaimOutcome.Unavailable("another join of " + shared.claimName() + " came first"))
+                                new BrokerOutcome.Unavailable("another join of " + shared.claimName() + " came first"))
                         : joinVacant(connection, task, sessionTimeoutMillis, group));
     }
 
     /** A provisional identity costs requests and a log entry, so only a join that somebody waits for reports one. */
-    private CompletableFuture<ClaimOutcome> joinVacant(
-            BrokerConnection connection, ClaimTask task, int sessionTimeoutMillis, DescribedGroup group) {
-        CompletableFuture<ClaimOutcome> join = calls(connection, task).join(sessionTimeoutMillis, group);
+    private CompletableFuture<BrokerOutcome> joinVacant(
+            BrokerConnection connection, OperationTask task, int sessionTimeoutMillis, DescribedGroup group) {
+        CompletableFuture<BrokerOutcome> join = calls(connection, task).join(sessionTimeoutMillis, group);
         // A broker that has deleted the group counts its generations from 0 again.
-        int pastGeneration = task.operation() instanceof ClaimOperation.Join asked && !GroupInspector.isDead(group)
+        int pastGeneration = task.operation() instanceof BrokerOperation.Join asked && !GroupInspector.isDead(group)
                 ? asked.pastGeneration()
                 : 0;
         WaitingJoin waiting = new WaitingJoin(this, shared, task, connection, join, pastGeneration);
@@ -267,14 +267,14 @@ final class BrokerClaims {
     }
 
     /** Reports when the broker lists our member, though it has not answered the join: from then on nobody else gets in. */
-    CompletableFuture<ClaimOutcome> joinNow(ClaimTask task, int sessionTimeoutMillis) {
-        return join(task, sessionTimeoutMillis, () -> task.report(new ClaimOutcome.Locked()));
+    CompletableFuture<BrokerOutcome> joinNow(OperationTask task, int sessionTimeoutMillis) {
+        return join(task, sessionTimeoutMillis, () -> task.report(new BrokerOutcome.Locked()));
     }
 
-    CompletableFuture<ClaimOutcome> join(ClaimTask task, int sessionTimeoutMillis, Runnable whenListed) {
+    CompletableFuture<BrokerOutcome> join(OperationTask task, int sessionTimeoutMillis, Runnable whenListed) {
         return joins.use(connection -> unlessForeignClaim(task, "", group -> {
             // Instances that wait for such an application ask again and again, so the refused join is spared.
-            Optional<ClaimOutcome.OwnedElsewhere> application = GroupOccupants.classicStreams(group);
+            Optional<BrokerOutcome.OwnedElsewhere> application = GroupOccupants.classicStreams(group);
             if (application.isPresent()) {
                 return completedFuture(application.get());
             }
@@ -291,8 +291,8 @@ final class BrokerClaims {
     }
 
     /** A broker lets anyone with our instance id replace our member, so another cluster of our name has to be seen before. */
-    private CompletableFuture<ClaimOutcome> unlessForeignClaim(
-            ClaimTask task, String memberId, Function<DescribedGroup, CompletableFuture<ClaimOutcome>> next) {
+    private CompletableFuture<BrokerOutcome> unlessForeignClaim(
+            OperationTask task, String memberId, Function<DescribedGroup, CompletableFuture<BrokerOutcome>> next) {
         return inspector
                 .describe(task.groupId())
                 .thenCompose(group -> ClaimMetadata.foreignMark(group, shared.claimName(), memberId, task.marks())
@@ -300,15 +300,15 @@ final class BrokerClaims {
                         .orElseGet(() -> next.apply(group)));
     }
 
-    private ClaimOutcome ownedByAnotherCluster(String mark, ClaimMarks own) {
+    private BrokerOutcome ownedByAnotherCluster(String mark, ClaimMarks own) {
         if (ClaimLineage.supersedes(mark, own.current())) {
             // Its clients must not wait here, or they would take the group when it next stops.
-            return new ClaimOutcome.OwnedElsewhere(
+            return new BrokerOutcome.OwnedElsewhere(
                     Occupants.CONSUMERS,
                     "a cluster that was restored from a backup has replaced this one (mark " + mark
                             + "): stop this one for good");
         }
-        return new ClaimOutcome.OwnedElsewhere(
+        return new BrokerOutcome.OwnedElsewhere(
                 Occupants.OTHER_CLUSTER,
                 "another Muster cluster claims it under the same name, " + shared.claimName() + " (mark " + mark
                         + "): set cluster.takeOverClaims if that one is gone, or give this one another cluster.name");
@@ -323,21 +323,21 @@ final class BrokerClaims {
     }
 
     /** A broker describes a group that has only offsets as an empty classic group. */
-    private static ClaimOutcome presence(DescribedGroup group) {
+    private static BrokerOutcome presence(DescribedGroup group) {
         Errors error = Errors.forCode(group.errorCode());
         if (error != Errors.NONE && error != Errors.GROUP_ID_NOT_FOUND) {
             return ClaimCalls.unavailable(group.groupId(), error);
         }
-        return GroupInspector.isDead(group) ? new ClaimOutcome.Absent() : new ClaimOutcome.Present();
+        return GroupInspector.isDead(group) ? new BrokerOutcome.Absent() : new BrokerOutcome.Present();
     }
 
-    private CompletableFuture<ClaimOutcome> findUsers(DescribedGroup group) {
+    private CompletableFuture<BrokerOutcome> findUsers(DescribedGroup group) {
         return GroupInspector.isVacant(group)
-                ? inspector.offsets(group.groupId()).thenApply(offsets -> new ClaimOutcome.Present(offsets, false))
-                : completedFuture(new ClaimOutcome.Present(OffsetsDigest.UNKNOWN, hasOurMember(group)));
+                ? inspector.offsets(group.groupId()).thenApply(offsets -> new BrokerOutcome.Present(offsets, false))
+                : completedFuture(new BrokerOutcome.Present(OffsetsDigest.UNKNOWN, hasOurMember(group)));
     }
 
-    private ClaimCalls calls(BrokerConnection connection, ClaimTask task) {
+    private ClaimCalls calls(BrokerConnection connection, OperationTask task) {
         return new ClaimCalls(shared, connection, inspector, task);
     }
 }

@@ -9,8 +9,8 @@ import io.muster.core.value.steering.PrecedingRecords;
 import java.util.List;
 import java.util.Optional;
 
-/** The upstream cluster's answer to a {@link ClaimOperation}. */
-public sealed interface ClaimOutcome {
+/** The upstream cluster's answer to a {@link BrokerOperation}. */
+public sealed interface BrokerOutcome {
     /** One method per outcome, so that an unhandled outcome is a compile error. */
     interface Handler {
         void on(Vacant outcome);
@@ -51,7 +51,7 @@ public sealed interface ClaimOutcome {
     }
 
     /** The group is empty upstream and has these offsets. The join is deferred, so other clients can still join. */
-    record Vacant(OffsetsDigest offsets) implements ClaimOutcome {
+    record Vacant(OffsetsDigest offsets) implements BrokerOutcome {
         @Override
         public void accept(Handler handler) {
             handler.on(this);
@@ -59,7 +59,7 @@ public sealed interface ClaimOutcome {
     }
 
     /** Upstream lists our member but has not answered the join yet. Other clients can no longer join. */
-    record Locked() implements ClaimOutcome {
+    record Locked() implements BrokerOutcome {
         @Override
         public void accept(Handler handler) {
             handler.on(this);
@@ -67,7 +67,7 @@ public sealed interface ClaimOutcome {
     }
 
     /**
-     * Our member has joined and synced, so the claim is durable. As the outcome of {@link ClaimOperation.Prioritize}, the broker only
+     * Our member has joined and synced, so the claim is durable. As the outcome of {@link BrokerOperation.Prioritize}, the broker only
      * lists the member, and the identity is provisional.
      *
      * @param sessionTimeoutMillis the longest session timeout that the broker accepted
@@ -83,7 +83,7 @@ public sealed interface ClaimOutcome {
             OffsetsDigest offsets,
             boolean assigned,
             ClaimSubscription.Coverage coverage)
-            implements ClaimOutcome {
+            implements BrokerOutcome {
         /** Says nothing of the assignment and the subscription. */
         public Joined(ClaimIdentity identity, int sessionTimeoutMillis, boolean inPlace, OffsetsDigest offsets) {
             this(identity, sessionTimeoutMillis, inPlace, offsets, false, ClaimSubscription.Coverage.UNKNOWN);
@@ -128,7 +128,7 @@ public sealed interface ClaimOutcome {
             int ownRebalances,
             boolean assigned,
             ClaimSubscription.Coverage coverage)
-            implements ClaimOutcome {
+            implements BrokerOutcome {
         /** Says nothing of the subscription. */
         public Fenced(ClaimIdentity identity, boolean inPlace, int ownRebalances, boolean assigned) {
             this(identity, inPlace, ownRebalances, assigned, ClaimSubscription.Coverage.UNKNOWN);
@@ -159,14 +159,14 @@ public sealed interface ClaimOutcome {
         }
     }
 
-    record HeartbeatOk() implements ClaimOutcome {
+    record HeartbeatOk() implements BrokerOutcome {
         @Override
         public void accept(Handler handler) {
             handler.on(this);
         }
     }
 
-    record Left() implements ClaimOutcome {
+    record Left() implements BrokerOutcome {
         @Override
         public void accept(Handler handler) {
             handler.on(this);
@@ -174,7 +174,7 @@ public sealed interface ClaimOutcome {
     }
 
     /** Neither the group nor its offsets exist upstream. */
-    record Absent() implements ClaimOutcome {
+    record Absent() implements BrokerOutcome {
         @Override
         public void accept(Handler handler) {
             handler.on(this);
@@ -182,13 +182,13 @@ public sealed interface ClaimOutcome {
     }
 
     /**
-     * The group or its offsets still exist upstream, or a transaction that {@link ClaimOperation.FenceProducer} has left open. Only a
+     * The group or its offsets still exist upstream, or a transaction that {@link BrokerOperation.FenceProducer} has left open. Only a
      * check that finds users sets the fields.
      *
      * @param vacantWith the group's offsets; unknown unless it is an empty classic group
      * @param listsClaim whether it has a member with our instance id
      */
-    record Present(OffsetsDigest vacantWith, boolean listsClaim) implements ClaimOutcome {
+    record Present(OffsetsDigest vacantWith, boolean listsClaim) implements BrokerOutcome {
         public Present() {
             this(OffsetsDigest.UNKNOWN, false);
         }
@@ -200,7 +200,7 @@ public sealed interface ClaimOutcome {
     }
 
     /** The group has other members upstream, or another Muster cluster claims it. */
-    record OwnedElsewhere(Occupants occupants, String detail) implements ClaimOutcome {
+    record OwnedElsewhere(Occupants occupants, String detail) implements BrokerOutcome {
         @Override
         public void accept(Handler handler) {
             handler.on(this);
@@ -208,7 +208,7 @@ public sealed interface ClaimOutcome {
     }
 
     /** What gateways have seen of a classic group. */
-    record Observed(ObservedGroup group) implements ClaimOutcome {
+    record Observed(ObservedGroup group) implements BrokerOutcome {
         @Override
         public void accept(Handler handler) {
             handler.on(this);
@@ -216,7 +216,7 @@ public sealed interface ClaimOutcome {
     }
 
     /** The classic group can be upgraded. */
-    record Convertible(ClassicGroup group) implements ClaimOutcome {
+    record Convertible(ClassicGroup group) implements BrokerOutcome {
         @Override
         public void accept(Handler handler) {
             handler.on(this);
@@ -224,7 +224,7 @@ public sealed interface ClaimOutcome {
     }
 
     /** The outcomes that only a seek's operations have. */
-    sealed interface OfSeek extends ClaimOutcome {
+    sealed interface OfSeek extends BrokerOutcome {
         @Override
         default void accept(Handler handler) {
             handler.on(this);
@@ -271,7 +271,7 @@ public sealed interface ClaimOutcome {
      *
      * @param gone whether upstream has no member of ours at all, so that other clients can join
      */
-    record Lost(String detail, boolean gone) implements ClaimOutcome {
+    record Lost(String detail, boolean gone) implements BrokerOutcome {
         /** The group may still have a member of ours, with another identity. */
         public Lost(String detail) {
             this(detail, false);
@@ -284,7 +284,7 @@ public sealed interface ClaimOutcome {
     }
 
     /** Upstream's coordinator could not be reached or answered with a retriable error; the operation may have happened. */
-    record Unavailable(String detail) implements ClaimOutcome {
+    record Unavailable(String detail) implements BrokerOutcome {
         @Override
         public void accept(Handler handler) {
             handler.on(this);

@@ -2,13 +2,13 @@ package io.muster.session;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.cluster.ShardRouter;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.ObservedGroup;
 import io.muster.core.value.claim.ClaimMarks;
-import io.muster.runtime.port.UpstreamClaims;
-import io.muster.session.ConnectedGateway.RequestedClaim;
+import io.muster.runtime.port.BrokerOperations;
+import io.muster.session.ConnectedGateway.RequestedOperation;
 import io.muster.support.Timers;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,22 +26,22 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Hands claim operations to connected gateways and their reports back; an operation whose gateway went away is unavailable. */
-final class ClaimRequests implements UpstreamClaims {
-    private static final Logger LOG = LoggerFactory.getLogger(ClaimRequests.class);
+/** Hands broker operations to connected gateways and their reports back; an operation whose gateway went away is unavailable. */
+final class OperationRouter implements BrokerOperations {
+    private static final Logger LOG = LoggerFactory.getLogger(OperationRouter.class);
     private static final long JOIN_TIMEOUT_MILLIS = 330_000;
     private static final long TIMEOUT_MILLIS = 30_000;
     /** A gateway gives an operation up earlier, so that it does not run for a leader that has asked anew. */
     private static final long AHEAD_MILLIS = 1_000;
 
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(3);
-    /** A gateway answers {@link ClaimOperation.AskGateways} from memory, and classic members may be waiting. */
+    /** A gateway answers {@link BrokerOperation.AskGateways} from memory, and classic members may be waiting. */
     private static final long OBSERVATION_TIMEOUT_MILLIS = 2_000;
 
     /** How long the members of a lost gateway may take to show at another: a dead machine's connections end by a request timeout. */
     private static final long RECONNECT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    private static final ClaimOutcome TOO_LATE = new ClaimOutcome.Unavailable("the gateway did not report in time");
+    private static final BrokerOutcome TOO_LATE = new BrokerOutcome.Unavailable("the gateway did not report in time");
 
     private final List<ConnectedGateway> gateways;
     private final Predicate<ConnectedGateway> missesBrokers;
@@ -57,7 +57,7 @@ final class ClaimRequests implements UpstreamClaims {
     @GuardedBy("this")
     private long conclusiveFromNanos;
 
-    ClaimRequests(
+    OperationRouter(
             List<ConnectedGateway> gateways,
             Predicate<ConnectedGateway> missesBrokers,
             Timers timer,
@@ -69,7 +69,7 @@ final class ClaimRequests implements UpstreamClaims {
         this.conclusiveFromNanos = timer.nanoTime();
     }
 
-    private record Pending(String groupId, long startedNanos, Consumer<ClaimOutcome> report, Future<?> deadline) {}
+    private record Pending(String groupId, long startedNanos, Consumer<BrokerOutcome> report, Future<?> deadline) {}
 
     /** What one gateway has not reported yet, by operation id. Choosing a gateway must not cost more when these are thousands. */
     private static final class Operations {
@@ -81,10 +81,10 @@ final class ClaimRequests implements UpstreamClaims {
         /** The operation id of the latest first join, by group id. */
         private final Map<String, Long> joins = new HashMap<>();
 
-        /** Who takes the report of a {@link ClaimOperation.Prioritize}, whose operation id is that of its join, negated. */
-        private final Map<Long, Consumer<ClaimOutcome>> prioritized = new HashMap<>();
+        /** Who takes the report of a {@link BrokerOperation.Prioritize}, whose operation id is that of its join, negated. */
+        private final Map<Long, Consumer<BrokerOutcome>> prioritized = new HashMap<>();
 
-        void add(RequestedClaim task, Pending asked) {
+        void add(RequestedOperation task, Pending asked) {
             all.put(task.operationId(), asked);
             if (task.operation().isFirstJoin()) {
                 joins.put(task.groupId(), task.operationId());
@@ -107,13 +107,13 @@ final class ClaimRequests implements UpstreamClaims {
     }
 
     @Override
-    public void start(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
-        if (operation instanceof ClaimOperation.Prioritize) {
+    public void start(String groupId, BrokerOperation operation, Consumer<BrokerOutcome> report) {
+        if (operation instanceof BrokerOperation.Prioritize) {
             prioritize(groupId, operation, report);
             return;
         }
-        if (operation instanceof ClaimOperation.AskGateways) {
-            var unused = askAll(groupId, operation).thenAccept(seen -> report.accept(new ClaimOutcome.Observed(seen)));
+        if (operation instanceof BrokerOperation.AskGateways) {
+            var unused = askAll(groupId, operation).thenAccept(seen -> report.accept(new BrokerOutcome.Observed(seen)));
             return;
         }
         String failure;
@@ -122,16 +122,16 @@ final class ClaimRequests implements UpstreamClaims {
                     ? ""
                     : "no gateway is connected to the shard's leader";
         } catch (RuntimeException e) {
-            LOG.atError().addKeyValue("groupId", groupId).setCause(e).log("a claim operation cannot be started");
+            LOG.atError().addKeyValue("groupId", groupId).setCause(e).log("a broker operation cannot be started");
             failure = "internal error: " + e;
         }
         if (!failure.isEmpty()) {
-            report.accept(new ClaimOutcome.Unavailable(failure));
+            report.accept(new BrokerOutcome.Unavailable(failure));
         }
     }
 
-    void onReport(ConnectedGateway gateway, long operationId, ClaimOutcome outcome) {
-        Consumer<ClaimOutcome> report;
+    void onReport(ConnectedGateway gateway, long operationId, BrokerOutcome outcome) {
+        Consumer<BrokerOutcome> report;
         synchronized (this) {
             Pending asked = operationsOf(gateway).all.get(operationId);
             report = asked == null ? operationsOf(gateway).prioritized.remove(operationId) : asked.report();
@@ -160,12 +160,12 @@ final class ClaimRequests implements UpstreamClaims {
             pending.remove(gateway);
         }
         lost.forEach(asked -> asked.deadline().cancel(false));
-        lost.forEach(asked -> asked.report().accept(new ClaimOutcome.Unavailable(reason)));
+        lost.forEach(asked -> asked.report().accept(new BrokerOutcome.Unavailable(reason)));
     }
 
     /** @param asked the gateways that have had the operation */
     private synchronized boolean tryStart(
-            String groupId, ClaimOperation operation, List<ConnectedGateway> asked, Consumer<ClaimOutcome> report) {
+            String groupId, BrokerOperation operation, List<ConnectedGateway> asked, Consumer<BrokerOutcome> report) {
         // An older gateway would misread the mark of a claim that names topics, and report the claim as another
         // cluster's.
         int levelOfClaims = shards.claimMarks(shardOf(groupId)).namesTopics()
@@ -176,7 +176,7 @@ final class ClaimRequests implements UpstreamClaims {
                 gateway,
                 groupId,
                 operation,
-                operation instanceof ClaimOperation.FenceProducer fence
+                operation instanceof BrokerOperation.FenceProducer fence
                         ? orAskNext(
                                 groupId,
                                 fence,
@@ -188,13 +188,13 @@ final class ClaimRequests implements UpstreamClaims {
     }
 
     /** Only the gateway through which a producer ends its transactions knows its later epochs (ADR 29). */
-    private Consumer<ClaimOutcome> orAskNext(
+    private Consumer<BrokerOutcome> orAskNext(
             String groupId,
-            ClaimOperation.FenceProducer fence,
+            BrokerOperation.FenceProducer fence,
             List<ConnectedGateway> asked,
-            Consumer<ClaimOutcome> report) {
+            Consumer<BrokerOutcome> report) {
         return outcome -> {
-            if (!(outcome instanceof ClaimOutcome.Present || outcome instanceof ClaimOutcome.Unavailable)) {
+            if (!(outcome instanceof BrokerOutcome.Present || outcome instanceof BrokerOutcome.Unavailable)) {
                 report.accept(outcome);
             } else if (!tryStart(groupId, fence, asked, report)) {
                 LOG.atInfo()
@@ -209,7 +209,7 @@ final class ClaimRequests implements UpstreamClaims {
     }
 
     /** What all gateways together have seen of a classic group. */
-    private synchronized CompletableFuture<ObservedGroup> askAll(String groupId, ClaimOperation question) {
+    private synchronized CompletableFuture<ObservedGroup> askAll(String groupId, BrokerOperation question) {
         boolean conclusive = !gateways.isEmpty() && timer.nanoTime() - conclusiveFromNanos >= 0;
         CompletableFuture<ObservedGroup> all =
                 CompletableFuture.completedFuture(conclusive ? ObservedGroup.NOTHING : ObservedGroup.UNKNOWN);
@@ -220,30 +220,30 @@ final class ClaimRequests implements UpstreamClaims {
                     groupId,
                     question,
                     outcome -> one.complete(
-                            outcome instanceof ClaimOutcome.Observed seen ? seen.group() : ObservedGroup.UNKNOWN));
+                            outcome instanceof BrokerOutcome.Observed seen ? seen.group() : ObservedGroup.UNKNOWN));
             all = all.thenCombine(one, ObservedGroup::plus);
         }
         return all;
     }
 
     private synchronized void send(
-            ConnectedGateway gateway, String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
+            ConnectedGateway gateway, String groupId, BrokerOperation operation, Consumer<BrokerOutcome> report) {
         long operationId = ++lastOperationId;
         long timeoutMillis = timeoutMillis(operation);
         ClaimMarks marks = shards.claimMarks(shardOf(groupId));
-        RequestedClaim task = new RequestedClaim(
+        RequestedOperation task = new RequestedOperation(
                 operationId, groupId, termOf(groupId), timeoutMillis - AHEAD_MILLIS, operation, marks);
         Future<?> deadline = timer.after(timeoutMillis, () -> onReport(gateway, operationId, TOO_LATE));
         pending.computeIfAbsent(gateway, none -> new Operations())
                 .add(task, new Pending(groupId, timer.nanoTime(), report, deadline));
-        gateway.claim(task);
+        gateway.perform(task);
     }
 
-    private static long timeoutMillis(ClaimOperation operation) {
-        if (operation instanceof ClaimOperation.AskGateways) {
+    private static long timeoutMillis(BrokerOperation operation) {
+        if (operation instanceof BrokerOperation.AskGateways) {
             return OBSERVATION_TIMEOUT_MILLIS;
         }
-        if (operation instanceof ClaimOperation.ReadOffsets read) {
+        if (operation instanceof BrokerOperation.ReadOffsets read) {
             return TIMEOUT_MILLIS + read.searchMillis();
         }
         return operation.isFirstJoin() ? JOIN_TIMEOUT_MILLIS : TIMEOUT_MILLIS;
@@ -258,12 +258,12 @@ final class ClaimRequests implements UpstreamClaims {
     }
 
     /** Only the gateway that holds the join can move it ahead. It may never report, so the operation ends with the join. */
-    private synchronized void prioritize(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
+    private synchronized void prioritize(String groupId, BrokerOperation operation, Consumer<BrokerOutcome> report) {
         for (ConnectedGateway gateway : gateways) {
             Long joinId = operationsOf(gateway).joins.get(groupId);
             if (joinId != null) {
                 operationsOf(gateway).prioritized.put(-joinId, report);
-                gateway.claim(new RequestedClaim(
+                gateway.perform(new RequestedOperation(
                         -joinId, groupId, termOf(groupId), TIMEOUT_MILLIS, operation, ClaimMarks.NONE));
             }
         }

@@ -1,12 +1,12 @@
 package io.muster.gateway.broker.claim;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.BrokerNetwork;
 import io.muster.gateway.broker.CoordinatorLookup;
 import io.muster.gateway.broker.KnownBrokers;
-import io.muster.gateway.coordinator.ClaimExecutor;
+import io.muster.gateway.coordinator.OperationExecutor;
 import io.muster.support.ThreadOwner;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,26 +17,26 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.Node;
 
 /**
- * Executes claim operations on the upstream group coordinators with Muster's own principal. One thread drives them all and never
+ * Executes broker operations on the upstream group coordinators with Muster's own principal. One thread drives them all and never
  * blocks. Each broker has connections and queues of its own, so no broker's silence holds up what is for another.
  */
-public final class BrokerClaimExecutor implements ClaimExecutor, AutoCloseable {
-    private static final ClaimOutcome STOPPING = new ClaimOutcome.Unavailable("the gateway is stopping");
+public final class BrokerOperationExecutor implements OperationExecutor, AutoCloseable {
+    private static final BrokerOutcome STOPPING = new BrokerOutcome.Unavailable("the gateway is stopping");
 
     private final ThreadOwner owner = new ThreadOwner();
     private final BrokerNetwork network;
-    private final BrokerClaims.Shared shared;
+    private final OperationsAtBroker.Shared shared;
     private final CoordinatorLookup coordinators;
-    private final Map<Node, BrokerClaims> brokers = new HashMap<>();
-    private final Set<ClaimTask> running = ConcurrentHashMap.newKeySet();
-    private final Map<String, ClaimTask> latestJoins = new HashMap<>();
+    private final Map<Node, OperationsAtBroker> brokers = new HashMap<>();
+    private final Set<OperationTask> running = ConcurrentHashMap.newKeySet();
+    private final Map<String, OperationTask> latestJoins = new HashMap<>();
     private final EpochBumps bumps = new EpochBumps();
     private volatile boolean closed;
 
     /** @param joinConnections the most connections for first joins, per broker; at least 1 */
-    public BrokerClaimExecutor(BrokerNetwork network, KnownBrokers known, String claimName, int joinConnections) {
+    public BrokerOperationExecutor(BrokerNetwork network, KnownBrokers known, String claimName, int joinConnections) {
         this.network = network;
-        this.shared = new BrokerClaims.Shared(
+        this.shared = new OperationsAtBroker.Shared(
                 network,
                 claimName,
                 new SessionTimeouts(),
@@ -46,17 +46,17 @@ public final class BrokerClaimExecutor implements ClaimExecutor, AutoCloseable {
         this.coordinators = new CoordinatorLookup(network, known);
     }
 
-    public BrokerClaimExecutor(BrokerClient client, int joinConnections) {
+    public BrokerOperationExecutor(BrokerClient client, int joinConnections) {
         this(client, client.brokers(), client.config().claimName(), joinConnections);
     }
 
     @Override
-    public void start(Task asked, BooleanSupplier givenUp, Consumer<ClaimOutcome> report) {
-        if (asked.operation() instanceof ClaimOperation.Prioritize) {
+    public void start(Task asked, BooleanSupplier givenUp, Consumer<BrokerOutcome> report) {
+        if (asked.operation() instanceof BrokerOperation.Prioritize) {
             network.execute(() -> prioritize(asked.groupId(), report));
             return;
         }
-        ClaimTask task = new ClaimTask(asked, givenUp, report);
+        OperationTask task = new OperationTask(asked, givenUp, report);
         running.add(task);
         if (closed) {
             end(task, STOPPING);
@@ -77,16 +77,16 @@ public final class BrokerClaimExecutor implements ClaimExecutor, AutoCloseable {
         running.forEach(task -> end(task, STOPPING));
     }
 
-    private void prioritize(String groupId, Consumer<ClaimOutcome> report) {
-        ClaimTask join = latestJoins.get(groupId);
+    private void prioritize(String groupId, Consumer<BrokerOutcome> report) {
+        OperationTask join = latestJoins.get(groupId);
         if (join != null) {
             join.prioritized().complete(report);
         }
     }
 
-    private void execute(ClaimTask task) {
+    private void execute(OperationTask task) {
         assert owner.isCurrent();
-        if (task.operation() instanceof ClaimOperation.Join) {
+        if (task.operation() instanceof BrokerOperation.Join) {
             latestJoins.put(task.groupId(), task);
         }
         var unused = coordinators
@@ -103,18 +103,18 @@ public final class BrokerClaimExecutor implements ClaimExecutor, AutoCloseable {
                 });
     }
 
-    private static boolean isHeld(ClaimOutcome outcome) {
-        return outcome instanceof ClaimOutcome.Joined
-                || outcome instanceof ClaimOutcome.Fenced
-                || outcome instanceof ClaimOutcome.HeartbeatOk;
+    private static boolean isHeld(BrokerOutcome outcome) {
+        return outcome instanceof BrokerOutcome.Joined
+                || outcome instanceof BrokerOutcome.Fenced
+                || outcome instanceof BrokerOutcome.HeartbeatOk;
     }
 
-    private void end(ClaimTask task, ClaimOutcome outcome) {
+    private void end(OperationTask task, BrokerOutcome outcome) {
         running.remove(task);
         task.report(outcome);
     }
 
-    private BrokerClaims broker(Node node) {
-        return brokers.computeIfAbsent(node, added -> new BrokerClaims(added, shared));
+    private OperationsAtBroker broker(Node node) {
+        return brokers.computeIfAbsent(node, added -> new OperationsAtBroker(added, shared));
     }
 }

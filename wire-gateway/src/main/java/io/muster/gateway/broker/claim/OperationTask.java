@@ -1,11 +1,11 @@
 package io.muster.gateway.broker.claim;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.ClaimMarks;
 import io.muster.gateway.broker.UpstreamException;
-import io.muster.gateway.coordinator.ClaimExecutor;
+import io.muster.gateway.coordinator.OperationExecutor;
 import io.muster.support.Futures;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -14,16 +14,16 @@ import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One claim operation on its way. Sees to it that nothing is reported after the end. Any thread. */
-final class ClaimTask {
-    private static final Logger LOG = LoggerFactory.getLogger(ClaimTask.class);
+/** One broker operation on its way. Sees to it that nothing is reported after the end. Any thread. */
+final class OperationTask {
+    private static final Logger LOG = LoggerFactory.getLogger(OperationTask.class);
 
-    private static final ClaimOutcome GIVEN_UP = new ClaimOutcome.Unavailable("given up before it was sent");
+    private static final BrokerOutcome GIVEN_UP = new BrokerOutcome.Unavailable("given up before it was sent");
 
-    private final ClaimExecutor.Task request;
+    private final OperationExecutor.Task request;
     private final BooleanSupplier givenUp;
-    private final Consumer<ClaimOutcome> report;
-    private final CompletableFuture<Consumer<ClaimOutcome>> prioritized = new CompletableFuture<>();
+    private final Consumer<BrokerOutcome> report;
+    private final CompletableFuture<Consumer<BrokerOutcome>> prioritized = new CompletableFuture<>();
 
     @GuardedBy("this")
     private boolean begun;
@@ -31,7 +31,7 @@ final class ClaimTask {
     @GuardedBy("this")
     private boolean ended;
 
-    ClaimTask(ClaimExecutor.Task request, BooleanSupplier givenUp, Consumer<ClaimOutcome> report) {
+    OperationTask(OperationExecutor.Task request, BooleanSupplier givenUp, Consumer<BrokerOutcome> report) {
         this.request = request;
         this.givenUp = givenUp;
         this.report = report;
@@ -41,7 +41,7 @@ final class ClaimTask {
         return request.groupId();
     }
 
-    ClaimOperation operation() {
+    BrokerOperation operation() {
         return request.operation();
     }
 
@@ -56,7 +56,7 @@ final class ClaimTask {
     }
 
     /** Completes when somebody begins to wait for a deferred join, with what takes its provisional identity. */
-    CompletableFuture<Consumer<ClaimOutcome>> prioritized() {
+    CompletableFuture<Consumer<BrokerOutcome>> prioritized() {
         return prioritized;
     }
 
@@ -65,7 +65,7 @@ final class ClaimTask {
     }
 
     /** Does nothing after a final outcome. */
-    synchronized void report(ClaimOutcome outcome) {
+    synchronized void report(BrokerOutcome outcome) {
         if (!ended) {
             ended = outcome.isFinal();
             report.accept(outcome);
@@ -73,14 +73,14 @@ final class ClaimTask {
     }
 
     /** The outcome after a failure; logs the failure if it is a defect. */
-    synchronized ClaimOutcome outcomeOf(Throwable failure) {
+    synchronized BrokerOutcome outcomeOf(Throwable failure) {
         Throwable cause = Futures.unwrap(failure);
         if (cause instanceof UpstreamException || cause instanceof KafkaException) {
             return !begun && givenUp.getAsBoolean()
                     ? GIVEN_UP
-                    : new ClaimOutcome.Unavailable(String.valueOf(cause.getMessage()));
+                    : new BrokerOutcome.Unavailable(String.valueOf(cause.getMessage()));
         }
-        LOG.atError().addKeyValue("groupId", request.groupId()).setCause(cause).log("a claim operation failed");
-        return new ClaimOutcome.Unavailable("internal error: " + cause);
+        LOG.atError().addKeyValue("groupId", request.groupId()).setCause(cause).log("a broker operation failed");
+        return new BrokerOutcome.Unavailable("internal error: " + cause);
     }
 }

@@ -2,15 +2,15 @@ package io.muster.gateway.broker.claim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.ClaimMarks;
 import io.muster.core.value.claim.OffsetsDigest;
 import io.muster.gateway.StandInBroker;
 import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.config.UpstreamConfig;
-import io.muster.gateway.coordinator.ClaimExecutor;
+import io.muster.gateway.coordinator.OperationExecutor;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import java.io.IOException;
@@ -43,12 +43,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Where and in which order claim operations run, and that each of them is reported. */
-class BrokerClaimExecutorTest {
-    private static final ClaimOperation HEARTBEAT = new ClaimOperation.Heartbeat(new ClaimIdentity("m", 1));
-    private static final ClaimOperation JOIN = new ClaimOperation.Join(60_000);
+/** Where and in which order broker operations run, and that each of them is reported. */
+class BrokerOperationExecutorTest {
+    private static final BrokerOperation HEARTBEAT = new BrokerOperation.Heartbeat(new ClaimIdentity("m", 1));
+    private static final BrokerOperation JOIN = new BrokerOperation.Join(60_000);
 
-    private final BlockingQueue<ClaimOutcome> outcomes = new LinkedBlockingQueue<>();
+    private final BlockingQueue<BrokerOutcome> outcomes = new LinkedBlockingQueue<>();
     private final List<String> joined = new CopyOnWriteArrayList<>();
     private final Semaphore joinAnswers = new Semaphore(0);
     private final AtomicInteger lookups = new AtomicInteger();
@@ -57,7 +57,7 @@ class BrokerClaimExecutorTest {
     private final StandInBroker broker;
     private final BrokerClient client;
 
-    BrokerClaimExecutorTest() throws IOException {
+    BrokerOperationExecutorTest() throws IOException {
         broker = new StandInBroker();
         // The first bootstrap server is dead.
         client = new BrokerClient(
@@ -89,12 +89,12 @@ class BrokerClaimExecutorTest {
     void operation_ofADeadCoordinator_isUnavailable() throws Exception {
         // Given
         coordinatorIs(2, 1);
-        try (BrokerClaimExecutor claims = claims(1)) {
+        try (BrokerOperationExecutor claims = claims(1)) {
             // When
             start(claims, "g", HEARTBEAT);
 
             // Then
-            assertThat(next()).isEqualTo(new ClaimOutcome.Unavailable("the broker at 127.0.0.1:1 cannot be reached"));
+            assertThat(next()).isEqualTo(new BrokerOutcome.Unavailable("the broker at 127.0.0.1:1 cannot be reached"));
         }
     }
 
@@ -102,9 +102,9 @@ class BrokerClaimExecutorTest {
     void groupThatMoves_isTalkedAboutWithItsNewCoordinatorOnlyAfterItWasLookedUpAnew() throws Exception {
         // Given
         try (StandInBroker second = new StandInBroker();
-                BrokerClaimExecutor claims = claims(1)) {
+                BrokerOperationExecutor claims = claims(1)) {
             start(claims, "g", HEARTBEAT);
-            assertThat(next()).isInstanceOf(ClaimOutcome.HeartbeatOk.class);
+            assertThat(next()).isInstanceOf(BrokerOutcome.HeartbeatOk.class);
 
             // When
             coordinatorIs(2, second.port());
@@ -113,34 +113,34 @@ class BrokerClaimExecutorTest {
 
             // Then
             start(claims, "g", HEARTBEAT);
-            assertThat(next()).isInstanceOf(ClaimOutcome.Unavailable.class);
+            assertThat(next()).isInstanceOf(BrokerOutcome.Unavailable.class);
             assertThat(second.connections()).isZero();
             start(claims, "g", HEARTBEAT);
-            assertThat(next()).isInstanceOf(ClaimOutcome.HeartbeatOk.class);
+            assertThat(next()).isInstanceOf(BrokerOutcome.HeartbeatOk.class);
         }
     }
 
     @Test
     void firstJoins_runTogetherUpToTheLimit_andHoldUpNothingElse() throws Exception {
-        try (BrokerClaimExecutor claims = claims(100)) {
+        try (BrokerOperationExecutor claims = claims(100)) {
             // When
             IntStream.range(0, 150).forEach(i -> start(claims, "g" + i, JOIN));
             awaitJoins(100);
             start(claims, "other", HEARTBEAT);
 
             // Then
-            assertThat(next()).isInstanceOf(ClaimOutcome.HeartbeatOk.class);
+            assertThat(next()).isInstanceOf(BrokerOutcome.HeartbeatOk.class);
             assertThat(joined).hasSize(100);
             joinAnswers.release(150);
             awaitOutcomes(150);
-            assertThat(outcomes).hasOnlyElementsOfType(ClaimOutcome.Joined.class);
+            assertThat(outcomes).hasOnlyElementsOfType(BrokerOutcome.Joined.class);
         }
     }
 
     @Test
     void joins_thatAreGivenUpWhileTheyWait_areNeverSent() {
         // Given
-        try (BrokerClaimExecutor claims = claims(1)) {
+        try (BrokerOperationExecutor claims = claims(1)) {
             IntStream.range(0, 20).forEach(i -> start(claims, "g" + i, JOIN));
             awaitJoins(1);
 
@@ -157,18 +157,18 @@ class BrokerClaimExecutorTest {
     @Test
     void vacantGroups_areReportedBeforeTheirTurn_andAPrioritizedOneOvertakes() {
         // Given
-        try (BrokerClaimExecutor claims = claims(2)) {
-            IntStream.range(0, 20).forEach(i -> start(claims, "g" + i, new ClaimOperation.Join(60_000, true)));
+        try (BrokerOperationExecutor claims = claims(2)) {
+            IntStream.range(0, 20).forEach(i -> start(claims, "g" + i, new BrokerOperation.Join(60_000, true)));
             awaitOutcomes(20);
             awaitJoins(1);
 
             // When
-            start(claims, "g7", new ClaimOperation.Prioritize());
+            start(claims, "g7", new BrokerOperation.Prioritize());
 
             // Then
             awaitJoins(2);
             assertThat(joined).containsExactly("g0", "g7");
-            assertThat(outcomes).containsOnly(new ClaimOutcome.Vacant(OffsetsDigest.EMPTY));
+            assertThat(outcomes).containsOnly(new BrokerOutcome.Vacant(OffsetsDigest.EMPTY));
         }
     }
 
@@ -179,23 +179,23 @@ class BrokerClaimExecutorTest {
             throw new IOException("the connection breaks");
         });
         joinAnswers.release();
-        try (BrokerClaimExecutor claims = claims(1)) {
+        try (BrokerOperationExecutor claims = claims(1)) {
             // When
-            start(claims, "g", new ClaimOperation.Join(60_000, true));
+            start(claims, "g", new BrokerOperation.Join(60_000, true));
 
             // Then
-            assertThat(next()).isInstanceOf(ClaimOutcome.Vacant.class);
+            assertThat(next()).isInstanceOf(BrokerOutcome.Vacant.class);
             assertThat(next())
                     .isInstanceOfSatisfying(
-                            ClaimOutcome.Joined.class,
+                            BrokerOutcome.Joined.class,
                             outcome -> assertThat(outcome.offsets()).isEqualTo(OffsetsDigest.UNKNOWN));
         }
     }
 
     @Test
     void claims_ofAHundredGroups_doNotPauseByDefault() {
-        try (BrokerClaimExecutor claims = claims(500)) {
-            IntStream.range(0, 100).forEach(i -> start(claims, "g" + i, new ClaimOperation.Join(60_000, true)));
+        try (BrokerOperationExecutor claims = claims(500)) {
+            IntStream.range(0, 100).forEach(i -> start(claims, "g" + i, new BrokerOperation.Join(60_000, true)));
 
             awaitJoins(100);
         }
@@ -204,13 +204,13 @@ class BrokerClaimExecutorTest {
     @Test
     void claims_ofABurst_pauseUnlessTheyArePrioritized() {
         // Given
-        try (BrokerClaimExecutor claims = claims(64)) {
-            IntStream.range(0, 40).forEach(i -> start(claims, "g" + i, new ClaimOperation.Join(60_000, true)));
+        try (BrokerOperationExecutor claims = claims(64)) {
+            IntStream.range(0, 40).forEach(i -> start(claims, "g" + i, new BrokerOperation.Join(60_000, true)));
             awaitOutcomes(40);
             awaitJoins(16);
 
             // When
-            start(claims, "g39", new ClaimOperation.Prioritize());
+            start(claims, "g39", new BrokerOperation.Prioritize());
 
             // Then
             awaitJoins(17);
@@ -220,13 +220,13 @@ class BrokerClaimExecutorTest {
 
     @Test
     void descriptions_thatAreDueTogether_shareRequests() {
-        try (BrokerClaimExecutor claims = claims(1)) {
+        try (BrokerOperationExecutor claims = claims(1)) {
             // When
-            IntStream.range(0, 2_000).forEach(i -> start(claims, "g" + i, new ClaimOperation.CheckExistence(0)));
+            IntStream.range(0, 2_000).forEach(i -> start(claims, "g" + i, new BrokerOperation.CheckExistence(0)));
 
             // Then
             awaitOutcomes(2_000);
-            assertThat(outcomes).containsOnly(new ClaimOutcome.Absent());
+            assertThat(outcomes).containsOnly(new BrokerOutcome.Absent());
             assertThat(lookups).hasValueLessThan(200);
             assertThat(describes).hasValueLessThan(200);
         }
@@ -235,7 +235,7 @@ class BrokerClaimExecutorTest {
     @Test
     void close_endsWhatRunsAndWhatComesLater() {
         // Given
-        BrokerClaimExecutor claims = claims(1);
+        BrokerOperationExecutor claims = claims(1);
         start(claims, "g", JOIN);
         awaitJoins(1);
 
@@ -244,18 +244,18 @@ class BrokerClaimExecutorTest {
         start(claims, "g", HEARTBEAT);
 
         // Then
-        assertThat(outcomes).hasSize(2).hasOnlyElementsOfType(ClaimOutcome.Unavailable.class);
+        assertThat(outcomes).hasSize(2).hasOnlyElementsOfType(BrokerOutcome.Unavailable.class);
     }
 
-    private BrokerClaimExecutor claims(int joinConnections) {
-        return new BrokerClaimExecutor(client, joinConnections);
+    private BrokerOperationExecutor claims(int joinConnections) {
+        return new BrokerOperationExecutor(client, joinConnections);
     }
 
-    private void start(BrokerClaimExecutor claims, String groupId, ClaimOperation operation) {
-        claims.start(new ClaimExecutor.Task(groupId, operation, ClaimMarks.NONE), givenUp::get, outcomes::add);
+    private void start(BrokerOperationExecutor claims, String groupId, BrokerOperation operation) {
+        claims.start(new OperationExecutor.Task(groupId, operation, ClaimMarks.NONE), givenUp::get, outcomes::add);
     }
 
-    private @Nullable ClaimOutcome next() throws InterruptedException {
+    private @Nullable BrokerOutcome next() throws InterruptedException {
         return outcomes.poll(20, TimeUnit.SECONDS);
     }
 

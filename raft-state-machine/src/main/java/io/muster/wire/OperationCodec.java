@@ -1,8 +1,8 @@
 package io.muster.wire;
 
 import io.muster.codec.ValueCodec;
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.ClaimMarks;
 import io.muster.core.value.claim.ClaimSubscription;
 import io.muster.core.value.claim.OffsetsDigest;
@@ -12,22 +12,22 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Translates what a node asks of the upstream claim, and what came of it. */
-public final class ClaimCodec {
+public final class OperationCodec {
     private static final Wire.Nothing NOTHING = Wire.Nothing.getDefaultInstance();
 
-    private ClaimCodec() {}
+    private OperationCodec() {}
 
     /** The message of an operation. */
-    public static Wire.ClaimOperation encode(ClaimOperation operation) {
+    public static Wire.ClaimOperation encode(BrokerOperation operation) {
         return operation
                 .accept(new OperationEncoder(Wire.ClaimOperation.newBuilder()))
                 .build();
     }
 
     private record OperationEncoder(Wire.ClaimOperation.Builder message)
-            implements ClaimOperation.Handler<Wire.ClaimOperation.Builder> {
+            implements BrokerOperation.Handler<Wire.ClaimOperation.Builder> {
         @Override
-        public Wire.ClaimOperation.Builder on(ClaimOperation.Join join) {
+        public Wire.ClaimOperation.Builder on(BrokerOperation.Join join) {
             return message.setJoin(Wire.ClaimOperation.Join.newBuilder()
                     .setSessionTimeoutMillis(join.sessionTimeoutMillis())
                     .setDeferrable(join.deferrable())
@@ -38,12 +38,12 @@ public final class ClaimCodec {
         }
 
         @Override
-        public Wire.ClaimOperation.Builder on(ClaimOperation.Prioritize prioritize) {
+        public Wire.ClaimOperation.Builder on(BrokerOperation.Prioritize prioritize) {
             return message.setHurry(NOTHING);
         }
 
         @Override
-        public Wire.ClaimOperation.Builder on(ClaimOperation.Fence fence) {
+        public Wire.ClaimOperation.Builder on(BrokerOperation.Fence fence) {
             return message.setFence(Wire.ClaimOperation.Fence.newBuilder()
                     .setReplaced(ValueCodec.encode(fence.replaced()))
                     .setSessionTimeoutMillis(fence.sessionTimeoutMillis())
@@ -54,32 +54,32 @@ public final class ClaimCodec {
         }
 
         @Override
-        public Wire.ClaimOperation.Builder on(ClaimOperation.Heartbeat heartbeat) {
+        public Wire.ClaimOperation.Builder on(BrokerOperation.Heartbeat heartbeat) {
             return message.setHeartbeat(
                     Wire.ClaimOperation.Heartbeat.newBuilder().setIdentity(ValueCodec.encode(heartbeat.identity())));
         }
 
         @Override
-        public Wire.ClaimOperation.Builder on(ClaimOperation.Leave leave) {
+        public Wire.ClaimOperation.Builder on(BrokerOperation.Leave leave) {
             return message.setLeave(Wire.ClaimOperation.Leave.newBuilder()
                     .setIdentity(ValueCodec.encode(leave.identity()))
                     .setSuccessors(ValueCodec.encode(leave.successors())));
         }
 
         @Override
-        public Wire.ClaimOperation.Builder on(ClaimOperation.CheckExistence check) {
+        public Wire.ClaimOperation.Builder on(BrokerOperation.CheckExistence check) {
             return message.setLook(Wire.ClaimOperation.Look.newBuilder()
                     .setAskedAtMillis(check.askedAtMillis())
                     .setFindsUsers(check.findsUsers()));
         }
 
         @Override
-        public Wire.ClaimOperation.Builder on(ClaimOperation.AskGateways ask) {
+        public Wire.ClaimOperation.Builder on(BrokerOperation.AskGateways ask) {
             return message.setAskGateways(encode(ask));
         }
 
         @Override
-        public Wire.ClaimOperation.Builder on(ClaimOperation.ReadMembers read) {
+        public Wire.ClaimOperation.Builder on(BrokerOperation.ReadMembers read) {
             return message.setReadMembers(Wire.ClaimOperation.ReadMembers.newBuilder()
                     .setAsked(encode(read.asked()))
                     .setObserved(ClassicCodec.encode(read.observed()))
@@ -87,7 +87,7 @@ public final class ClaimCodec {
         }
 
         @Override
-        public Wire.ClaimOperation.Builder on(ClaimOperation.TakeOver takeOver) {
+        public Wire.ClaimOperation.Builder on(BrokerOperation.TakeOver takeOver) {
             return message.setTakeOver(Wire.ClaimOperation.TakeOver.newBuilder()
                     .setSessionTimeoutMillis(takeOver.sessionTimeoutMillis())
                     .addAllProtocols(takeOver.protocols())
@@ -97,21 +97,21 @@ public final class ClaimCodec {
         }
 
         @Override
-        public Wire.ClaimOperation.Builder on(ClaimOperation.ReadOffsets read) {
+        public Wire.ClaimOperation.Builder on(BrokerOperation.ReadOffsets read) {
             return message.setReadOffsets(SeekWireCodec.encode(read));
         }
 
         @Override
-        public Wire.ClaimOperation.Builder on(ClaimOperation.SetOffsets set) {
+        public Wire.ClaimOperation.Builder on(BrokerOperation.SetOffsets set) {
             return message.setSetOffsets(SeekWireCodec.encode(set));
         }
 
         @Override
-        public Wire.ClaimOperation.Builder on(ClaimOperation.FenceProducer fence) {
-            return message.setFenceProducer(ClaimCodec.encode(fence.producer()));
+        public Wire.ClaimOperation.Builder on(BrokerOperation.FenceProducer fence) {
+            return message.setFenceProducer(OperationCodec.encode(fence.producer()));
         }
 
-        private static Wire.ClaimOperation.AskGateways encode(ClaimOperation.AskGateways ask) {
+        private static Wire.ClaimOperation.AskGateways encode(BrokerOperation.AskGateways ask) {
             return Wire.ClaimOperation.AskGateways.newBuilder()
                     .setCause(ask.cause())
                     .setIntercepts(ask.intercepts())
@@ -120,10 +120,10 @@ public final class ClaimCodec {
     }
 
     /** The operation of a message; {@link InvalidFrameException} if it is none that this version knows. */
-    public static ClaimOperation decode(Wire.ClaimOperation message) {
+    public static BrokerOperation decode(Wire.ClaimOperation message) {
         return switch (message.getOperationCase()) {
             case JOIN ->
-                new ClaimOperation.Join(
+                new BrokerOperation.Join(
                         message.getJoin().getSessionTimeoutMillis(),
                         message.getJoin().getDeferrable(),
                         new TreeMap<>(message.getJoin().getPartitionCountsMap()),
@@ -131,9 +131,9 @@ public final class ClaimCodec {
                                 new TreeSet<>(message.getJoin().getTopicsList()),
                                 message.getJoin().getAllTopics()),
                         message.getJoin().getPastGeneration());
-            case HURRY -> new ClaimOperation.Prioritize();
+            case HURRY -> new BrokerOperation.Prioritize();
             case FENCE ->
-                new ClaimOperation.Fence(
+                new BrokerOperation.Fence(
                         ValueCodec.decode(message.getFence().getReplaced()),
                         message.getFence().getSessionTimeoutMillis(),
                         new TreeMap<>(message.getFence().getPartitionCountsMap()),
@@ -142,23 +142,23 @@ public final class ClaimCodec {
                                 message.getFence().getAllTopics()),
                         message.getFence().getDropsOthers());
             case HEARTBEAT ->
-                new ClaimOperation.Heartbeat(
+                new BrokerOperation.Heartbeat(
                         ValueCodec.decode(message.getHeartbeat().getIdentity()));
             case LEAVE ->
-                new ClaimOperation.Leave(
+                new BrokerOperation.Leave(
                         ValueCodec.decode(message.getLeave().getIdentity()),
                         ValueCodec.decode(message.getLeave().getSuccessors()));
             case LOOK ->
-                new ClaimOperation.CheckExistence(
+                new BrokerOperation.CheckExistence(
                         message.getLook().getAskedAtMillis(), message.getLook().getFindsUsers());
             case ASK_GATEWAYS -> decode(message.getAskGateways());
             case READ_MEMBERS ->
-                new ClaimOperation.ReadMembers(
+                new BrokerOperation.ReadMembers(
                         decode(message.getReadMembers().getAsked()),
                         ClassicCodec.decode(message.getReadMembers().getObserved()),
                         message.getReadMembers().getMaxSize());
             case TAKE_OVER ->
-                new ClaimOperation.TakeOver(
+                new BrokerOperation.TakeOver(
                         message.getTakeOver().getSessionTimeoutMillis(),
                         message.getTakeOver().getMembersList().stream()
                                 .map(ResponseCodec::decode)
@@ -166,13 +166,13 @@ public final class ClaimCodec {
                         message.getTakeOver().getProtocolsList());
             case READ_OFFSETS -> SeekWireCodec.decode(message.getReadOffsets());
             case SET_OFFSETS -> SeekWireCodec.decode(message.getSetOffsets());
-            case FENCE_PRODUCER -> new ClaimOperation.FenceProducer(decode(message.getFenceProducer()));
-            case OPERATION_NOT_SET -> throw new InvalidFrameException("unknown claim operation");
+            case FENCE_PRODUCER -> new BrokerOperation.FenceProducer(decode(message.getFenceProducer()));
+            case OPERATION_NOT_SET -> throw new InvalidFrameException("unknown broker operation");
         };
     }
 
-    private static ClaimOperation.AskGateways decode(Wire.ClaimOperation.AskGateways message) {
-        return new ClaimOperation.AskGateways(message.getCause(), message.getIntercepts());
+    private static BrokerOperation.AskGateways decode(Wire.ClaimOperation.AskGateways message) {
+        return new BrokerOperation.AskGateways(message.getCause(), message.getIntercepts());
     }
 
     static Wire.TransactionalProducer encode(TransactionalProducer producer) {
@@ -206,25 +206,25 @@ public final class ClaimCodec {
     }
 
     /** The message of an outcome. */
-    public static Wire.ClaimOutcome encode(ClaimOutcome outcome) {
+    public static Wire.ClaimOutcome encode(BrokerOutcome outcome) {
         Wire.ClaimOutcome.Builder message = Wire.ClaimOutcome.newBuilder();
         outcome.accept(new OutcomeEncoder(message));
         return message.build();
     }
 
-    private record OutcomeEncoder(Wire.ClaimOutcome.Builder message) implements ClaimOutcome.Handler {
+    private record OutcomeEncoder(Wire.ClaimOutcome.Builder message) implements BrokerOutcome.Handler {
         @Override
-        public void on(ClaimOutcome.Locked outcome) {
+        public void on(BrokerOutcome.Locked outcome) {
             message.setLocked(NOTHING);
         }
 
         @Override
-        public void on(ClaimOutcome.Vacant vacant) {
+        public void on(BrokerOutcome.Vacant vacant) {
             message.setVacant(vacant.offsets().value());
         }
 
         @Override
-        public void on(ClaimOutcome.Joined joined) {
+        public void on(BrokerOutcome.Joined joined) {
             message.setJoined(Wire.ClaimOutcome.Joined.newBuilder()
                     .setIdentity(ValueCodec.encode(joined.identity()))
                     .setSessionTimeoutMillis(joined.sessionTimeoutMillis())
@@ -235,7 +235,7 @@ public final class ClaimCodec {
         }
 
         @Override
-        public void on(ClaimOutcome.Fenced fenced) {
+        public void on(BrokerOutcome.Fenced fenced) {
             message.setFenced(Wire.ClaimOutcome.Fenced.newBuilder()
                     .setIdentity(ValueCodec.encode(fenced.identity()))
                     .setInPlace(fenced.inPlace())
@@ -245,66 +245,66 @@ public final class ClaimCodec {
         }
 
         @Override
-        public void on(ClaimOutcome.HeartbeatOk outcome) {
+        public void on(BrokerOutcome.HeartbeatOk outcome) {
             message.setHeartbeatOk(NOTHING);
         }
 
         @Override
-        public void on(ClaimOutcome.Left outcome) {
+        public void on(BrokerOutcome.Left outcome) {
             message.setLeft(NOTHING);
         }
 
         @Override
-        public void on(ClaimOutcome.Absent outcome) {
+        public void on(BrokerOutcome.Absent outcome) {
             message.setAbsent(NOTHING);
         }
 
         @Override
-        public void on(ClaimOutcome.Present outcome) {
+        public void on(BrokerOutcome.Present outcome) {
             message.setPresent(Wire.ClaimOutcome.Present.newBuilder()
                     .setOffsetsDigest(outcome.vacantWith().value())
                     .setListsClaim(outcome.listsClaim()));
         }
 
         @Override
-        public void on(ClaimOutcome.OwnedElsewhere elsewhere) {
+        public void on(BrokerOutcome.OwnedElsewhere elsewhere) {
             message.setOwnedElsewhere(elsewhere.detail()).setOccupants(encode(elsewhere.occupants()));
         }
 
         @Override
-        public void on(ClaimOutcome.Lost lost) {
+        public void on(BrokerOutcome.Lost lost) {
             message.setLost(
                     Wire.ClaimOutcome.Lost.newBuilder().setDetail(lost.detail()).setGone(lost.gone()));
         }
 
         @Override
-        public void on(ClaimOutcome.Observed observed) {
+        public void on(BrokerOutcome.Observed observed) {
             message.setObserved(ClassicCodec.encode(observed.group()));
         }
 
         @Override
-        public void on(ClaimOutcome.Convertible convertible) {
+        public void on(BrokerOutcome.Convertible convertible) {
             message.setConvertible(ClassicCodec.encode(convertible.group()));
         }
 
         @Override
-        public void on(ClaimOutcome.Unavailable unavailable) {
+        public void on(BrokerOutcome.Unavailable unavailable) {
             message.setUnavailable(unavailable.detail());
         }
 
         @Override
-        public void on(ClaimOutcome.OfSeek outcome) {
+        public void on(BrokerOutcome.OfSeek outcome) {
             SeekWireCodec.encode(outcome, message);
         }
     }
 
     /** The outcome of a message; {@link InvalidFrameException} if it is none that this version knows. */
-    public static ClaimOutcome decode(Wire.ClaimOutcome message) {
+    public static BrokerOutcome decode(Wire.ClaimOutcome message) {
         return switch (message.getOutcomeCase()) {
-            case LOCKED -> new ClaimOutcome.Locked();
-            case VACANT -> new ClaimOutcome.Vacant(new OffsetsDigest(message.getVacant()));
+            case LOCKED -> new BrokerOutcome.Locked();
+            case VACANT -> new BrokerOutcome.Vacant(new OffsetsDigest(message.getVacant()));
             case JOINED ->
-                new ClaimOutcome.Joined(
+                new BrokerOutcome.Joined(
                         ValueCodec.decode(message.getJoined().getIdentity()),
                         message.getJoined().getSessionTimeoutMillis(),
                         message.getJoined().getInPlace(),
@@ -312,30 +312,30 @@ public final class ClaimCodec {
                         message.getJoined().getAssigned(),
                         decode(message.getJoined().getCoverage()));
             case FENCED ->
-                new ClaimOutcome.Fenced(
+                new BrokerOutcome.Fenced(
                         ValueCodec.decode(message.getFenced().getIdentity()),
                         message.getFenced().getInPlace(),
                         message.getFenced().getOwnRebalances(),
                         message.getFenced().getAssigned(),
                         decode(message.getFenced().getCoverage()));
-            case HEARTBEAT_OK -> new ClaimOutcome.HeartbeatOk();
-            case LEFT -> new ClaimOutcome.Left();
-            case ABSENT -> new ClaimOutcome.Absent();
+            case HEARTBEAT_OK -> new BrokerOutcome.HeartbeatOk();
+            case LEFT -> new BrokerOutcome.Left();
+            case ABSENT -> new BrokerOutcome.Absent();
             case PRESENT ->
-                new ClaimOutcome.Present(
+                new BrokerOutcome.Present(
                         new OffsetsDigest(message.getPresent().getOffsetsDigest()),
                         message.getPresent().getListsClaim());
             case OWNED_ELSEWHERE ->
-                new ClaimOutcome.OwnedElsewhere(decode(message.getOccupants()), message.getOwnedElsewhere());
+                new BrokerOutcome.OwnedElsewhere(decode(message.getOccupants()), message.getOwnedElsewhere());
             case LOST ->
-                new ClaimOutcome.Lost(
+                new BrokerOutcome.Lost(
                         message.getLost().getDetail(), message.getLost().getGone());
-            case UNAVAILABLE -> new ClaimOutcome.Unavailable(message.getUnavailable());
-            case OBSERVED -> new ClaimOutcome.Observed(ClassicCodec.decode(message.getObserved()));
-            case CONVERTIBLE -> new ClaimOutcome.Convertible(ClassicCodec.decode(message.getConvertible()));
+            case UNAVAILABLE -> new BrokerOutcome.Unavailable(message.getUnavailable());
+            case OBSERVED -> new BrokerOutcome.Observed(ClassicCodec.decode(message.getObserved()));
+            case CONVERTIBLE -> new BrokerOutcome.Convertible(ClassicCodec.decode(message.getConvertible()));
             case OFFSETS_READ -> SeekWireCodec.decode(message.getOffsetsRead());
-            case OFFSETS_SET -> new ClaimOutcome.OffsetsSet();
-            case OFFSETS_REFUSED -> new ClaimOutcome.OffsetsRefused(message.getOffsetsRefused());
+            case OFFSETS_SET -> new BrokerOutcome.OffsetsSet();
+            case OFFSETS_REFUSED -> new BrokerOutcome.OffsetsRefused(message.getOffsetsRefused());
             case OUTCOME_NOT_SET -> throw new InvalidFrameException("unknown claim outcome");
         };
     }
@@ -358,7 +358,7 @@ public final class ClaimCodec {
         };
     }
 
-    private static Wire.ClaimOutcome.Occupants encode(ClaimOutcome.Occupants occupants) {
+    private static Wire.ClaimOutcome.Occupants encode(BrokerOutcome.Occupants occupants) {
         return switch (occupants) {
             case CONSUMERS -> Wire.ClaimOutcome.Occupants.CONSUMERS;
             case OTHER_CLUSTER -> Wire.ClaimOutcome.Occupants.OTHER_CLUSTER;
@@ -370,15 +370,15 @@ public final class ClaimCodec {
         };
     }
 
-    private static ClaimOutcome.Occupants decode(Wire.ClaimOutcome.Occupants occupants) {
+    private static BrokerOutcome.Occupants decode(Wire.ClaimOutcome.Occupants occupants) {
         return switch (occupants) {
-            case CONSUMERS, UNRECOGNIZED -> ClaimOutcome.Occupants.CONSUMERS;
-            case OTHER_CLUSTER -> ClaimOutcome.Occupants.OTHER_CLUSTER;
-            case OTHER_CLASSIC_MEMBERS -> ClaimOutcome.Occupants.OTHER_CLASSIC_MEMBERS;
-            case CLASSIC_CONSUMERS -> ClaimOutcome.Occupants.CLASSIC_CONSUMERS;
-            case UNCONVERTIBLE_CONSUMERS -> ClaimOutcome.Occupants.UNCONVERTIBLE_CONSUMERS;
-            case CLASSIC_STREAMS -> ClaimOutcome.Occupants.CLASSIC_STREAMS;
-            case OTHER_TYPE -> ClaimOutcome.Occupants.OTHER_TYPE;
+            case CONSUMERS, UNRECOGNIZED -> BrokerOutcome.Occupants.CONSUMERS;
+            case OTHER_CLUSTER -> BrokerOutcome.Occupants.OTHER_CLUSTER;
+            case OTHER_CLASSIC_MEMBERS -> BrokerOutcome.Occupants.OTHER_CLASSIC_MEMBERS;
+            case CLASSIC_CONSUMERS -> BrokerOutcome.Occupants.CLASSIC_CONSUMERS;
+            case UNCONVERTIBLE_CONSUMERS -> BrokerOutcome.Occupants.UNCONVERTIBLE_CONSUMERS;
+            case CLASSIC_STREAMS -> BrokerOutcome.Occupants.CLASSIC_STREAMS;
+            case OTHER_TYPE -> BrokerOutcome.Occupants.OTHER_TYPE;
         };
     }
 }

@@ -1,7 +1,7 @@
 package io.muster.runtime;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.ClaimSubscription.Coverage;
 import io.muster.core.value.claim.OffsetsDigest;
@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Records a shard's claim operations. Each succeeds at once, unless the test holds back its kind. */
-final class ScriptedClaims {
-    record Call(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {}
+/** Records a shard's broker operations. Each succeeds at once, unless the test holds back its kind. */
+final class ScriptedOperations {
+    record Call(String groupId, BrokerOperation operation, Consumer<BrokerOutcome> report) {}
 
     final List<Call> calls = new ArrayList<>();
     final List<Call> held = new ArrayList<>();
@@ -20,9 +20,9 @@ final class ScriptedClaims {
     /** Whether a join's outcome says nothing of its partitions and topics. */
     boolean olderGateway;
 
-    private Predicate<ClaimOperation> holds = operation -> false;
+    private Predicate<BrokerOperation> holds = operation -> false;
 
-    void start(String groupId, ClaimOperation operation, Consumer<ClaimOutcome> report) {
+    void start(String groupId, BrokerOperation operation, Consumer<BrokerOutcome> report) {
         Call call = new Call(groupId, operation, report);
         calls.add(call);
         if (holds.test(operation)) {
@@ -32,7 +32,7 @@ final class ScriptedClaims {
         }
     }
 
-    void hold(Class<? extends ClaimOperation> kind) {
+    void hold(Class<? extends BrokerOperation> kind) {
         holds = kind::isInstance;
     }
 
@@ -49,7 +49,7 @@ final class ScriptedClaims {
     }
 
     /** The group of each operation of this kind so far. */
-    List<String> groupsOf(Class<? extends ClaimOperation> kind) {
+    List<String> groupsOf(Class<? extends BrokerOperation> kind) {
         return calls.stream()
                 .filter(call -> kind.isInstance(call.operation()))
                 .map(Call::groupId)
@@ -57,23 +57,23 @@ final class ScriptedClaims {
     }
 
     List<String> fenced() {
-        return groupsOf(ClaimOperation.Fence.class);
+        return groupsOf(BrokerOperation.Fence.class);
     }
 
     private void answer(Call call) {
         ClaimIdentity identity = new ClaimIdentity("claim-" + calls.indexOf(call), 1);
-        if (call.operation() instanceof ClaimOperation.Join join) {
+        if (call.operation() instanceof BrokerOperation.Join join) {
             int sessionMillis = join.sessionTimeoutMillis();
             call.report()
                     .accept(
                             olderGateway
-                                    ? new ClaimOutcome.Joined(identity, sessionMillis)
-                                    : new ClaimOutcome.Joined(
+                                    ? new BrokerOutcome.Joined(identity, sessionMillis)
+                                    : new BrokerOutcome.Joined(
                                             identity, sessionMillis, false, OffsetsDigest.EMPTY, true, Coverage.EXACT));
-        } else if (call.operation() instanceof ClaimOperation.Fence) {
-            call.report().accept(new ClaimOutcome.Fenced(identity, true, 1, true, Coverage.EXACT));
-        } else if (call.operation() instanceof ClaimOperation.Heartbeat) {
-            call.report().accept(new ClaimOutcome.HeartbeatOk());
+        } else if (call.operation() instanceof BrokerOperation.Fence) {
+            call.report().accept(new BrokerOutcome.Fenced(identity, true, 1, true, Coverage.EXACT));
+        } else if (call.operation() instanceof BrokerOperation.Heartbeat) {
+            call.report().accept(new BrokerOutcome.HeartbeatOk());
         }
     }
 }

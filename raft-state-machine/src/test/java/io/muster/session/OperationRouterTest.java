@@ -2,8 +2,8 @@ package io.muster.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.ClaimOperation;
-import io.muster.core.message.ClaimOutcome;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.ClaimMarks;
@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** How claim operations go to gateways, and what comes back. */
-class ClaimRequestsTest {
+/** How broker operations go to gateways, and what comes back. */
+class OperationRouterTest {
     private final Scheduler timer = new Scheduler("timer");
     private final List<ConnectedGateway> streams = new CopyOnWriteArrayList<>();
     private final FailingMarks shard = new FailingMarks();
-    private final ClaimRequests claims = new ClaimRequests(streams, any -> false, timer, shard);
-    private final List<ClaimOutcome> reported = new ArrayList<>();
+    private final OperationRouter claims = new OperationRouter(streams, any -> false, timer, shard);
+    private final List<BrokerOutcome> reported = new ArrayList<>();
 
     @AfterEach
     void stop() {
@@ -38,7 +38,7 @@ class ClaimRequestsTest {
         claims.start("g", operation(), reported::add);
 
         assertThat(reported)
-                .hasOnlyElementsOfType(ClaimOutcome.Unavailable.class)
+                .hasOnlyElementsOfType(BrokerOutcome.Unavailable.class)
                 .hasSize(1);
         assertThat(timer.getQueue()).isEmpty();
     }
@@ -54,7 +54,7 @@ class ClaimRequestsTest {
 
         // Then
         assertThat(reported)
-                .hasOnlyElementsOfType(ClaimOutcome.Unavailable.class)
+                .hasOnlyElementsOfType(BrokerOutcome.Unavailable.class)
                 .hasSize(1);
         assertThat(requests(gateway)).isEmpty();
         assertThat(timer.getQueue()).isEmpty();
@@ -114,12 +114,12 @@ class ClaimRequestsTest {
         long id = requests(gateway).get(0).getOperationId();
 
         // When
-        report(0, id, new ClaimOutcome.Locked());
-        report(0, id, new ClaimOutcome.Unavailable("no"));
-        report(0, id, new ClaimOutcome.Unavailable("again"));
+        report(0, id, new BrokerOutcome.Locked());
+        report(0, id, new BrokerOutcome.Unavailable("no"));
+        report(0, id, new BrokerOutcome.Unavailable("again"));
 
         // Then
-        assertThat(reported).containsExactly(new ClaimOutcome.Locked(), new ClaimOutcome.Unavailable("no"));
+        assertThat(reported).containsExactly(new BrokerOutcome.Locked(), new BrokerOutcome.Unavailable("no"));
         assertThat(timer.getQueue()).isEmpty();
     }
 
@@ -128,11 +128,11 @@ class ClaimRequestsTest {
         // Given
         RecordedFrames holder = gateway("a");
         RecordedFrames other = gateway("b");
-        claims.start("g", new ClaimOperation.Join(1_000, true), reported::add);
-        report(0, requests(holder).get(0).getOperationId(), new ClaimOutcome.Vacant(OffsetsDigest.EMPTY));
+        claims.start("g", new BrokerOperation.Join(1_000, true), reported::add);
+        report(0, requests(holder).get(0).getOperationId(), new BrokerOutcome.Vacant(OffsetsDigest.EMPTY));
 
         // When
-        claims.start("g", new ClaimOperation.Prioritize(), reported::add);
+        claims.start("g", new BrokerOperation.Prioritize(), reported::add);
 
         // Then
         assertThat(requests(holder).get(1).getOperation().hasHurry()).isTrue();
@@ -144,12 +144,12 @@ class ClaimRequestsTest {
     void prioritize_reportsOnlyWhileItsJoinRuns() {
         // Given
         RecordedFrames holder = gateway("a");
-        ClaimOutcome provisional = new ClaimOutcome.Joined(new ClaimIdentity("first", 0), 1_000);
+        BrokerOutcome provisional = new BrokerOutcome.Joined(new ClaimIdentity("first", 0), 1_000);
         for (String groupId : List.of("running", "ended")) {
-            claims.start(groupId, new ClaimOperation.Join(1_000, true), outcome -> {});
-            claims.start(groupId, new ClaimOperation.Prioritize(), reported::add);
+            claims.start(groupId, new BrokerOperation.Join(1_000, true), outcome -> {});
+            claims.start(groupId, new BrokerOperation.Prioritize(), reported::add);
         }
-        report(0, requests(holder).get(2).getOperationId(), new ClaimOutcome.Unavailable("away"));
+        report(0, requests(holder).get(2).getOperationId(), new BrokerOutcome.Unavailable("away"));
 
         // When
         report(0, requests(holder).get(1).getOperationId(), provisional);
@@ -163,39 +163,39 @@ class ClaimRequestsTest {
     void producerFence_goesToOneGatewayAfterTheOther_untilOneKnowsWhoseTheTransactionIs() {
         // Given
         List<RecordedFrames> all = List.of(gateway("a"), gateway("b"), gateway("c"));
-        claims.start("g", new RandomValues(0).next(ClaimOperation.FenceProducer.class), reported::add);
+        claims.start("g", new RandomValues(0).next(BrokerOperation.FenceProducer.class), reported::add);
 
         // When
-        report(0, requests(all.get(0)).get(0).getOperationId(), new ClaimOutcome.Present());
-        report(1, requests(all.get(1)).get(0).getOperationId(), new ClaimOutcome.Absent());
+        report(0, requests(all.get(0)).get(0).getOperationId(), new BrokerOutcome.Present());
+        report(1, requests(all.get(1)).get(0).getOperationId(), new BrokerOutcome.Absent());
 
         // Then
         assertThat(all).map(gateway -> requests(gateway).size()).containsExactly(1, 1, 0);
-        assertThat(reported).containsExactly(new ClaimOutcome.Absent());
+        assertThat(reported).containsExactly(new BrokerOutcome.Absent());
     }
 
     @Test
     void producerFence_goesOn_afterAGatewayThatFails() {
         List<RecordedFrames> all = List.of(gateway("a"), gateway("b"));
-        claims.start("g", new RandomValues(0).next(ClaimOperation.FenceProducer.class), reported::add);
+        claims.start("g", new RandomValues(0).next(BrokerOperation.FenceProducer.class), reported::add);
 
-        report(0, requests(all.get(0)).get(0).getOperationId(), new ClaimOutcome.Unavailable("throttled"));
-        report(1, requests(all.get(1)).get(0).getOperationId(), new ClaimOutcome.Absent());
+        report(0, requests(all.get(0)).get(0).getOperationId(), new BrokerOutcome.Unavailable("throttled"));
+        report(1, requests(all.get(1)).get(0).getOperationId(), new BrokerOutcome.Absent());
 
-        assertThat(reported).containsExactly(new ClaimOutcome.Absent());
+        assertThat(reported).containsExactly(new BrokerOutcome.Absent());
     }
 
     @Test
     void producerFence_thatNoGatewayCanProve_ends() {
         // Given
         RecordedFrames only = gateway("a");
-        claims.start("g", new RandomValues(0).next(ClaimOperation.FenceProducer.class), reported::add);
+        claims.start("g", new RandomValues(0).next(BrokerOperation.FenceProducer.class), reported::add);
 
         // When
-        report(0, requests(only).get(0).getOperationId(), new ClaimOutcome.Present());
+        report(0, requests(only).get(0).getOperationId(), new BrokerOutcome.Present());
 
         // Then
-        assertThat(reported).containsExactly(new ClaimOutcome.Present());
+        assertThat(reported).containsExactly(new BrokerOutcome.Present());
     }
 
     @Test
@@ -206,7 +206,7 @@ class ClaimRequestsTest {
         gateway("b");
 
         // When
-        report(1, requests(asked).get(0).getOperationId(), new ClaimOutcome.Unavailable("a lie"));
+        report(1, requests(asked).get(0).getOperationId(), new BrokerOutcome.Unavailable("a lie"));
 
         // Then
         assertThat(reported).isEmpty();
@@ -225,9 +225,9 @@ class ClaimRequestsTest {
 
         // Then
         assertThat(reported)
-                .hasOnlyElementsOfType(ClaimOutcome.Unavailable.class)
+                .hasOnlyElementsOfType(BrokerOutcome.Unavailable.class)
                 .hasSize(1);
-        report(0, requests(stays).get(0).getOperationId(), new ClaimOutcome.Locked());
+        report(0, requests(stays).get(0).getOperationId(), new BrokerOutcome.Locked());
         assertThat(reported).hasSize(2);
     }
 
@@ -272,7 +272,7 @@ class ClaimRequestsTest {
         return frames;
     }
 
-    private void report(int gateway, long operationId, ClaimOutcome outcome) {
+    private void report(int gateway, long operationId, BrokerOutcome outcome) {
         claims.onReport(streams.get(gateway), operationId, outcome);
     }
 
@@ -283,7 +283,7 @@ class ClaimRequestsTest {
                 .toList();
     }
 
-    private static ClaimOperation operation() {
-        return new RandomValues(0).next(ClaimOperation.Fence.class);
+    private static BrokerOperation operation() {
+        return new RandomValues(0).next(BrokerOperation.Fence.class);
     }
 }
