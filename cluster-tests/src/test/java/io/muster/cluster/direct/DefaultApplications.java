@@ -200,11 +200,31 @@ final class DefaultApplications implements AutoCloseable {
 
     /** The sum of the group's offsets at the brokers. Fails if it was higher before. */
     long committed(String group) throws Exception {
-        long sum = admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get().values().stream()
-                .mapToLong(OffsetAndMetadata::offset)
-                .sum();
+        long sum = sumOfOffsets(group);
         assertThat(sum).as("the offsets of %s", group).isEqualTo(highestCommits.merge(group, sum, Math::max));
         return sum;
+    }
+
+    /**
+     * Waits until librdkafka has sent the commits that it queued without a coordinator. It retries each by itself, so a loading broker
+     * stores them out of order, also without Muster. A retry can follow the first new commit, so this waits for two. Meanwhile no offset
+     * may fall below those from before the outage.
+     */
+    void awaitQueuedCommitsOfLibrdkafka() {
+        for (int commits = 0; commits < 2; commits++) {
+            int count = sent.size();
+            whileRunning(LIBRDKAFKA, "sends its queued commits").until(() -> {
+                long sum = sumOfOffsets(LIBRDKAFKA);
+                assertThat(sum).isGreaterThanOrEqualTo(highestCommits.get(LIBRDKAFKA));
+                return sum > count;
+            });
+        }
+    }
+
+    private long sumOfOffsets(String group) throws Exception {
+        return admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get().values().stream()
+                .mapToLong(OffsetAndMetadata::offset)
+                .sum();
     }
 
     /** Fails if a member of these groups has lost its session, or a record was read twice. */

@@ -212,6 +212,7 @@ abstract class DirectRecordsContract {
         COORDINATORS.forEach(kafka.brokers()::stop);
         readFor(Duration.ofMinutes(1));
         COORDINATORS.forEach(kafka.brokers()::restart);
+        applications.awaitQueuedCommitsOfLibrdkafka();
         applications.awaitCommitted("a minute without a coordinator broker");
 
         assertUndisturbed(List.of(JAVA, LIBRDKAFKA));
