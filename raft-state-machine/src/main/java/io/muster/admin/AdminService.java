@@ -66,8 +66,8 @@ public final class AdminService implements BindableService, AutoCloseable {
         this.methods = new MethodTable(leaders);
 
         LocalGroups local = new LocalGroups(node, leaders);
-        StartOffsets startOffsets = new StartOffsets(
-                local, new FirstCommits(shards, gateways.brokerOperations()), threads);
+        StartOffsets startOffsets =
+                new StartOffsets(local, new FirstCommits(shards, gateways.brokerOperations()), threads);
         GroupCalls groups = new GroupCalls(self.nodeId(), local, leaders, startOffsets, threads);
         Executor explainThread = pool("admin-explain", 1);
         TopicDriftCalls drifts = new TopicDriftCalls(environment.topicSettings(), explainThread);
@@ -80,7 +80,8 @@ public final class AdminService implements BindableService, AutoCloseable {
                 groups,
                 topologies,
                 new LagCalls(environment.offsets(), lagHistory, threads),
-                new ClassicGroups(environment.sampler().classicGroups(), gateways.brokerOperations(), samples, threads));
+                new ClassicGroups(
+                        environment.sampler().classicGroups(), gateways.brokerOperations(), samples, threads));
         ForeignClaimSearch foreignClaims = new ForeignClaimSearch(
                 self.clusterName(),
                 environment.sampler().classicGroups(),

@@ -95,8 +95,7 @@ record FirstCommits(LocalShards shards, BrokerOperations brokers) {
     }
 
     CompletableFuture<List<PartitionOffsets>> read(String groupId, BrokerOperation.ReadOffsets read) {
-        return ask(groupId, read)
-                .thenApply(outcome -> ((BrokerOutcome.OffsetsRead) outcome).partitions());
+        return ask(groupId, read).thenApply(outcome -> ((BrokerOutcome.OffsetsRead) outcome).partitions());
     }
 
     private CompletableFuture<BrokerOutcome> ask(String groupId, BrokerOperation operation) {

@@ -86,7 +86,8 @@ record SeekCalls(LocalGroups groups, StartOffsets startOffsets, BrokerOperations
                     position.timestampMillis(),
                     false,
                     hasLevel ? position.skippedOffset() : PartitionOffsets.NONE,
-                    searchMillis(position, timeoutMillis, left.getAsLong(), FIRST_COUNT_PERCENT), false);
+                    searchMillis(position, timeoutMillis, left.getAsLong(), FIRST_COUNT_PERCENT),
+                    false);
             return read(group.id(), read)
                     .thenComposeAsync(
                             offsets -> {

@@ -1,10 +1,9 @@
 package io.muster.admin;
 
-import io.muster.core.message.BrokerOperation;
-
 import static io.muster.core.value.steering.PartitionOffsets.NONE;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.Response;
@@ -15,12 +14,10 @@ import io.muster.core.value.steering.PartitionScope;
 import io.muster.rpc.proto.AdminWire.GroupResponse;
 import io.muster.rpc.proto.AdminWire.StartOffset;
 import io.muster.rpc.proto.AdminWire.UncommittedPartitions;
-import io.muster.session.BrokerOffsets;
 import io.muster.support.Futures;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -79,7 +76,11 @@ record StartOffsets(LocalGroups groups, FirstCommits commits, Executor thread) {
     private CompletableFuture<List<PartitionOffsets>> read(AffectedPartitions affected) {
         Group group = affected.group();
         PartitionScope scope = affected.toRead();
-        return scope.isEmpty() ? completedFuture(List.of()) : commits.read(group.id(), BrokerOperation.ReadOffsets.current(scope, group.typed().isPresent()));
+        return scope.isEmpty()
+                ? completedFuture(List.of())
+                : commits.read(
+                        group.id(),
+                        BrokerOperation.ReadOffsets.current(scope, group.typed().isPresent()));
     }
 
     private CompletableFuture<UncommittedPartitions> store(

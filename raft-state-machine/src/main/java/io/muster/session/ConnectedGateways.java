@@ -1,9 +1,9 @@
 package io.muster.session;
 
 import io.muster.core.value.member.ShardTime;
+import io.muster.runtime.port.BrokerOperations;
 import io.muster.runtime.port.ShardAnnouncements;
 import io.muster.runtime.port.TopicWatch;
-import io.muster.runtime.port.BrokerOperations;
 import io.muster.support.Timers;
 import java.time.Duration;
 import java.util.List;

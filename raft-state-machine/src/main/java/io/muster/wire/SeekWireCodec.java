@@ -20,7 +20,8 @@ final class SeekWireCodec {
                 .setTimestampMillis(read.timestampMillis())
                 .setRequireStable(read.requireStable())
                 .setSkippedOffset(read.skippedOffset())
-                .setSearchMillis(read.searchMillis()).setBestEffort(read.bestEffort())
+                .setSearchMillis(read.searchMillis())
+                .setBestEffort(read.bestEffort())
                 .build();
     }
 
@@ -31,7 +32,8 @@ final class SeekWireCodec {
                 message.getTimestampMillis(),
                 message.getRequireStable(),
                 message.hasSkippedOffset() ? message.getSkippedOffset() : PartitionOffsets.NONE,
-                message.getSearchMillis(), message.getBestEffort());
+                message.getSearchMillis(),
+                message.getBestEffort());
     }
 
     static Wire.SetOffsets encode(BrokerOperation.SetOffsets set) {

@@ -109,8 +109,7 @@ public final class StoryText {
                             .map(key -> key.memberId() + key.instanceId())
                             .toList();
         }
-        if (effect instanceof Effect.AskBrokers claim
-                && claim.operation() instanceof BrokerOperation.SetOffsets set) {
+        if (effect instanceof Effect.AskBrokers claim && claim.operation() instanceof BrokerOperation.SetOffsets set) {
             return "SetOffsets as " + set.identity().memberId() + ": "
                     + set.moves().stream().map(OffsetMove::text).toList()
                     + (set.keepsMetadata() ? ", with the old metadata" : "");

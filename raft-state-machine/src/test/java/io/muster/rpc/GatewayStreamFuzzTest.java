@@ -16,9 +16,9 @@ import io.muster.rpc.proto.Wire;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.OneShard;
 import io.muster.support.Scheduler;
-import io.muster.wire.OperationCodec;
 import io.muster.wire.CommandCodec;
 import io.muster.wire.MutatedBytes;
+import io.muster.wire.OperationCodec;
 import io.muster.wire.RandomValues;
 import java.io.IOException;
 import java.util.HexFormat;
@@ -92,7 +92,8 @@ class GatewayStreamFuzzTest {
                 new GatewayStream(new RecordedFrames(), gateways, new OneShard(), OneShard.NODE, Runnable::run);
         stream.onNext(OneShard.hello("gateway"));
         gateways.topicWatch(0).watch(Set.of("topic"));
-        gateways.brokerOperations().start("group", new RandomValues(0).next(BrokerOperation.Fence.class), outcome -> {});
+        gateways.brokerOperations()
+                .start("group", new RandomValues(0).next(BrokerOperation.Fence.class), outcome -> {});
 
         stream.onNext(frame);
 

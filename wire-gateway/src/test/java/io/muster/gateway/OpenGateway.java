@@ -45,7 +45,8 @@ public final class OpenGateway implements AutoCloseable {
         return at(freePorts(), broker, groups, changed);
     }
 
-    public static OpenGateway at(int basePort, StandInBroker broker, Coordinator groups, UnaryOperator<GatewayConfig> changed)
+    public static OpenGateway at(
+            int basePort, StandInBroker broker, Coordinator groups, UnaryOperator<GatewayConfig> changed)
             throws Exception {
         AtomicLong loopNanos = new AtomicLong();
         UpstreamConfig upstream = new UpstreamConfig(List.of("127.0.0.1:" + broker.port()), "test", Map.of());

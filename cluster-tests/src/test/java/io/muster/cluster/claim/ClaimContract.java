@@ -212,7 +212,9 @@ abstract class ClaimContract
 
             // Then
             assertThat(outcome).isInstanceOf(BrokerOutcome.OwnedElsewhere.class);
-            assertThat(blue.describeAndJoin("classic")).singleElement().isInstanceOf(BrokerOutcome.OwnedElsewhere.class);
+            assertThat(blue.describeAndJoin("classic"))
+                    .singleElement()
+                    .isInstanceOf(BrokerOutcome.OwnedElsewhere.class);
             if (version == KafkaVersion.V4_4) {
                 assertThat(consumerHeartbeat(broker, "modern")).isEqualTo(Errors.NONE);
                 assertThat(blue.describeAndJoin("modern"))
@@ -260,7 +262,8 @@ abstract class ClaimContract
         // Then
         assertThat(repeated)
                 .isInstanceOfSatisfying(
-                        BrokerOutcome.Lost.class, lost -> assertThat(lost.gone()).isTrue());
+                        BrokerOutcome.Lost.class,
+                        lost -> assertThat(lost.gone()).isTrue());
     }
 
     @Test

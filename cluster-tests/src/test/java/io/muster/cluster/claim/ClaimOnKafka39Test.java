@@ -1,16 +1,16 @@
 package io.muster.cluster.claim;
 
+import static io.muster.core.value.steering.PartitionOffsets.NONE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.cluster.kafka.KafkaVersion;
+import io.muster.core.collection.Partitions;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.steering.PartitionOffsets;
 import io.muster.core.value.steering.PartitionScope;
-import io.muster.core.collection.Partitions;
-import org.junit.jupiter.api.Test;
-
-import static io.muster.core.value.steering.PartitionOffsets.NONE;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.muster.cluster.kafka.KafkaVersion;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("full")
 class ClaimOnKafka39Test extends ClaimContract {
@@ -25,8 +25,10 @@ class ClaimOnKafka39Test extends ClaimContract {
         PartitionScope scope = PartitionScope.of(Partitions.of(Offsets.TOPIC, 0).plus(Partitions.of("deleted", 0)));
 
         // When
-        BrokerOutcome checked = blue().run("best-effort", BrokerOperation.ReadOffsets.current(scope, false)).outcome();
-        BrokerOutcome bestEffort = blue().run("best-effort", BrokerOperation.ReadOffsets.current(scope, true)).outcome();
+        BrokerOutcome checked = blue().run("best-effort", BrokerOperation.ReadOffsets.current(scope, false))
+                .outcome();
+        BrokerOutcome bestEffort = blue().run("best-effort", BrokerOperation.ReadOffsets.current(scope, true))
+                .outcome();
 
         // Then
         assertThat(checked).isEqualTo(new BrokerOutcome.OffsetsRefused("There is no topic deleted."));

@@ -48,7 +48,10 @@ class ClaimOnSilentBrokerTest {
             brokers.pause(1);
             for (int i = 0; i < OPERATIONS; i++) {
                 claims.start(
-                        silent, new BrokerOperation.Fence(ofSilent, Claims.SESSION_MILLIS), givenUp::get, outcomes::add);
+                        silent,
+                        new BrokerOperation.Fence(ofSilent, Claims.SESSION_MILLIS),
+                        givenUp::get,
+                        outcomes::add);
             }
             claims.fence(lively, ofLively);
             givenUp.set(true);

@@ -85,8 +85,8 @@ final class Claims implements AutoCloseable {
     }
 
     ClaimIdentity fence(String groupId, ClaimIdentity replaced) throws InterruptedException {
-        BrokerOutcome outcome =
-                run(groupId, new BrokerOperation.Fence(replaced, SESSION_MILLIS)).outcome();
+        BrokerOutcome outcome = run(groupId, new BrokerOperation.Fence(replaced, SESSION_MILLIS))
+                .outcome();
         if (outcome instanceof BrokerOutcome.Fenced fenced
                 && fenced.inPlace()
                 && fenced.identity().generation() == replaced.generation()) {

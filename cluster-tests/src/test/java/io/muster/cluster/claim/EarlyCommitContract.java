@@ -142,8 +142,8 @@ interface EarlyCommitContract {
             for (EarlyCommit early : List.of(during, after)) {
                 // When
                 BrokerOperation fence = new BrokerOperation.Fence(early.identity(), Claims.SESSION_MILLIS);
-                BrokerOutcome.Fenced fenced =
-                        (BrokerOutcome.Fenced) blue().run(early.groupId(), fence).outcome();
+                BrokerOutcome.Fenced fenced = (BrokerOutcome.Fenced)
+                        blue().run(early.groupId(), fence).outcome();
 
                 // Then
                 assertThat(fenced.continues(early.identity()))

@@ -53,7 +53,8 @@ interface MigrationContract {
             BrokerOutcome outcome = blue().run("resumed", takeOverOf("gone")).outcome();
 
             // Then
-            assertThat(((BrokerOutcome.Joined) outcome).identity().generation()).isEqualTo(placeholder.generation() + 1);
+            assertThat(((BrokerOutcome.Joined) outcome).identity().generation())
+                    .isEqualTo(placeholder.generation() + 1);
             assertThat(ClassicMember.instancesIn(broker, "resumed")).containsExactly("muster-blue");
         }
     }

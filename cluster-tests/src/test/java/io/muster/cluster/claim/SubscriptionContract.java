@@ -119,7 +119,8 @@ interface SubscriptionContract {
                     ((BrokerOutcome.Joined) blue().run(group, upgrade).outcome()).identity();
             assertKept(broker, group);
 
-            BrokerOperation downgrade = new BrokerOperation.Leave(claim, new ClassicMembers(1, ClassicMember.PROTOCOLS));
+            BrokerOperation downgrade =
+                    new BrokerOperation.Leave(claim, new ClassicMembers(1, ClassicMember.PROTOCOLS));
             assertThat(blue().run(group, downgrade).outcome()).isInstanceOf(BrokerOutcome.Left.class);
             assertKept(broker, group);
         }

@@ -1,7 +1,7 @@
 package io.muster.cli.groups;
 
-import io.muster.admin.check.ProcessorGraph;
 import io.muster.admin.check.DeployComparison;
+import io.muster.admin.check.ProcessorGraph;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;

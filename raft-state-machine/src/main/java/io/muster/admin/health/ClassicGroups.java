@@ -156,7 +156,9 @@ public record ClassicGroups(
         }
         int maxSize = absent.context().config().consumer().maxSize();
         BrokerOutcome outcome = ClassicConversion.decide(
-                        described.state(), described.members(), new BrokerOperation.ReadMembers(QUESTION, seen, maxSize))
+                        described.state(),
+                        described.members(),
+                        new BrokerOperation.ReadMembers(QUESTION, seen, maxSize))
                 .outcome();
         if (outcome instanceof BrokerOutcome.OwnedElsewhere refusal) {
             return check(Verdict.VERDICT_BLOCKED, "It cannot migrate while it runs, because " + refusal.detail());

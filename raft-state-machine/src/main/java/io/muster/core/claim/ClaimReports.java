@@ -242,7 +242,8 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
     public void on(BrokerOutcome.Unavailable unavailable) {
         if (operation instanceof BrokerOperation.Heartbeat) {
             ClaimDraft.onHeartbeatFailure(draft, unavailable.detail());
-        } else if (operation instanceof BrokerOperation.AskGateways || operation instanceof BrokerOperation.ReadMembers) {
+        } else if (operation instanceof BrokerOperation.AskGateways
+                || operation instanceof BrokerOperation.ReadMembers) {
             onReadFailed(unavailable.detail());
         } else if (!(operation instanceof BrokerOperation.CheckExistence)) {
             onFailure(unavailable.detail(), before == ClaimPhase.LOCKED);

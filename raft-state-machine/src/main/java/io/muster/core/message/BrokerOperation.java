@@ -245,7 +245,8 @@ public sealed interface BrokerOperation {
             long timestampMillis,
             boolean requireStable,
             long skippedOffset,
-            int searchMillis, boolean bestEffort)
+            int searchMillis,
+            boolean bestEffort)
             implements BrokerOperation {
         /** For partitions that are about to get a first commit. */
         public static ReadOffsets stable(PartitionScope scope) {
@@ -273,7 +274,8 @@ public sealed interface BrokerOperation {
      *
      * @param keepsMetadata whether each offset gets the metadata of the one that it replaces
      */
-    record SetOffsets(ClaimIdentity identity, List<OffsetMove> moves, boolean keepsMetadata) implements BrokerOperation {
+    record SetOffsets(ClaimIdentity identity, List<OffsetMove> moves, boolean keepsMetadata)
+            implements BrokerOperation {
         public SetOffsets {
             moves = List.copyOf(moves);
         }

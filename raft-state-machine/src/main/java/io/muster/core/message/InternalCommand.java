@@ -68,7 +68,8 @@ public sealed interface InternalCommand extends Command {
      *
      * @param operation what was asked: a report of anything but the operation under way is stale
      */
-    record BrokersAnswered(String groupId, BrokerOperation operation, BrokerOutcome outcome) implements InternalCommand {
+    record BrokersAnswered(String groupId, BrokerOperation operation, BrokerOutcome outcome)
+            implements InternalCommand {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

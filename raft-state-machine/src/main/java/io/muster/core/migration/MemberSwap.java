@@ -144,7 +144,9 @@ public final class MemberSwap {
     public void onLeaveEnded(BrokerOutcome answer) {
         expect(Step.LEAVE);
         outcome = answer;
-        step = hasPlaceholder && answer instanceof BrokerOutcome.Left ? Step.AWAIT_PLACEHOLDER : Step.REMOVE_PLACEHOLDER;
+        step = hasPlaceholder && answer instanceof BrokerOutcome.Left
+                ? Step.AWAIT_PLACEHOLDER
+                : Step.REMOVE_PLACEHOLDER;
     }
 
     /** The successors have arrived, or the time is up. */

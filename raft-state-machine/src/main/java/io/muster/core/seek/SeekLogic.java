@@ -164,7 +164,8 @@ public record SeekLogic(ClaimRules claims, GroupLogic<?, ?> logic, GroupDraft dr
                 seek.request().position().timestampMillis(),
                 true,
                 seek.request().position().skippedOffset(),
-                seek.request().searchMillis(), false);
+                seek.request().searchMillis(),
+                false);
     }
 
     /** Streams keeps a task's stream time in the metadata, which is state like its stores. A consumer's describes the old offset. */

@@ -18,8 +18,8 @@ public record ClaimListing(
         ClaimTopics topics,
         SortedMap<String, TopicInfo> comparedWith,
         Update update) {
-    public static final ClaimListing NONE = new ClaimListing(
-            Collections.emptySortedMap(), ClaimTopics.NONE, Collections.emptySortedMap(), Update.IDLE);
+    public static final ClaimListing NONE =
+            new ClaimListing(Collections.emptySortedMap(), ClaimTopics.NONE, Collections.emptySortedMap(), Update.IDLE);
 
     /** How far an update has come. */
     public enum Update {

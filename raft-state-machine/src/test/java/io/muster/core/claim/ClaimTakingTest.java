@@ -99,7 +99,8 @@ class ClaimTakingTest {
     void join_ofGroupOwnedElsewhere_isRefusedAndALaterOneAsksAgain() {
         // Given
         story.join(true);
-        story.report(new BrokerOutcome.OwnedElsewhere(BrokerOutcome.Occupants.CONSUMERS, "a classic group lives there"));
+        story.report(
+                new BrokerOutcome.OwnedElsewhere(BrokerOutcome.Occupants.CONSUMERS, "a classic group lives there"));
 
         // When
         boolean waiting = story.joinFrom(5);

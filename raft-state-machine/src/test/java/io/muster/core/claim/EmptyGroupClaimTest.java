@@ -261,7 +261,8 @@ class EmptyGroupClaimTest {
 
         // Then
         assertThat(story.asked()).containsExactly(new BrokerOperation.Join(SESSION_MILLIS, true));
-        assertThat(story.report(new BrokerOutcome.Joined(SECOND, SESSION_MILLIS)).timers())
+        assertThat(story.report(new BrokerOutcome.Joined(SECOND, SESSION_MILLIS))
+                        .timers())
                 .contains(new TimerChange.Arm(TimerKey.RELEASE, OffsetRetention.BRIEF_HOLD_MILLIS, 0));
         assertThat(story.accept(commit("c1", "", P0)).replies().get(0).response())
                 .isEqualTo(new Response.CommitAdmitted(SECOND));
@@ -287,7 +288,8 @@ class EmptyGroupClaimTest {
         assertThat(story.accept(commit("c1", "", P0)).waiting()).containsExactly(0);
         story.fires(TimerKey.Kind.CLAIM_RETRY);
         assertThat(story.asked()).containsExactly(new BrokerOperation.Join(SESSION_MILLIS, true));
-        assertThat(story.report(new BrokerOutcome.Joined(SECOND, SESSION_MILLIS)).timers())
+        assertThat(story.report(new BrokerOutcome.Joined(SECOND, SESSION_MILLIS))
+                        .timers())
                 .contains(new TimerChange.Arm(TimerKey.RELEASE, OffsetRetention.BRIEF_HOLD_MILLIS, 0));
         assertThat(story.accept(commit("c1", "", P0)).replies().get(0).response())
                 .isEqualTo(new Response.CommitAdmitted(SECOND));

@@ -49,7 +49,8 @@ class LostClaimTest {
         assertThat(story.mayKeep()).isTrue();
 
         // When
-        story.report(new BrokerOutcome.OwnedElsewhere(BrokerOutcome.Occupants.CONSUMERS, "a classic group lives there"));
+        story.report(
+                new BrokerOutcome.OwnedElsewhere(BrokerOutcome.Occupants.CONSUMERS, "a classic group lives there"));
 
         // Then
         assertThat(story.claim()).isEqualTo(new Claim.Lost("a classic group lives there", true));
@@ -192,7 +193,8 @@ class LostClaimTest {
         story.report(new BrokerOutcome.Lost("fenced"));
 
         // When (the fence's answer)
-        story.report(new BrokerOutcome.OwnedElsewhere(BrokerOutcome.Occupants.CONSUMERS, "a classic group lives there"));
+        story.report(
+                new BrokerOutcome.OwnedElsewhere(BrokerOutcome.Occupants.CONSUMERS, "a classic group lives there"));
 
         // Then
         assertThat(story.mayKeep()).isFalse();

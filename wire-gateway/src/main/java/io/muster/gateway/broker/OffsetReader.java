@@ -101,7 +101,12 @@ public final class OffsetReader {
      * @param atTime the first offset at or after the time, or {@link PartitionOffsets#NONE}
      */
     public record LogOffsets(Node leader, long start, long lastStable, long end, long atTime) {
-        public static final LogOffsets UNKNOWN = new LogOffsets(Node.noNode(), PartitionOffsets.NONE, PartitionOffsets.NONE, PartitionOffsets.NONE, PartitionOffsets.NONE);
+        public static final LogOffsets UNKNOWN = new LogOffsets(
+                Node.noNode(),
+                PartitionOffsets.NONE,
+                PartitionOffsets.NONE,
+                PartitionOffsets.NONE,
+                PartitionOffsets.NONE);
     }
 
     private record Query(long timestamp, IsolationLevel isolation, int minTimeoutMillis) {

@@ -54,7 +54,8 @@ final class ScratchClaims {
     BrokerOutcome.Fenced fence(ClaimIdentity replaced, Map<String, Integer> partitionCounts, ClaimSubscription topics) {
         return expect(
                 BrokerOutcome.Fenced.class,
-                new BrokerOperation.Fence(replaced, sessionTimeoutMillis, new TreeMap<>(partitionCounts), topics, true));
+                new BrokerOperation.Fence(
+                        replaced, sessionTimeoutMillis, new TreeMap<>(partitionCounts), topics, true));
     }
 
     <T extends BrokerOutcome> T expect(Class<T> expected, BrokerOperation operation) {
@@ -62,7 +63,8 @@ final class ScratchClaims {
     }
 
     <T extends BrokerOutcome> T expect(Class<T> expected, BrokerOperation operation, ClaimMarks marks) {
-        BrokerOutcome outcome = Retries.repeat(() -> run(operation, marks), BrokerOutcome.Unavailable.class::isInstance);
+        BrokerOutcome outcome =
+                Retries.repeat(() -> run(operation, marks), BrokerOutcome.Unavailable.class::isInstance);
         Violation.unless(
                 expected.isInstance(outcome),
                 "The claim's %s ended as %s instead of %s"

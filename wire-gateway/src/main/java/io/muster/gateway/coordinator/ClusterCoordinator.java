@@ -71,12 +71,18 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
      * @param topics watches upstream topics
      */
     public ClusterCoordinator(
-            CoordinatorClientConfig config, Optional<LocalCoordinator> own, OperationExecutor operations, TopicWatcher topics) {
+            CoordinatorClientConfig config,
+            Optional<LocalCoordinator> own,
+            OperationExecutor operations,
+            TopicWatcher topics) {
         this(config, new NodeLinks(config, own), operations, topics);
     }
 
     ClusterCoordinator(
-            CoordinatorClientConfig config, NodeTransport transport, OperationExecutor operations, TopicWatcher topics) {
+            CoordinatorClientConfig config,
+            NodeTransport transport,
+            OperationExecutor operations,
+            TopicWatcher topics) {
         this.config = config;
         this.routing = new ShardRouting(config.cluster().shards());
         this.transport = transport;

@@ -121,7 +121,8 @@ class NewerPeerTest {
         };
 
         assertThat(firstOutcomeOfAClaim())
-                .isEqualTo(new BrokerOutcome.Unavailable("the gateway is older than the node: unknown broker operation"));
+                .isEqualTo(
+                        new BrokerOutcome.Unavailable("the gateway is older than the node: unknown broker operation"));
         assertThat(claims.tasks).isEmpty();
     }
 

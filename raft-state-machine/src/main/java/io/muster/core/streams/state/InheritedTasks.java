@@ -26,7 +26,8 @@ public final class InheritedTasks {
      * All of these tasks, unless the topology has changed. A new topology epoch keeps the ids that still exist (KIP-1071). Another
      * version gets its own tasks for the same partitions.
      */
-    public static TaskAssignment kept(GroupDraft draft, StreamsHeartbeat join, StreamsMember before, TaskAssignment tasks) {
+    public static TaskAssignment kept(
+            GroupDraft draft, StreamsHeartbeat join, StreamsMember before, TaskAssignment tasks) {
         Topology sent = Objects.requireNonNull(join.topology());
         if (sent.epoch() == before.profile().topologyEpoch()) {
             return tasks;

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param withoutEnd the tasks for which members reported offsets and none reported an end offset
  * @param size what counts towards {@link ClientLimit#GROUP_TASK_OFFSETS}
  */
-public record ReportedTasks(PersistentMap<TaskId, Reports> byTask, PersistentMap<TaskId, Reports> withoutEnd, long size) {
+public record ReportedTasks(
+        PersistentMap<TaskId, Reports> byTask, PersistentMap<TaskId, Reports> withoutEnd, long size) {
     static final ReportedTasks NONE = new ReportedTasks(PersistentMap.empty(), PersistentMap.empty(), 0);
 
     /**

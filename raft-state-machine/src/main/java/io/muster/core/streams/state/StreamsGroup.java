@@ -35,7 +35,8 @@ import java.util.TreeSet;
  * @param topologies none until the first join's records are folded in
  * @param formerProcesses what processes held when they left
  */
-public record StreamsGroup(GroupSet status, Topologies topologies, StreamsMembers members, FormerProcesses formerProcesses)
+public record StreamsGroup(
+        GroupSet status, Topologies topologies, StreamsMembers members, FormerProcesses formerProcesses)
         implements TypedGroup, VersionedGroup {
     /** The state before the first record. */
     public static final StreamsGroup NEW = new StreamsGroup(

@@ -28,7 +28,8 @@ public final class TaskEpochs {
      * The record of a member that rejoins, or of a static member's successor. In another topology the same task may read other topics,
      * so its epoch starts again.
      */
-    public static CurrentSet afterJoin(GroupDraft draft, StreamsHeartbeat join, StreamsMember before, CurrentSet after) {
+    public static CurrentSet afterJoin(
+            GroupDraft draft, StreamsHeartbeat join, StreamsMember before, CurrentSet after) {
         return Objects.requireNonNull(join.topology()).epoch()
                         == before.profile().topologyEpoch()
                 ? afterStep(draft, before.current(), after)

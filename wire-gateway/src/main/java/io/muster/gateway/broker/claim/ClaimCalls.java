@@ -58,7 +58,11 @@ final class ClaimCalls {
     /** What the assignment of a new generation names; nothing once the broker has refused that as too large. */
     private SortedMap<String, Integer> firstPartitions;
 
-    ClaimCalls(OperationsAtBroker.Shared shared, BrokerConnection connection, GroupInspector inspector, OperationTask task) {
+    ClaimCalls(
+            OperationsAtBroker.Shared shared,
+            BrokerConnection connection,
+            GroupInspector inspector,
+            OperationTask task) {
         this.timeouts = shared.timeouts();
         this.claimName = shared.claimName();
         this.connection = connection;

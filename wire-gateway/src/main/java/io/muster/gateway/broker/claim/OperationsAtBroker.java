@@ -216,7 +216,8 @@ final class OperationsAtBroker {
                 .handle((offsets, failure) -> failure == null ? joined.withOffsets(offsets) : joined);
     }
 
-    private CompletableFuture<BrokerOutcome> joinLater(OperationTask task, int sessionTimeoutMillis, DescribedGroup vacant) {
+    private CompletableFuture<BrokerOutcome> joinLater(
+            OperationTask task, int sessionTimeoutMillis, DescribedGroup vacant) {
         CompletableFuture<OffsetsDigest> offsets = GroupInspector.isDead(vacant)
                 ? completedFuture(OffsetsDigest.EMPTY)
                 : inspector.offsets(task.groupId());

@@ -79,11 +79,16 @@ final class SeekRequests {
     private CompletableFuture<BrokerOutcome> readAvailable(String groupId, Partitions<String> wanted) {
         List<TopicPartition> partitions = new ArrayList<>();
         wanted.forEach((topic, number) -> partitions.add(new TopicPartition(topic, number)));
-        return quickOffsets.committed(groupId, RETRY_MILLIS).thenCompose(committed -> quickOffsets
-                .logs(partitions, PartitionOffsets.NONE, RETRY_MILLIS)
-                .thenApply(logs -> new BrokerOutcome.OffsetsRead(partitions.stream()
-                        .map(each -> offsetsOf(each, committed.values().get(each), logs.values().getOrDefault(each, OffsetReader.LogOffsets.UNKNOWN)))
-                        .toList())));
+        return quickOffsets
+                .committed(groupId, RETRY_MILLIS)
+                .thenCompose(committed -> quickOffsets
+                        .logs(partitions, PartitionOffsets.NONE, RETRY_MILLIS)
+                        .thenApply(logs -> new BrokerOutcome.OffsetsRead(partitions.stream()
+                                .map(each -> offsetsOf(
+                                        each,
+                                        committed.values().get(each),
+                                        logs.values().getOrDefault(each, OffsetReader.LogOffsets.UNKNOWN)))
+                                .toList())));
     }
 
     private CompletableFuture<PartitionScope> resolve(String groupId, PartitionScope scope) {
