@@ -14,7 +14,6 @@ import io.muster.gateway.serving.WitnessGroup;
 import io.muster.session.AddressScheme;
 import java.time.Duration;
 import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -43,7 +42,7 @@ final class SimulatedServing implements SilentClients.Addresses {
         this.coordinator = coordinator;
         this.advertisement = new Advertisement(
                 GatewayConfig.of("127.0.0.1", host, BASE_PORT),
-                () -> new AddressScheme(host, BASE_PORT, Map.of()),
+                () -> new AddressScheme(host, BASE_PORT),
                 () -> 0,
                 brokers,
                 coordinator);

@@ -179,7 +179,7 @@ class StreamsLimitsTest {
                 .isEqualTo(ClientLimit.GROUP_TASK_OFFSETS.max());
         assertThat(group.decide(application.heartbeat("m0", new OffsetReport(null, offsets(each)))))
                 .isInstanceOf(StreamsHeartbeatResponse.class);
-        assertThat(StreamsGroup.of(group.group()).members().offsetsOf("m0").endOffsets())
+        assertThat(StreamsGroup.of(group.group()).members().get("m0").offsets().endOffsets())
                 .hasSize(each);
     }
 

@@ -1,4 +1,4 @@
-package io.muster.core.streams;
+package io.muster.core.streams.state;
 
 import static io.muster.core.streams.TopologyNotation.subtopology;
 import static io.muster.core.streams.TopologyNotation.topology;
@@ -17,8 +17,6 @@ import io.muster.core.message.StreamsGroupRecord.CurrentSet;
 import io.muster.core.message.StreamsGroupRecord.GroupSet;
 import io.muster.core.message.StreamsGroupRecord.MemberSet;
 import io.muster.core.state.Group;
-import io.muster.core.streams.state.StreamsGroup;
-import io.muster.core.streams.state.StreamsMembers;
 import io.muster.core.topology.Topologies;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.assignment.TaskAssignment;
