@@ -80,7 +80,8 @@ record StartOffsets(LocalGroups groups, FirstCommits commits, Executor thread) {
                 ? completedFuture(List.of())
                 : commits.read(
                         group.id(),
-                        BrokerOperation.ReadOffsets.current(scope, group.typed().isPresent()));
+                        BrokerOperation.ReadOffsets.current(
+                                scope, !group.typed().isEmpty()));
     }
 
     private CompletableFuture<UncommittedPartitions> store(
