@@ -44,7 +44,7 @@ public final class MeteredGroup {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     /** What one piece of work cost its thread. */
-    public record Cost(String what, boolean onShardThread, long allocatedBytes) {}
+    public record Cost(String what, boolean onShardThread, long allocatedBytes, long cpuNanos) {}
 
     private final GroupEngine engine;
     private final CoordinatorConfig config = CoordinatorConfig.defaults("blue");
@@ -157,8 +157,13 @@ public final class MeteredGroup {
 
     private <T> T metered(String what, boolean onShardThread, Supplier<T> work) {
         long bytes = THREADS.getCurrentThreadAllocatedBytes();
+        long nanos = THREADS.getCurrentThreadCpuTime();
         T result = work.get();
-        costs.add(new Cost(what, onShardThread, THREADS.getCurrentThreadAllocatedBytes() - bytes));
+        costs.add(new Cost(
+                what,
+                onShardThread,
+                THREADS.getCurrentThreadAllocatedBytes() - bytes,
+                THREADS.getCurrentThreadCpuTime() - nanos));
         return result;
     }
 
