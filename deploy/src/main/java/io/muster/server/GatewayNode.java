@@ -39,7 +39,7 @@ final class GatewayNode implements AutoCloseable {
 
     private static final long FIRST_LISTEN_SECONDS = 10;
 
-    private final BrokerOperationExecutor claims;
+    private final BrokerOperationExecutor operations;
     private final TopicPoller topics;
     private final ClusterCoordinator coordinator;
     private final Gateway gateway;
@@ -48,7 +48,7 @@ final class GatewayNode implements AutoCloseable {
     private GatewayNode(
             MusterConfig config, BrokerClient brokers, Optional<LocalCoordinator> own, Optional<Meters> meters) {
         brokers.logIn();
-        this.claims = new BrokerOperationExecutor(brokers, config.upstream().claimConnections());
+        this.operations = new BrokerOperationExecutor(brokers, config.upstream().claimConnections());
         this.drainTimeout = config.gateway().limits().timeouts().drain();
         this.topics = new TopicPoller(brokers, config.upstream().topicPollMillis());
         this.coordinator = new ClusterCoordinator(
@@ -60,7 +60,7 @@ final class GatewayNode implements AutoCloseable {
                         responseTimeout(config),
                         config.cluster().credentials()),
                 own,
-                claims,
+                operations,
                 topics);
         if (own.isEmpty()) {
             coordinator.nodes().follow(nodes -> save(config, nodes));
@@ -180,6 +180,6 @@ final class GatewayNode implements AutoCloseable {
         gateway.close();
         topics.close();
         coordinator.close();
-        claims.close();
+        operations.close();
     }
 }

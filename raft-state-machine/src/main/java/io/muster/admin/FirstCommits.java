@@ -28,11 +28,6 @@ record FirstCommits(LocalShards shards, BrokerOperations brokers) {
     /** The brokers accept it while the group is empty. */
     private static final ClaimIdentity WITHOUT_CLAIM = new ClaimIdentity("", -1);
 
-    /** A consumer also applies its reset policy to a commit before the log start, as when a quiet topic's last marker has expired. */
-    static boolean isNeeded(PartitionOffsets partition) {
-        return partition.committed() == PartitionOffsets.NONE || partition.committed() < partition.earliest();
-    }
-
     /** Returns what it has committed. It tries twice, because a member that has waited too long fences the commit. */
     CompletableFuture<List<OffsetMove>> commit(String groupId, Map<TopicPartition, Long> offsets) {
         return offsets.isEmpty()
@@ -70,7 +65,7 @@ record FirstCommits(LocalShards shards, BrokerOperations brokers) {
                         TopicPartition::topic, Collectors.mapping(TopicPartition::partition, Collectors.toList())));
         return read(groupId, BrokerOperation.ReadOffsets.stable(PartitionScope.of(Partitions.copyOf(numbers))))
                 .thenApply(partitions -> partitions.stream()
-                        .filter(FirstCommits::isNeeded)
+                        .filter(PartitionOffsets::lacksUsableCommit)
                         .map(each -> new OffsetMove(
                                 each.topic(),
                                 each.partition(),

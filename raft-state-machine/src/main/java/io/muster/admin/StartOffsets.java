@@ -60,13 +60,14 @@ record StartOffsets(LocalGroups groups, FirstCommits commits, Executor thread) {
     }
 
     private CompletableFuture<UncommittedPartitions> protect(AffectedPartitions affected, StartOffset choice) {
-        return read(affected)
+        // The second try is for a gateway that has gone meanwhile.
+        return read(affected).exceptionallyComposeAsync(failure -> read(affected), thread)
                 .thenComposeAsync(
                         all -> store(
                                 affected,
                                 choice,
                                 all.stream()
-                                        .filter(each -> FirstCommits.isNeeded(each)
+                                        .filter(each -> each.lacksUsableCommit()
                                                 && affected.contains(each.topic(), each.partition()))
                                         .toList()),
                         thread);
@@ -142,7 +143,7 @@ record StartOffsets(LocalGroups groups, FirstCommits commits, Executor thread) {
 
     static List<UncommittedPartitions.Partition> uncommittedAmong(List<PartitionOffsets> partitions) {
         return partitions.stream()
-                .filter(FirstCommits::isNeeded)
+                .filter(PartitionOffsets::lacksUsableCommit)
                 .map(each -> atRisk(each).build())
                 .toList();
     }

@@ -299,7 +299,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
             case REQUESTS -> frame.getRequests().getRequestsList().forEach(request -> onRequest(opened, request));
             case CLAIM_REPORT -> {
                 Wire.ClaimReport report = frame.getClaimReport();
-                opened.claimReported(report.getOperationId(), outcomeOf(report));
+                opened.operationReported(report.getOperationId(), outcomeOf(report));
             }
             case TOPIC_REPORT -> onTopicReport(opened, frame.getTopicReport());
             case TOPICS_TOUCHED -> {

@@ -85,7 +85,7 @@ public final class CoordinatorSession implements GatewayReports, AutoCloseable {
     }
 
     @Override
-    public void claimReported(long operationId, BrokerOutcome outcome) {
+    public void operationReported(long operationId, BrokerOutcome outcome) {
         gateways.operations().onReport(gateway, operationId, outcome);
     }
 

@@ -8,7 +8,7 @@ import java.util.Set;
 /** What a gateway reports to a node, unasked or later. Thread-safe and non-blocking. */
 public interface GatewayReports {
     /** The outcome of a broker operation that the node asked for. */
-    void claimReported(long operationId, BrokerOutcome outcome);
+    void operationReported(long operationId, BrokerOutcome outcome);
 
     /** What the gateway found out about the topics of a lease. */
     void topicsReported(int shard, long lease, TopicReport report);

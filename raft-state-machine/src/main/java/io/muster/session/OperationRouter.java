@@ -171,7 +171,9 @@ final class OperationRouter implements BrokerOperations {
         int levelOfClaims = shards.claimMarks(shardOf(groupId)).namesTopics()
                 ? FeatureLevel.CLAIM_SUBSCRIPTIONS
                 : FeatureLevel.FIRST;
-        Optional<ConnectedGateway> chosen = choose(Math.max(levelOfClaims, operation.featureLevel()), asked);
+        int needed = Math.max(levelOfClaims, operation.featureLevel());
+        int preferred = operation instanceof BrokerOperation.ReadOffsets read && read.bestEffort() ? FeatureLevel.BEST_EFFORT_READS : needed;
+        Optional<ConnectedGateway> chosen = choose(preferred, asked).or(() -> choose(needed, asked));
         chosen.ifPresent(gateway -> send(
                 gateway,
                 groupId,

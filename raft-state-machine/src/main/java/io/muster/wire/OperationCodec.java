@@ -11,7 +11,7 @@ import io.muster.rpc.proto.Wire;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Translates what a node asks of the upstream claim, and what came of it. */
+/** Translates what a node asks of the brokers, and what came of it. */
 public final class OperationCodec {
     private static final Wire.Nothing NOTHING = Wire.Nothing.getDefaultInstance();
 
@@ -336,7 +336,7 @@ public final class OperationCodec {
             case OFFSETS_READ -> SeekWireCodec.decode(message.getOffsetsRead());
             case OFFSETS_SET -> new BrokerOutcome.OffsetsSet();
             case OFFSETS_REFUSED -> new BrokerOutcome.OffsetsRefused(message.getOffsetsRefused());
-            case OUTCOME_NOT_SET -> throw new InvalidFrameException("unknown claim outcome");
+            case OUTCOME_NOT_SET -> throw new InvalidFrameException("unknown broker outcome");
         };
     }
 

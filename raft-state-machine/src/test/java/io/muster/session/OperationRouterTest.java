@@ -1,5 +1,7 @@
 package io.muster.session;
 
+import io.muster.core.value.steering.PartitionScope;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.BrokerOperation;
@@ -74,6 +76,24 @@ class OperationRouterTest {
         // Then
         assertThat(requests(first)).hasSize(2);
         assertThat(requests(second)).hasSize(2);
+    }
+
+    @Test
+    void bestEffortRead_goesToAnOlderGateway_onlyIfThereIsNoOther() {
+        // Given
+        BrokerOperation read = BrokerOperation.ReadOffsets.current(PartitionScope.NONE, true);
+        RecordedFrames older = gateway("a", FeatureLevel.BEST_EFFORT_READS - 1);
+        claims.start("g", read, reported::add);
+        RecordedFrames newer = gateway("b");
+
+        // When
+        for (int i = 0; i < 3; i++) {
+            claims.start("g", read, reported::add);
+        }
+
+        // Then
+        assertThat(requests(older)).hasSize(1);
+        assertThat(requests(newer)).hasSize(3);
     }
 
     @Test

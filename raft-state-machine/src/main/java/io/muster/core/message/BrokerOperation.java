@@ -236,8 +236,8 @@ public sealed interface BrokerOperation {
      * @param requireStable whether it fails while an open transaction has an offset of the partitions
      * @param skippedOffset the record whose preceding ones are counted, in the scope's only partition; {@link PartitionOffsets#NONE} for none
      * @param searchMillis how long the brokers may search for the time, or a quota may delay the count; 0 for the default
-     * @param bestEffort whether the scope's single partitions are read unchecked, and those whose logs cannot be read get
-     *     {@link PartitionOffsets#NONE}. Otherwise, and at a gateway of 0.4.0, all must exist and Muster must have READ on them
+     * @param bestEffort whether only partitions without a usable commit are wanted, with {@link PartitionOffsets#NONE} where a log cannot
+     *     be read. The scope must name single partitions. A gateway of 0.4.0 ignores this, and checks them as for a seek
      */
     record ReadOffsets(
             String seekId,

@@ -223,7 +223,7 @@ public sealed interface BrokerOutcome {
         }
     }
 
-    /** The outcomes that only a seek's operations have. */
+    /** The outcomes of reading and setting offsets. */
     sealed interface OfSeek extends BrokerOutcome {
         @Override
         default void accept(Handler handler) {

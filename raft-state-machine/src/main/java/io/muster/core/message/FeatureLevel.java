@@ -117,6 +117,9 @@ public final class FeatureLevel {
     /** The level from which a group can be assigned by load. */
     public static final int LOAD_PLANS = 10;
 
+    /** A gateway that supports this level can read offsets without the checks of a seek. */
+    public static final int BEST_EFFORT_READS = 10;
+
     /** The highest level that this version reads. */
     public static final int SUPPORTED = 10;
 

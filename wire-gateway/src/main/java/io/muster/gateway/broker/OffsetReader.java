@@ -100,14 +100,7 @@ public final class OffsetReader {
      * @param end the high watermark
      * @param atTime the first offset at or after the time, or {@link PartitionOffsets#NONE}
      */
-    public record LogOffsets(Node leader, long start, long lastStable, long end, long atTime) {
-        public static final LogOffsets UNKNOWN = new LogOffsets(
-                Node.noNode(),
-                PartitionOffsets.NONE,
-                PartitionOffsets.NONE,
-                PartitionOffsets.NONE,
-                PartitionOffsets.NONE);
-    }
+    public record LogOffsets(Node leader, long start, long lastStable, long end, long atTime) {}
 
     private record Query(long timestamp, IsolationLevel isolation, int minTimeoutMillis) {
         Query(long timestamp, IsolationLevel isolation) {

@@ -291,7 +291,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     private void startOperation(NodeSession session, RequestedOperation task) {
         if (task.operation() instanceof BrokerOperation.AskGateways asked) {
             session.reports()
-                    .claimReported(task.operationId(), new BrokerOutcome.Observed(observe(task.groupId(), asked)));
+                    .operationReported(task.operationId(), new BrokerOutcome.Observed(observe(task.groupId(), asked)));
             return;
         }
         long startedNanos = timer.nanoTime();
@@ -304,7 +304,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
                         || reaches.brokerLosses() != brokerLosses
                         || timer.nanoTime() - startedNanos > timeoutNanos
                         || routing.leaderTerm(routing.shardOf(task.groupId())) > task.term(),
-                outcome -> session.reports().claimReported(task.operationId(), outcome));
+                outcome -> session.reports().operationReported(task.operationId(), outcome));
     }
 
     private void advance(ShardTime time) {

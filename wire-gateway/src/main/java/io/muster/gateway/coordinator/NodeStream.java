@@ -170,7 +170,7 @@ final class NodeStream
     }
 
     @Override
-    public void claimReported(long operationId, BrokerOutcome outcome) {
+    public void operationReported(long operationId, BrokerOutcome outcome) {
         send(Wire.GatewayFrame.newBuilder()
                 .setClaimReport(Wire.ClaimReport.newBuilder()
                         .setOperationId(operationId)
@@ -297,7 +297,7 @@ final class NodeStream
             listener.perform(NodeFrames.decode(request));
         } catch (InvalidFrameException e) {
             unknown.add(nodeId, String.valueOf(e.getMessage()));
-            claimReported(
+            operationReported(
                     request.getOperationId(),
                     new BrokerOutcome.Unavailable("the gateway is older than the node: " + e.getMessage()));
         }

@@ -60,7 +60,7 @@ final class ListeningNode implements NodeSession, GatewayReports {
     public void send(PendingRequest request) {}
 
     @Override
-    public void claimReported(long operationId, BrokerOutcome outcome) {}
+    public void operationReported(long operationId, BrokerOutcome outcome) {}
 
     @Override
     public void topicsReported(int shard, long lease, TopicReport report) {}

@@ -135,7 +135,7 @@ class NewerPeerTest {
         };
 
         assertThat(firstOutcomeOfAClaim())
-                .isEqualTo(new BrokerOutcome.Unavailable("the node is older than the gateway: unknown claim outcome"));
+                .isEqualTo(new BrokerOutcome.Unavailable("the node is older than the gateway: unknown broker outcome"));
     }
 
     private CompletableFuture<Response> delete(String groupId) {

@@ -20,4 +20,9 @@ public record PartitionOffsets(
     public long firstUncommitted() {
         return Math.max(committed, earliest);
     }
+
+    /** A consumer also applies its reset policy to a commit before the log start, as when a quiet topic's last marker has expired. */
+    public boolean lacksUsableCommit() {
+        return committed == NONE || committed < earliest;
+    }
 }

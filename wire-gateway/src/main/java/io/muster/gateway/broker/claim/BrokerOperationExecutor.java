@@ -27,6 +27,7 @@ public final class BrokerOperationExecutor implements OperationExecutor, AutoClo
     private final BrokerNetwork network;
     private final OperationsAtBroker.Shared shared;
     private final CoordinatorLookup coordinators;
+    private final UncommittedReader uncommitted;
     private final Map<Node, OperationsAtBroker> brokers = new HashMap<>();
     private final Set<OperationTask> running = ConcurrentHashMap.newKeySet();
     private final Map<String, OperationTask> latestJoins = new HashMap<>();
@@ -44,6 +45,7 @@ public final class BrokerOperationExecutor implements OperationExecutor, AutoClo
                 new SeekRequests(network, known),
                 new ProducerFencer(network, known, bumps));
         this.coordinators = new CoordinatorLookup(network, known);
+        this.uncommitted = new UncommittedReader(network, known);
     }
 
     public BrokerOperationExecutor(BrokerClient client, int joinConnections) {
@@ -86,6 +88,11 @@ public final class BrokerOperationExecutor implements OperationExecutor, AutoClo
 
     private void execute(OperationTask task) {
         assert owner.isCurrent();
+        if (task.operation() instanceof BrokerOperation.ReadOffsets read && read.bestEffort()) {
+            // The reader finds the coordinator itself, with a shorter timeout.
+            var unused = uncommitted.read(task.groupId(), read.scope().partitions()).exceptionally(task::outcomeOf).thenAccept(outcome -> end(task, outcome));
+            return;
+        }
         if (task.operation() instanceof BrokerOperation.Join) {
             latestJoins.put(task.groupId(), task);
         }

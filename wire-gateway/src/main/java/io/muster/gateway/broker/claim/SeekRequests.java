@@ -39,34 +39,27 @@ import org.apache.kafka.common.requests.OffsetCommitResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and sets offsets for a seek, as Muster's own principal. It has connections of its own, so that a slow partition leader delays no
+ * Reads and sets offsets for a seek or a first commit, as Muster's own principal. It has connections of its own, so that a slow partition leader delays no
  * fence. Confined to the network's thread.
  */
 final class SeekRequests {
     /** Short, because the leader and the command repeat the whole operation, and show why it failed. */
     private static final long RETRY_MILLIS = 1_000;
-    /** An operator's command waits 5 s for a best-effort read, and a hung broker must not hide the partitions of the others. */
-    private static final int BEST_EFFORT_TIMEOUT_MILLIS = 3_000;
 
     private final BrokerNetwork network;
     private final BrokerCalls calls;
     private final RecordFetcher fetcher;
     private final OffsetReader offsets;
-    private final OffsetReader quickOffsets;
 
     SeekRequests(BrokerNetwork network, KnownBrokers brokers) {
         this.network = network;
         this.calls = new BrokerCalls(network, brokers, ConnectionPool.TIMEOUT_MILLIS, Long.MAX_VALUE);
         this.fetcher = new RecordFetcher(network, brokers, ConnectionPool.TIMEOUT_MILLIS, Long.MAX_VALUE);
         this.offsets = new OffsetReader(network, brokers, ConnectionPool.TIMEOUT_MILLIS);
-        this.quickOffsets = new OffsetReader(network, brokers, BEST_EFFORT_TIMEOUT_MILLIS);
     }
 
     /** The logs are read after the commits, so that no commit lies past an end. */
     CompletableFuture<BrokerOutcome> read(Node coordinator, String groupId, BrokerOperation.ReadOffsets read) {
-        if (read.bestEffort()) {
-            return readAvailable(groupId, read.scope().partitions());
-        }
         int searchMillis = read.searchMillis() > 0 ? read.searchMillis() : ConnectionPool.TIMEOUT_MILLIS;
         long deadlineNanos = network.nanoTime() + TimeUnit.MILLISECONDS.toNanos(searchMillis);
         return resolve(groupId, read.scope())
@@ -74,21 +67,6 @@ final class SeekRequests {
                 .thenCompose(partitions -> committed(groupId, partitions, read.requireStable())
                         .thenCompose(committed -> withLogs(read, partitions, committed, deadlineNanos)))
                 .exceptionallyCompose(SeekRefusal::toOutcome);
-    }
-
-    private CompletableFuture<BrokerOutcome> readAvailable(String groupId, Partitions<String> wanted) {
-        List<TopicPartition> partitions = new ArrayList<>();
-        wanted.forEach((topic, number) -> partitions.add(new TopicPartition(topic, number)));
-        return quickOffsets
-                .committed(groupId, RETRY_MILLIS)
-                .thenCompose(committed -> quickOffsets
-                        .logs(partitions, PartitionOffsets.NONE, RETRY_MILLIS)
-                        .thenApply(logs -> new BrokerOutcome.OffsetsRead(partitions.stream()
-                                .map(each -> offsetsOf(
-                                        each,
-                                        committed.values().get(each),
-                                        logs.values().getOrDefault(each, OffsetReader.LogOffsets.UNKNOWN)))
-                                .toList())));
     }
 
     private CompletableFuture<PartitionScope> resolve(String groupId, PartitionScope scope) {
@@ -141,7 +119,7 @@ final class SeekRequests {
                 });
     }
 
-    private static PartitionOffsets offsetsOf(
+    static PartitionOffsets offsetsOf(
             TopicPartition partition, @Nullable OffsetAndMetadata committed, OffsetReader.LogOffsets log) {
         return new PartitionOffsets(
                 partition.topic(),

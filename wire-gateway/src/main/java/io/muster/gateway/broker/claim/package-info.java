@@ -1,4 +1,4 @@
-/** Performs the claim's operations at the brokers, with Muster's own principal. */
+/** Performs the leaders' operations at the brokers, most of which concern the claim, with Muster's own principal. */
 @NullMarked
 package io.muster.gateway.broker.claim;
 

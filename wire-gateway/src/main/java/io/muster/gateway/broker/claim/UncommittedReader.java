@@ -1,0 +1,41 @@
+package io.muster.gateway.broker.claim;
+
+import java.util.ArrayList;
+import io.muster.gateway.broker.BrokerNetwork;
+import io.muster.core.message.BrokerOutcome;
+import java.util.concurrent.CompletableFuture;
+import io.muster.gateway.broker.KnownBrokers;
+import java.util.List;
+import io.muster.gateway.broker.OffsetReader;
+import io.muster.core.value.steering.PartitionOffsets;
+import io.muster.core.collection.Partitions;
+
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import static io.muster.core.value.steering.PartitionOffsets.NONE;
+
+/** Finds the partitions in which a group has no usable commit. Needs only DESCRIBE on their topics. Thread-safe. */
+final class UncommittedReader {
+    /** An operator's command waits 5 s for this, and a hung broker must not hide the partitions of the others. */
+    private static final int TIMEOUT_MILLIS = 3_000;
+
+    private static final long RETRY_MILLIS = 1_000;
+    private static final OffsetReader.LogOffsets UNKNOWN = new OffsetReader.LogOffsets(Node.noNode(), NONE, NONE, NONE, NONE);
+
+    private final OffsetReader offsets;
+
+    UncommittedReader(BrokerNetwork network, KnownBrokers brokers) {
+        this.offsets = new OffsetReader(network, brokers, TIMEOUT_MILLIS);
+    }
+
+    CompletableFuture<BrokerOutcome> read(String groupId, Partitions<String> wanted) {
+        List<TopicPartition> partitions = new ArrayList<>();
+        wanted.forEach((topic, number) -> partitions.add(new TopicPartition(topic, number)));
+        return offsets.committed(groupId, RETRY_MILLIS)
+                .thenCompose(committed -> offsets.logs(partitions, NONE, RETRY_MILLIS)
+                        .thenApply(logs -> new BrokerOutcome.OffsetsRead(partitions.stream()
+                                .map(each -> SeekRequests.offsetsOf(each, committed.values().get(each), logs.values().getOrDefault(each, UNKNOWN)))
+                                .filter(PartitionOffsets::lacksUsableCommit)
+                                .toList())));
+    }
+}
