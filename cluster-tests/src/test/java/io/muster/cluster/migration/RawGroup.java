@@ -74,13 +74,13 @@ final class RawGroup {
                 RawKafka modern = new RawKafka(port);
                 RawKafka broker = new RawKafka(brokerPort)) {
             until("has a coordinator", () -> findCoordinator(classic));
-            CompletableFuture<Errors> beat =
-                    CompletableFuture.supplyAsync(() -> heartbeat(modern, 0), task -> new Thread(task, id).start());
+            CompletableFuture<Void> beat = CompletableFuture.runAsync(
+                    () -> until("is founded", () -> heartbeat(modern, 0)), task -> new Thread(task, id).start());
             await().pollInSameThread()
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(1))
                     .atMost(Duration.ofMinutes(2))
-                    .until(() -> hasMembers(broker));
+                    .until(() -> hasMembers(broker) || beat.isCompletedExceptionally());
             Errors answer = settled("is joined", () -> join(classic));
             beat.join();
             return answer;
