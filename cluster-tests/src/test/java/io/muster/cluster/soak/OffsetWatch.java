@@ -1,5 +1,7 @@
 package io.muster.cluster.soak;
 
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
+
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -25,12 +27,22 @@ public final class OffsetWatch implements AutoCloseable {
     private final Admin admin;
     private final List<String> groups;
     private final Violations violations;
+    private final ListConsumerGroupOffsetsOptions options;
     private final Map<String, Map<TopicPartition, Long>> highest = new HashMap<>();
     private final CountDownLatch over = new CountDownLatch(1);
     private final Thread thread = new Thread(this::watch, "offset-watch");
 
     /** Begins to watch. */
     public OffsetWatch(String brokers, List<String> groups, Violations violations) {
+        this(brokers, groups, violations, false);
+    }
+
+    /**
+     * @param requireStable needed if the groups' broker can change: Kafka 4 otherwise reads at the high watermark, which lags on a new
+     *     leader. It hides the partitions that have an offset in an open transaction
+     */
+    public OffsetWatch(String brokers, List<String> groups, Violations violations, boolean requireStable) {
+        this.options = new ListConsumerGroupOffsetsOptions().requireStable(requireStable);
         this.admin = Admin.create(
                 Map.of("bootstrap.servers", brokers, "request.timeout.ms", "2000", "default.api.timeout.ms", "3000"));
         this.groups = List.copyOf(groups);
@@ -55,7 +67,7 @@ public final class OffsetWatch implements AutoCloseable {
         try {
             Map<String, ListConsumerGroupOffsetsSpec> asked = groups.stream()
                     .collect(Collectors.toMap(Function.identity(), group -> new ListConsumerGroupOffsetsSpec()));
-            admin.listConsumerGroupOffsets(asked).all().get().forEach(this::compare);
+            admin.listConsumerGroupOffsets(asked, options).all().get().forEach(this::compare);
         } catch (ExecutionException brokersAway) {
             LOG.debug("no offsets", brokersAway);
         }
