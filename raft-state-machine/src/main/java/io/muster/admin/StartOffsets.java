@@ -61,7 +61,8 @@ record StartOffsets(LocalGroups groups, FirstCommits commits, Executor thread) {
 
     private CompletableFuture<UncommittedPartitions> protect(AffectedPartitions affected, StartOffset choice) {
         // The second try is for a gateway that has gone meanwhile.
-        return read(affected).exceptionallyComposeAsync(failure -> read(affected), thread)
+        return read(affected)
+                .exceptionallyComposeAsync(failure -> read(affected), thread)
                 .thenComposeAsync(
                         all -> store(
                                 affected,

@@ -172,7 +172,9 @@ final class OperationRouter implements BrokerOperations {
                 ? FeatureLevel.CLAIM_SUBSCRIPTIONS
                 : FeatureLevel.FIRST;
         int needed = Math.max(levelOfClaims, operation.featureLevel());
-        int preferred = operation instanceof BrokerOperation.ReadOffsets read && read.bestEffort() ? FeatureLevel.BEST_EFFORT_READS : needed;
+        int preferred = operation instanceof BrokerOperation.ReadOffsets read && read.bestEffort()
+                ? FeatureLevel.BEST_EFFORT_READS
+                : needed;
         Optional<ConnectedGateway> chosen = choose(preferred, asked).or(() -> choose(needed, asked));
         chosen.ifPresent(gateway -> send(
                 gateway,

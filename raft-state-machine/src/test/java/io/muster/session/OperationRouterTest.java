@@ -1,7 +1,5 @@
 package io.muster.session;
 
-import io.muster.core.value.steering.PartitionScope;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.BrokerOperation;
@@ -10,6 +8,7 @@ import io.muster.core.message.FeatureLevel;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.ClaimMarks;
 import io.muster.core.value.claim.OffsetsDigest;
+import io.muster.core.value.steering.PartitionScope;
 import io.muster.rpc.RecordedFrames;
 import io.muster.rpc.proto.Wire;
 import io.muster.support.Scheduler;

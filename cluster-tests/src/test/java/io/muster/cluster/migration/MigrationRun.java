@@ -36,7 +36,10 @@ final class MigrationRun implements AutoCloseable {
             groups.forEach(MigratingGroup::letCommitsFail);
         }
         this.offsets = new OffsetWatch(
-                brokers.bootstrap(), groups.stream().map(MigratingGroup::id).toList(), violations, /* requireStable= */ true);
+                brokers.bootstrap(),
+                groups.stream().map(MigratingGroup::id).toList(),
+                violations,
+                /* requireStable= */ true);
     }
 
     List<MigratingGroup> groups() {

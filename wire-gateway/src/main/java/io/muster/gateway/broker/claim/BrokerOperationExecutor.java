@@ -90,7 +90,10 @@ public final class BrokerOperationExecutor implements OperationExecutor, AutoClo
         assert owner.isCurrent();
         if (task.operation() instanceof BrokerOperation.ReadOffsets read && read.bestEffort()) {
             // The reader finds the coordinator itself, with a shorter timeout.
-            var unused = uncommitted.read(task.groupId(), read.scope().partitions()).exceptionally(task::outcomeOf).thenAccept(outcome -> end(task, outcome));
+            var unused = uncommitted
+                    .read(task.groupId(), read.scope().partitions())
+                    .exceptionally(task::outcomeOf)
+                    .thenAccept(outcome -> end(task, outcome));
             return;
         }
         if (task.operation() instanceof BrokerOperation.Join) {

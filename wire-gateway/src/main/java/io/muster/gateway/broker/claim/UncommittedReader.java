@@ -1,18 +1,18 @@
 package io.muster.gateway.broker.claim;
 
-import java.util.ArrayList;
-import io.muster.gateway.broker.BrokerNetwork;
-import io.muster.core.message.BrokerOutcome;
-import java.util.concurrent.CompletableFuture;
-import io.muster.gateway.broker.KnownBrokers;
-import java.util.List;
-import io.muster.gateway.broker.OffsetReader;
-import io.muster.core.value.steering.PartitionOffsets;
-import io.muster.core.collection.Partitions;
+import static io.muster.core.value.steering.PartitionOffsets.NONE;
 
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.BrokerOutcome;
+import io.muster.core.value.steering.PartitionOffsets;
+import io.muster.gateway.broker.BrokerNetwork;
+import io.muster.gateway.broker.KnownBrokers;
+import io.muster.gateway.broker.OffsetReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
-import static io.muster.core.value.steering.PartitionOffsets.NONE;
 
 /** Finds the partitions in which a group has no usable commit. Needs only DESCRIBE on their topics. Thread-safe. */
 final class UncommittedReader {
@@ -20,7 +20,8 @@ final class UncommittedReader {
     private static final int TIMEOUT_MILLIS = 3_000;
 
     private static final long RETRY_MILLIS = 1_000;
-    private static final OffsetReader.LogOffsets UNKNOWN = new OffsetReader.LogOffsets(Node.noNode(), NONE, NONE, NONE, NONE);
+    private static final OffsetReader.LogOffsets UNKNOWN =
+            new OffsetReader.LogOffsets(Node.noNode(), NONE, NONE, NONE, NONE);
 
     private final OffsetReader offsets;
 
@@ -34,7 +35,10 @@ final class UncommittedReader {
         return offsets.committed(groupId, RETRY_MILLIS)
                 .thenCompose(committed -> offsets.logs(partitions, NONE, RETRY_MILLIS)
                         .thenApply(logs -> new BrokerOutcome.OffsetsRead(partitions.stream()
-                                .map(each -> SeekRequests.offsetsOf(each, committed.values().get(each), logs.values().getOrDefault(each, UNKNOWN)))
+                                .map(each -> SeekRequests.offsetsOf(
+                                        each,
+                                        committed.values().get(each),
+                                        logs.values().getOrDefault(each, UNKNOWN)))
                                 .filter(PartitionOffsets::lacksUsableCommit)
                                 .toList())));
     }
