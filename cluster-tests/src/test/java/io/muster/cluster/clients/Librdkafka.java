@@ -47,6 +47,7 @@ public final class Librdkafka implements AutoCloseable {
     public record Event(Kind kind, String detail, long nanoTime) {}
 
     private final String name;
+    private final int earlierLogBytes;
     private final Process process;
     private final Queue<Event> events = new ConcurrentLinkedQueue<>();
     private final CompletableFuture<Void> output;
@@ -58,6 +59,7 @@ public final class Librdkafka implements AutoCloseable {
         this.name = name;
         try {
             Path log = Files.createDirectories(LOGS).resolve(name + ".log");
+            this.earlierLogBytes = Math.toIntExact(log.toFile().length());
             this.process = new ProcessBuilder(command)
                     .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .start();
@@ -167,9 +169,14 @@ public final class Librdkafka implements AutoCloseable {
         return name;
     }
 
-    /** The log of all clients that have had its name. */
-    String log() throws IOException {
-        return Files.readString(LOGS.resolve(name + ".log"));
+    /** What the clients of its name have logged since its start. */
+    public String log() {
+        try {
+            byte[] all = Files.readAllBytes(LOGS.resolve(name + ".log"));
+            return new String(all, earlierLogBytes, all.length - earlierLogBytes, StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Those of these kinds so far, in their order. */

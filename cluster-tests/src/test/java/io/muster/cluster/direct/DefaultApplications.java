@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.cluster.clients.CopyApplication;
-import io.muster.cluster.clients.Librdkafka;
 import io.muster.cluster.kafka.DirectKafka;
 import io.muster.support.Scheduler;
 import java.nio.file.Path;
@@ -92,7 +91,7 @@ final class DefaultApplications implements AutoCloseable {
                 "group.protocol",
                 group.equals(CLASSIC) ? "classic" : "consumer");
         return group.equals(LIBRDKAFKA)
-                ? new DefaultConsumer.OnLibrdkafka(Librdkafka.ordinary(TOPIC, config))
+                ? DefaultConsumer.OnLibrdkafka.start(TOPIC, config)
                 : new DefaultConsumer.OnJava(TOPIC, config);
     }
 

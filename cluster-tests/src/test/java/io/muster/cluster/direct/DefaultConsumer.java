@@ -3,6 +3,7 @@ package io.muster.cluster.direct;
 import io.muster.cluster.clients.Librdkafka;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -27,11 +28,23 @@ interface DefaultConsumer extends AutoCloseable {
     /** The errors that have ended it. */
     List<String> failures();
 
-    /** Commits, and leaves the group. */
+    /** Commits and leaves the group, unless it has failed. */
     @Override
     void close();
 
     record OnLibrdkafka(Librdkafka client) implements DefaultConsumer {
+        /**
+         * At a coordinator without the API, a heartbeat that was built before ApiVersions was answered is fatal. A later one is never sent,
+         * and librdkafka waits for its response for good, also in close(). Only its debug log says so.
+         */
+        private static final String STUCK = "ConsumerGroupHeartbeatRequest not supported by broker";
+
+        static OnLibrdkafka start(String topic, Map<String, Object> config) {
+            Map<String, Object> logging = new HashMap<>(config);
+            logging.put("debug", "cgrp");
+            return new OnLibrdkafka(Librdkafka.ordinary(topic, logging));
+        }
+
         @Override
         public List<String> read() {
             return details(Librdkafka.Kind.READ);
@@ -44,6 +57,9 @@ interface DefaultConsumer extends AutoCloseable {
 
         @Override
         public List<String> failures() {
+            if (client.log().contains(STUCK)) {
+                return List.of(STUCK);
+            }
             return details(Librdkafka.Kind.ERROR).stream()
                     .filter(error -> error.startsWith("_FATAL"))
                     .toList();
@@ -55,7 +71,11 @@ interface DefaultConsumer extends AutoCloseable {
 
         @Override
         public void close() {
-            client.stop();
+            if (failures().isEmpty()) {
+                client.stop();
+            } else {
+                client.close();
+            }
         }
     }
 

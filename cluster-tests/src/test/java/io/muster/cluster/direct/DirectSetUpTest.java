@@ -131,8 +131,7 @@ class DirectSetUpTest {
                 Users.ADMINISTRATOR));
         try (var producer = new KafkaProducer<>(ofJava, new StringSerializer(), new StringSerializer());
                 DefaultConsumer java = new DefaultConsumer.OnJava(TOPIC, ofJava);
-                DefaultConsumer librdkafka =
-                        new DefaultConsumer.OnLibrdkafka(Librdkafka.ordinary(TOPIC, ofLibrdkafka))) {
+                DefaultConsumer librdkafka = DefaultConsumer.OnLibrdkafka.start(TOPIC, ofLibrdkafka)) {
             for (int partition = 0; partition < 2; partition++) {
                 producer.send(new ProducerRecord<>(TOPIC, partition, "", "x".repeat(500_000)))
                         .get();
