@@ -165,7 +165,7 @@ public final class Gateway implements AutoCloseable {
                         new ControllerTopicCreator(client),
                         new BrokerGroupReader(client, brokers),
                         defaults),
-                new UpstreamBrokers(brokers, versions, health, connectors, !upstream.usesSasl()),
+                new UpstreamBrokers(brokers, versions, health, connectors, !upstream.usesSasl(), false),
                 new ClientMemory(
                         config.limits(),
                         new RequestMemory(config.limits().requestMemoryBytes(), System::nanoTime),
@@ -406,7 +406,7 @@ public final class Gateway implements AutoCloseable {
                     ListenerProtocols.of(client.config(), config.tls().isPresent());
             this.layout =
                     new LayoutWatch(new LayoutReader(client, listener, protocols), listener, this, warnings::onLayout);
-            this.ofPorts = services.with(
+            this.ofPorts = services.direct(
                     ApiRegistry.direct(services.dispatcher(), coordinator, layout.coordinators()),
                     layout.coordinators());
         }

@@ -7,6 +7,7 @@ import static io.muster.cluster.direct.DefaultApplications.LIBRDKAFKA;
 import static io.muster.cluster.direct.DefaultApplications.LIMIT;
 import static io.muster.cluster.direct.DefaultApplications.STREAMS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.cluster.clients.Librdkafka;
@@ -17,7 +18,9 @@ import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
+import java.io.EOFException;
 import java.io.IOException;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -156,10 +159,16 @@ abstract class DirectRecordsContract {
 
     @Test
     @Order(4)
-    void restartedCoordinatorBroker_costsNoSession() throws Exception {
+    void restartedCoordinatorBroker_endsItsConnections_andCostsNoSession() throws Exception {
         int broker = COORDINATORS.get(0);
         reassign(COORDINATORS);
-        kafka.brokers().stop(broker);
+        try (RawKafka idle = new RawKafka(kafka.musterPort()).waitAtMost(Duration.ofSeconds(30))) {
+            idle.call(ApiKeys.METADATA, 12, new MetadataRequestData(), MetadataResponseData.class);
+            kafka.brokers().stop(broker);
+            assertThatThrownBy(() -> idle.receive(ApiKeys.METADATA, 12))
+                    .cause()
+                    .isInstanceOfAny(EOFException.class, SocketException.class);
+        }
         applications.awaitCommitted("a stopped coordinator broker");
         kafka.brokers().restart(broker);
         reassign(COORDINATORS);

@@ -137,7 +137,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                 () -> closer.close(CloseReason.UPSTREAM_SILENT));
         this.responses = new OwnResponses(
                 channel, services.offsets().coordinator(), closer.host(), connectedMember, this::software);
-        this.forwarded = new ForwardedRequests(brokerId, upstream, sasl, silence, closer, responses);
+        this.forwarded = new ForwardedRequests(
+                brokerId, services.upstream().direct(), upstream, sasl, silence, closer, responses);
         this.answered = new AnsweredRequests(thread, closer, responses, this::software, this::finishIfDone);
         this.decoded = services.memory().decoded().of(new MemoryEvents());
         freshness.watch(new HeldRequests());

@@ -37,14 +37,17 @@ final class ForwardedRequests {
     /** Whether upstream has the beginning of a request. Its rest cannot go on another connection. */
     private boolean withinRequest;
 
+    /** @param endsWithUpstream whether the client's connection ends with the broker's even if it has lost nothing (ADR 32) */
     ForwardedRequests(
             int brokerId,
+            boolean endsWithUpstream,
             ProxyConnection upstream,
             SaslState sasl,
             SilentBrokerWatch silence,
             ConnectionCloser closer,
             OwnResponses responses) {
         this.brokerId = brokerId;
+        this.endsWithUpstream = endsWithUpstream;
         this.upstream = upstream;
         this.sasl = sasl;
         this.silence = silence;

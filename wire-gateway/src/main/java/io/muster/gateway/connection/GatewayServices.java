@@ -37,10 +37,10 @@ public record GatewayServices(
         Offsets offsets,
         PermissionRefresh permissions,
         LongAdder abandoned) {
-    /** The same memory and limits, for ports that lead to another listener of the brokers. */
-    public GatewayServices with(ApiDispatcher apis, VirtualBrokers addresses) {
+    /** The same memory and limits, for ports that lead to the brokers' direct listener. */
+    public GatewayServices direct(ApiDispatcher apis, VirtualBrokers addresses) {
         UpstreamBrokers brokers = new UpstreamBrokers(
-                addresses, upstream.versions(), upstream.health(), upstream.connectors(), upstream.anonymous());
+                addresses, upstream.versions(), upstream.health(), upstream.connectors(), upstream.anonymous(), true);
         return new GatewayServices(apis, brokers, memory, timeouts, offsets, permissions, abandoned);
     }
 

@@ -11,10 +11,12 @@ import io.muster.gateway.proxy.BrokerHealthProbe;
  * @param health which of them are silent
  * @param connectors how they are connected to
  * @param anonymous whether they require no authentication
+ * @param direct whether this is their direct listener, whose clients also reach brokers without a gateway
  */
 public record UpstreamBrokers(
         VirtualBrokers addresses,
         UpstreamVersions versions,
         BrokerHealthProbe health,
         BrokerConnectors connectors,
-        boolean anonymous) {}
+        boolean anonymous,
+        boolean direct) {}

@@ -237,7 +237,8 @@ class FailedRequestsTest {
                         new UpstreamVersions(),
                         pulse,
                         new BrokerConnectors(NettyTransport.best(), names, Optional.empty(), replies),
-                        true),
+                        true,
+                        false),
                 new ClientMemory(
                         ConnectionLimits.defaults(),
                         new RequestMemory(1, System::nanoTime),
