@@ -48,7 +48,8 @@ import org.apache.kafka.common.utils.Utils;
 /** Makes a group of every kind that a release can store. A release that stores something new adds it here. */
 final class FixtureGroups {
     /** The topics that must exist, with their numbers of partitions. */
-    static final Map<String, Integer> TOPICS = Map.of("orders", 6, "payments", 6, "logs-a", 2, "logs-b", 3);
+    static final Map<String, Integer> TOPICS =
+            Map.of("orders", 6, "payments", 6, "logs-a", 2, "logs-b", 3, "first-events", 6, "second-events", 6);
 
     private final RawKafka gateway;
     private final ReleaseCommands commands;
@@ -202,10 +203,23 @@ final class FixtureGroups {
         beginSeek(id("seek-waiting")).heartbeat();
     }
 
-    /** A group that must store its tenant, because the last entry of its history names no client, and a limit. */
-    void addGroupsOfLevel10() {
+    /** A group with a stored tenant, a tenant's limit, and a load plan with weights, a capacity and moves. */
+    void addGroupsOfLevel10(String brokers) {
+        // The tenant must be stored, because the last entry of the history names no client.
         commands.require("groups", "pause", leaveEmpty(id("stored-tenant")), "--topic=orders", "--no-wait");
         commands.require("tenants", "limit", "User:limited", "--groups=5", "--members=0");
+
+        String loaded = id("loaded");
+        String topic = prefix + "events";
+        configure(loaded, Map.of("consumer.load.balancing.enable", "true"));
+        configure(loaded, Map.of("consumer.short.heartbeats.enable", "false"));
+        OfConsumerGroup slow = join(consumer(loaded, "a").setSubscribedTopicNames(List.of(topic)));
+        OfConsumerGroup fast = join(consumer(loaded, "b").setSubscribedTopicNames(List.of(topic)));
+        settle(loaded, slow, fast);
+        // Without heartbeats, no target makes the moves, and no other plan replaces them.
+        try (FixtureTraffic traffic = new FixtureTraffic(brokers, topic)) {
+            traffic.overloadUntil(slow, fast, () -> hasMovedByLoad(loaded));
+        }
     }
 
     /** Groups with a member in quarantine, with a guarded seek, and with a topology that is approved from its description. */
@@ -265,6 +279,10 @@ final class FixtureGroups {
     private String id(String name) {
         ids.add(prefix + name);
         return prefix + name;
+    }
+
+    private boolean hasMovedByLoad(String groupId) {
+        return commands.require("groups", "history", groupId, "-o=json").contains("LOAD_MOVED");
     }
 
     private String leaveEmpty(String groupId) {

@@ -72,7 +72,16 @@ interface FixtureMember {
             heartbeat();
         }
 
+        /** Those of its only topic. */
+        List<Integer> partitions() {
+            return next.topicPartitions().get(0).partitions();
+        }
+
         void commit(String topic) {
+            commit(topic, 0, 7);
+        }
+
+        void commit(String topic, int partition, long offset) {
             OffsetCommitRequestData commit = new OffsetCommitRequestData()
                     .setGroupId(next.groupId())
                     .setMemberId(next.memberId())
@@ -80,7 +89,8 @@ interface FixtureMember {
                     .setTopics(List.of(new OffsetCommitRequestData.OffsetCommitRequestTopic()
                             .setName(topic)
                             .setPartitions(List.of(new OffsetCommitRequestData.OffsetCommitRequestPartition()
-                                    .setCommittedOffset(7)))));
+                                    .setPartitionIndex(partition)
+                                    .setCommittedOffset(offset)))));
             untilAccepted(
                     commit,
                     () -> gateway.call(ApiKeys.OFFSET_COMMIT, 9, commit, OffsetCommitResponseData.class)

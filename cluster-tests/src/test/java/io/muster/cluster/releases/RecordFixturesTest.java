@@ -86,9 +86,14 @@ class RecordFixturesTest {
         recordCrash(cluster, backup);
     }
 
-    /** The claims of empty groups are released at once here, and held in the second run. */
+    /** The claims of empty groups are given up here, and held in the second run. */
     private void recordOrderlyStop(Path cluster) throws IOException {
-        start(cluster, "1s");
+        start(cluster, "emptyGroupRelease: 1s");
+        if (supportsLevel(10)) {
+            // Only without that key do claims leave early, after 25 s. The load plan takes longer than that.
+            stopNodes();
+            start(cluster, "");
+        }
         try (RawKafka gateway = RawKafka.reconnecting(gatewayPort).waitAtMost(TIMEOUT)) {
             FixtureGroups groups = new FixtureGroups(gateway, commands, "first-");
             groups.addGroupsWithoutMembers();
@@ -96,16 +101,13 @@ class RecordFixturesTest {
             addOtherGroups(groups);
             print(gateway, groups, cluster);
         }
-        nodes.stream()
-                .map(node -> CompletableFuture.runAsync(node::stop, task -> new Thread(task).start()))
-                .toList()
-                .forEach(CompletableFuture::join);
+        stopNodes();
         FixtureArchive.pack(cluster, fixtures.resolve("stopped" + FixtureArchive.SUFFIX));
     }
 
     /** All changes of this run are in the logs only, and the last node misses half of them. */
     private void recordCrash(Path cluster, Path backup) throws IOException {
-        start(cluster, "20d");
+        start(cluster, "emptyGroupRelease: 20d");
         try (RawKafka gateway = RawKafka.reconnecting(gatewayPort).waitAtMost(TIMEOUT)) {
             FixtureGroups groups = new FixtureGroups(gateway, commands, "second-");
             if (supportsLevel(5)) {
@@ -128,6 +130,10 @@ class RecordFixturesTest {
     }
 
     private void addOtherGroups(FixtureGroups groups) throws IOException {
+        // These take a minute, so they come before the groups whose state expires.
+        if (supportsLevel(10)) {
+            groups.addGroupsOfLevel10(kafka.bootstrap());
+        }
         groups.addStreamsGroups();
         if (supportsLevel(5)) {
             groups.addGroupsOfLevel5();
@@ -140,9 +146,6 @@ class RecordFixturesTest {
         }
         if (supportsLevel(9)) {
             groups.addGroupsOfLevel9();
-        }
-        if (supportsLevel(10)) {
-            groups.addGroupsOfLevel10();
         }
     }
 
@@ -173,16 +176,16 @@ class RecordFixturesTest {
         }
     }
 
-    private void start(Path cluster, String emptyGroupRelease) throws IOException {
+    private void start(Path cluster, String coordinatorKey) throws IOException {
         Path logs = Files.createTempDirectory(
                 Files.createDirectories(Path.of("target", "muster").toAbsolutePath()), "fixtures-");
         nodes.clear();
         for (FixtureNode node : FixtureNode.ALL) {
             String more = """
-                      emptyGroupRelease: %s
+                      %s
                     gateway: {listenHost: 127.0.0.1, basePort: %d}
                     upstream: {bootstrapServers: ['%s']}
-                    """.formatted(emptyGroupRelease, gatewayPort + nodes.size(), kafka.bootstrap());
+                    """.formatted(coordinatorKey, gatewayPort + nodes.size(), kafka.bootstrap());
             Path config = node.writeConfig(
                     logs.resolve(node.id() + ".yaml"), cluster, FixtureNode.ALL, "[coordinator, gateway]", more);
             nodes.add(ChildProcess.start(
@@ -198,6 +201,13 @@ class RecordFixturesTest {
                 .atMost(TIMEOUT)
                 .until(() ->
                         commands.run(FixtureNode.ALL.get(0), "groups", "list").exit() == 0);
+    }
+
+    private void stopNodes() {
+        nodes.stream()
+                .map(node -> CompletableFuture.runAsync(node::stop, task -> new Thread(task).start()))
+                .toList()
+                .forEach(CompletableFuture::join);
     }
 
     /** Writes what the release says about each group, once that has stopped changing. */

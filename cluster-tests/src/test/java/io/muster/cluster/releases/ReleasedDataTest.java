@@ -106,7 +106,7 @@ class ReleasedDataTest {
         return group;
     }
 
-    /** A restore drops the members with their drains and seeks, lets the epoch jump, and says so in the history. */
+    /** A restore drops the members with their drains, seeks and load plan, lets the epoch jump, and says so in the history. */
     private static void applyRestore(JsonNode group) {
         if (group.get("describe") instanceof ObjectNode describe) {
             int epoch = describe.get("groupEpoch").asInt() + RestoredRecords.EPOCH_JUMP;
@@ -119,7 +119,7 @@ class ReleasedDataTest {
             if (describe.get("constraints") instanceof ArrayNode constraints) {
                 constraints.removeIf(each -> !each.get("kind").asText().equals("PAUSE"));
             }
-            ((ObjectNode) group).remove("seek");
+            ((ObjectNode) group).remove(List.of("seek", "nextTarget", "grownTarget"));
             group.at("/topology/versions").forEach(version -> dropMembers((ObjectNode) version));
             ((ArrayNode) group.get("history")).addObject().put("groupEpoch", epoch);
         }
