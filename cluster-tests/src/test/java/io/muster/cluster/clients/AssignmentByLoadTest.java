@@ -160,7 +160,7 @@ class AssignmentByLoadTest {
                         .map(Rebalance::getCause)
                         .anyMatch(cause ->
                                 cause.matches(".*busy .* got \\d+ records a second and handled \\d+, so it gives "
-                                        + group + "-\\d to other.*"));
+                                        + group + "-\\d+ to other.*"));
                 assertThat(explanation.getLoad().getVerdict()).isEqualTo(GroupLoad.Verdict.VERDICT_KEEPS_UP);
                 assertThat(explanation.getFindingsList()).map(Finding::getKind).doesNotContain("LOAD");
             });
