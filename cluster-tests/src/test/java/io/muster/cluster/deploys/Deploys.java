@@ -79,6 +79,8 @@ record Deploys(String prefix, KafkaBrokers brokers, MusterCluster muster, Path s
     private Runnable prepare(Deploy deploy, Operator operator, int slowdown) {
         String id = prefix + "-" + deploy.name();
         Deployment deployment = new Deployment(id, brokers.bootstrap(), operator, stateDir, slowdown);
+        // A busy broker can learn of a topic later than Streams waits for it.
+        brokers.awaitTopic(deployment.topics().input(), Release.PARTITIONS);
         return () -> {
             try (deployment) {
                 deploy.steps().accept(deployment);

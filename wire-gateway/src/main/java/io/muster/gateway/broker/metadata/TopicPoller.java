@@ -37,6 +37,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TopicPoller.class);
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final long RETRY_MILLIS = 250;
+    private static final long AWAITED_POLL_MILLIS = 200;
 
     /** Keeps a report well below the size of a message to a node, and the wait of other groups short. */
     private static final int CHARACTERS_PER_PORTION = 1_000_000;
@@ -53,6 +54,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
     /** The portions that the current poll of all topics has yet to ask about. */
     private final Queue<List<String>> round = new ArrayDeque<>();
 
+    private final AwaitedTopics awaited = new AwaitedTopics();
     private final BrokerCalls calls;
     private final BrokerRacks racks = new BrokerRacks();
     private final KnownBrokers brokers;
@@ -78,6 +80,7 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
         this.calls = new BrokerCalls(client, TIMEOUT_MILLIS);
         this.brokers = client.brokers();
         thread.every(pollIntervalMillis, this::pollAll);
+        thread.every(AWAITED_POLL_MILLIS, this::pollAwaited);
     }
 
     @Override
@@ -135,6 +138,21 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
         }
     }
 
+    private void pollAwaited() {
+        List<String> names = awaited.names(System.nanoTime());
+        if (names.isEmpty()) {
+            return;
+        }
+        try {
+            TopicFindings findings = ask(names, Set.of());
+            List<String> appeared = List.copyOf(findings.present().keySet());
+            awaited.remove(appeared);
+            watches.values().forEach(watch -> report(watch, appeared, findings));
+        } catch (UpstreamException e) {
+            warnOnce(e);
+        }
+    }
+
     /** One lease's failure must not cost the others their reports. */
     private static void report(Watch watch, List<String> names, TopicFindings findings) {
         try {
@@ -157,7 +175,11 @@ public final class TopicPoller implements TopicWatcher, AutoCloseable {
         }
         watch.reported().forget(names);
         try {
-            watch.report().accept(ask(names, deleted).about(names, deleted));
+            TopicReport report = ask(names, deleted).about(names, deleted);
+            report.absent().stream()
+                    .filter(name -> TopicInfo.isLegalName(name) && !deleted.contains(name))
+                    .forEach(name -> awaited.add(name, System.nanoTime()));
+            watch.report().accept(report);
         } catch (UpstreamException e) {
             warnOnce(e);
             thread.after(RETRY_MILLIS, () -> poll(lease, names, deleted));

@@ -127,6 +127,23 @@ class TopicPollerTest {
     }
 
     @Test
+    void topicThatAppearsJustAfterItsFirstPoll_isReportedBeforeTheNextInterval() throws Exception {
+        // Given
+        try (TopicPoller poller = poller(NEVER_MILLIS)) {
+            poller.watch(LEASE, Set.of("late", "never"), reports::add);
+            assertThat(next().absent()).containsExactlyInAnyOrder("late", "never");
+
+            // When
+            partitions.put("late", 1);
+
+            // Then
+            TopicReport report = next();
+            assertThat(report.present()).extracting(TopicInfo::name).containsExactly("late");
+            assertThat(report.absent()).isEmpty();
+        }
+    }
+
+    @Test
     void brokerThatFails_isAskedAgain() throws Exception {
         // Given
         partitions.put("t", 1);
