@@ -15,8 +15,13 @@ def report(kind, key, detail):
 
 
 def consume(group):
+    def on_commit(error, partitions):
+        for each in partitions:
+            if not error and not each.error:
+                report("COMMIT_ACKNOWLEDGED", f"{group}/{each.partition}", each.offset)
+
     consumer = Consumer({"group.id": group, "client.id": group, "group.protocol": "consumer", "auto.offset.reset": "earliest"}
-                        | dict(each.split("=", 1) for each in settings))
+                        | {"on_commit": on_commit} | dict(each.split("=", 1) for each in settings))
     consumer.subscribe([topic], on_assign=lambda *_: None, on_lost=lambda *_: report("SESSION_LOST", group, ""))
     while not os.path.exists(directory + "/CLOSE"):
         record = consumer.poll(0.5)

@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
 
 /** Creates the topics, and reports the records and offsets that arrive at the brokers. It does not use Muster. */
 final class BrokerObserver {
+    /** An offset is reported at most this long after a broker has read it. */
+    static final int CALL_TIMEOUT_MILLIS = 4000;
+
     /** Short timeouts, so that a vanished broker does not hold up the measurement. */
     static final Map<String, Object> CONNECTION = Map.of(
             "bootstrap.servers",
@@ -33,7 +36,7 @@ final class BrokerObserver {
             "request.timeout.ms",
             3000,
             "default.api.timeout.ms",
-            4000,
+            CALL_TIMEOUT_MILLIS,
             "metadata.max.age.ms",
             4000,
             "socket.connection.setup.timeout.ms",

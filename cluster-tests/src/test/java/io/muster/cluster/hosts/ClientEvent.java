@@ -26,6 +26,8 @@ record ClientEvent(long millis, Kind kind, String key, String detail) {
         COUNTED(9),
         /** An offset has changed at the brokers. */
         COMMITTED(27),
+        /** librdkafka was told that its commit of this offset has succeeded. */
+        COMMIT_ACKNOWLEDGED(0),
         /** A producer has stopped, and the detail is the number of its records per partition. */
         FLUSHED(0),
         GROUP_BEGUN(0),

@@ -115,8 +115,8 @@ final class ClientLedger {
         return missing;
     }
 
-    /** What no fault excuses: a wrong count, an offset that went back, or a record stored twice or out of order. */
-    List<String> violations() {
+    /** A wrong count, an offset that went back, or a record stored twice or out of order. */
+    List<String> violations(HostFault fault) {
         List<String> found = new ArrayList<>();
         of(Kind.WRONG_COUNT).forEach(event -> found.add(event.toString()));
         for (Kind kind : List.of(Kind.STORED, Kind.COUNTED, Kind.COMMITTED)) {
@@ -124,9 +124,18 @@ final class ClientLedger {
                     .values()
                     .forEach(flow -> IntStream.range(1, flow.size())
                             .filter(i -> flow.get(i).number() <= flow.get(i - 1).number())
+                            .filter(i -> !(fault.stopsCommits() && isRepeatedCommit(flow.get(i), flow.get(i - 1))))
                             .forEach(i -> found.add(
                                     flow.get(i) + " follows " + flow.get(i - 1).number())));
         }
         return found;
+    }
+
+    /** librdkafka repeats its failed commits after newer ones, also on Kafka. A commit that a gateway delivers late is never acknowledged. */
+    private boolean isRepeatedCommit(ClientEvent older, ClientEvent newer) {
+        return of(Kind.COMMIT_ACKNOWLEDGED).stream()
+                .anyMatch(commit -> commit.key().equals(older.key())
+                        && commit.number() == older.number()
+                        && commit.millis() >= newer.millis() - BrokerObserver.CALL_TIMEOUT_MILLIS);
     }
 }

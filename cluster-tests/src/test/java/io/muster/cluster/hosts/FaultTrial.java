@@ -119,7 +119,7 @@ final class FaultTrial {
         Waits.holdsWithin(RECOVERY_LIMIT, () -> ledger().outstanding().isEmpty());
         ClientLedger ledger = ledger();
         violations.addAll(ledger.outstanding());
-        violations.addAll(ledger.violations());
+        violations.addAll(ledger.violations(row.fault()));
         return new FaultOutcome(
                 row,
                 target,

@@ -61,6 +61,10 @@ enum HostFault {
         return name().contains("CLIENTS");
     }
 
+    boolean stopsCommits() {
+        return promise == Promise.RECORDS_FLOW || this == VANISH_BROKER;
+    }
+
     boolean movesNode() {
         return this == NEW_ADDRESS || this == LEADER_NEW_ADDRESS;
     }
