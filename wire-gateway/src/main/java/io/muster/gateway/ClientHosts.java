@@ -4,6 +4,8 @@ import io.muster.gateway.channel.CloseReason;
 import io.muster.gateway.serving.SilentClients;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.epoll.EpollTcpInfo;
 import java.util.Comparator;
@@ -33,6 +35,15 @@ final class ClientHosts implements SilentClients.Addresses {
 
     private static final int SILENT_PROBES = 3;
 
+    /** A load balancer resets its connections before they count as silent. This many retransmissions take 0.6 s. */
+    private static final int ABANDONED_RETRANSMITS = 2;
+
+    /** A reset that comes later than this after our last packet and its round trip does not answer it. */
+    private static final long ANSWER_MILLIS = 100;
+
+    /** A host counts as silent for 10 s after it has abandoned a connection, because the resets of its others prove nothing. */
+    private static final int ABANDONED_SEARCHES = 5;
+
     /** Bounds a report. One live host among the silent ones is proof enough. */
     private static final int MAX_SILENT = 64;
 
@@ -48,6 +59,9 @@ final class ClientHosts implements SilentClients.Addresses {
     private final Map<String, Set<EpollSocketChannel>> byHost = new ConcurrentHashMap<>();
 
     private final Map<String, LastSeen> silent = new ConcurrentHashMap<>();
+
+    /** The hosts that have reset a connection which our packets did not pass, with the searches for which that still counts. */
+    private final Map<String, Integer> abandoned = new ConcurrentHashMap<>();
 
     private long tick;
 
@@ -72,11 +86,21 @@ final class ClientHosts implements SilentClients.Addresses {
             sockets.add(socket);
             return sockets;
         });
+        abandoned.remove(host);
         onPacket(host);
+        socket.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+                if (states(Set.of(socket)).anyMatch(ClientHosts::isAbandoned)) {
+                    abandoned.put(host, ABANDONED_SEARCHES);
+                }
+                context.fireExceptionCaught(cause);
+            }
+        });
         var unused = socket.closeFuture().addListener(closed -> {
             byHost.computeIfPresent(
                     host, (key, sockets) -> sockets.remove(socket) && sockets.isEmpty() ? null : sockets);
-            // A reset answers a packet of ours. An ordinary close also passes a link that is cut one way.
+            // A reset usually answers a packet of ours. An ordinary close also passes a link that is cut one way.
             CloseReason.Noted end = CloseReason.of(socket);
             if (end.isByClient() && end.reason() == CloseReason.NETWORK_ERROR) {
                 onPacket(host);
@@ -101,6 +125,12 @@ final class ClientHosts implements SilentClients.Addresses {
                     silent.put(host, new LastSeen(now, now));
                 }
             });
+            for (String host : abandoned.keySet()) {
+                abandoned.computeIfPresent(host, (key, searches) -> searches > 1 ? searches - 1 : null);
+                if (!isConnected(host)) {
+                    silent.put(host, new LastSeen(now, now));
+                }
+            }
         }
         connectedElsewhere.forEach(
                 host -> silent.computeIfPresent(host, (key, seen) -> new LastSeen(seen.here(), now + 1)));
@@ -136,6 +166,12 @@ final class ClientHosts implements SilentClients.Addresses {
                 && states(sockets)
                         .anyMatch(
                                 state -> state.retransmits() >= SILENT_RETRANSMITS || state.probes() >= SILENT_PROBES);
+    }
+
+    /** Of a connection that has just failed. The kernel gives the round trip in microseconds. */
+    private static boolean isAbandoned(EpollTcpInfo state) {
+        return state.retransmits() >= ABANDONED_RETRANSMITS
+                && state.lastDataSent() > state.rtt() / 1_000 + ANSWER_MILLIS;
     }
 
     /** Packets that arrive are not enough, because the link may be cut in the other direction. */
