@@ -2,13 +2,13 @@ package io.muster.cluster.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.nodes.MusterCluster;
+import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -21,6 +21,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Before an upstream that knows offsets by topic name only, and in older versions, clients get the answers of Kafka 4.4.0 in every
  * version that Muster offers them, and classic members take and leave groups alike.
+ *
+ * <p>The cases run one at a time. When any topic is deleted, Kafka 3 removes all empty groups without offsets, even one that a commit has
+ * just created.
  */
 @Tag("full")
 class OffsetsOnKafka39Test {
@@ -36,26 +39,24 @@ class OffsetsOnKafka39Test {
     static final SharedKafka UPSTREAM = new SharedKafka(KafkaSetup.of(KafkaVersion.V3_9));
 
     private static MusterCluster muster;
-    private static CaseRuns runs;
 
     @BeforeAll
     static void start() {
         muster = MusterCluster.startOne(UPSTREAM.brokers());
-        runs = CaseRuns.start(cases().toList(), Target.firstOf(muster.bootstrap()));
     }
 
     @AfterAll
     static void stop() {
-        runs.close();
         muster.close();
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("cases")
-    void offsets_areAnsweredAsKafkaDoes(ConformanceCase script)
-            throws ExecutionException, InterruptedException, TimeoutException {
+    void offsets_areAnsweredAsKafkaDoes(ConformanceCase script) throws IOException {
         // When
-        List<String> differences = Transcripts.differences(script.expected(), runs.transcript(script));
+        JsonNode transcript =
+                RepeatableRun.untilNotReset(() -> CaseRun.transcript(script, Target.firstOf(muster.bootstrap())));
+        List<String> differences = Transcripts.differences(script.expected(), transcript);
 
         // Then
         assertThat(differences)
