@@ -39,7 +39,7 @@ class HeldCommitTest {
         try (KafkaBrokers brokers =
                         KafkaBrokers.start(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4), this::behindProxy);
                 BrokerProxy toBroker = proxy;
-                MusterCluster muster = MusterCluster.startOne(brokers, StoppedBroker.SHORT_SESSIONS);
+                MusterCluster muster = MusterCluster.startOne(brokers);
                 Admin admin = Admin.create(Map.of("bootstrap.servers", brokers.bootstrap()))) {
             // Given
             admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 1))).all().get();
