@@ -19,13 +19,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -76,13 +80,13 @@ final class DirectRecordsScenario implements BenchmarkScenario {
                     kafka.bootstrap(),
                     muster.atLeader().firstServer());
             repeat(run, table, "produce", () -> {
-                String topic = createTopic(kafka);
+                String topic = createTopic(kafka, admin);
                 List<Reading> readings = produce(bootstraps, topic);
                 admin.deleteTopics(List.of(topic)).all().get();
                 return readings;
             });
 
-            String topic = createTopic(kafka);
+            String topic = createTopic(kafka, admin);
             fill(kafka, topic);
             var consumers = bootstraps.stream()
                     .map(bootstrap -> consumer(bootstrap, topic))
@@ -129,7 +133,7 @@ final class DirectRecordsScenario implements BenchmarkScenario {
     private List<Reading> produce(List<String> bootstraps, String topic) {
         var producers = bootstraps.stream().map(DirectRecordsScenario::producer).toList();
         try {
-            // Connects, and waits for the new partitions.
+            // Connects.
             producers.forEach(producer -> RecordsScenario.produceFor(producer, topic, value, Duration.ofMillis(30)));
             return round(
                     producers,
@@ -171,9 +175,16 @@ final class DirectRecordsScenario implements BenchmarkScenario {
                 .toList();
     }
 
-    private static String createTopic(DirectKafka kafka) {
+    /** Waits for the logs. If a broker refuses a producer's first batch and takes its second, it never takes the first. */
+    private static String createTopic(DirectKafka kafka, Admin admin) throws ExecutionException, InterruptedException {
         String topic = "benchmark-" + Uuid.randomUuid();
         kafka.createTopic(topic, PARTITIONS);
+        admin.listOffsets(IntStream.range(0, PARTITIONS)
+                        .boxed()
+                        .collect(Collectors.toMap(
+                                number -> new TopicPartition(topic, number), number -> OffsetSpec.latest())))
+                .all()
+                .get();
         return topic;
     }
 
