@@ -8,6 +8,7 @@ import io.muster.bench.report.Reading;
 import io.muster.bench.report.ResultTable;
 import io.muster.bench.scenario.ScenarioRun.Turn;
 import io.muster.bench.servers.Contender;
+import io.muster.cluster.clients.Librdkafka;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,11 +46,15 @@ final class HandOverScenario implements BenchmarkScenario {
                         () -> change(Client.JAVA, broker, topic),
                         () -> change(Client.JAVA_CLASSIC_COOPERATIVE, broker.named(Contender.CLASSIC), topic),
                         () -> change(Client.JAVA, muster, topic)));
-        consumers.put(
-                "librdkafka",
-                List.of(
-                        () -> change(Client.LIBRDKAFKA, broker, topic),
-                        () -> change(Client.LIBRDKAFKA, muster, topic)));
+        if (Librdkafka.isInstalled()) {
+            consumers.put(
+                    "librdkafka",
+                    List.of(
+                            () -> change(Client.LIBRDKAFKA, broker, topic),
+                            () -> change(Client.LIBRDKAFKA, muster, topic)));
+        } else {
+            run.say("no rows for librdkafka, because CONFLUENT_KAFKA_PYTHON names no Python");
+        }
         run.sideBySide(table, run.effort().rounds(), consumers);
         run.sideBySide(
                 table,

@@ -27,6 +27,7 @@ import org.awaitility.Awaitility;
  */
 public final class Librdkafka implements AutoCloseable {
     private static final String PYTHON_VARIABLE = "CONFLUENT_KAFKA_PYTHON";
+    private static final String PYTHON = System.getProperty("soak.python", System.getenv(PYTHON_VARIABLE));
     private static final String SCRIPT = "src/test/resources/clients/librdkafka.py";
     private static final Path LOGS = Path.of("target", "librdkafka");
 
@@ -71,11 +72,12 @@ public final class Librdkafka implements AutoCloseable {
 
     /** Returns the Python that has confluent-kafka, or else skips the test; in CI, fails it. Call it before starting a cluster. */
     public static String require() {
-        String python = System.getProperty("soak.python", System.getenv(PYTHON_VARIABLE));
-        Prerequisites.require(
-                python != null && Files.isExecutable(Path.of(python)),
-                PYTHON_VARIABLE + " names no Python with confluent-kafka");
-        return python;
+        Prerequisites.require(isInstalled(), PYTHON_VARIABLE + " names no Python with confluent-kafka");
+        return PYTHON;
+    }
+
+    public static boolean isInstalled() {
+        return PYTHON != null && Files.isExecutable(Path.of(PYTHON));
     }
 
     /**
