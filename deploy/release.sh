@@ -44,8 +44,8 @@ edit CHANGELOG.md "s|^## Unreleased$|&\\
 ## $version - $today|"
 # The commit comes first, because the build puts its id into the packages.
 git commit -qam "Release $version"
-mvn -B -Pchecks
-mvn -B -Pfull -Dsurface.record=this clean verify
+mvn -B -q clean
+.ci/run -Dsurface.record=this
 
 packages=deploy/target/packages
 cp "deploy/target/muster-$version.tar.gz" "$packages"

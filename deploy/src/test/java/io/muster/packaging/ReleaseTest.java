@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code deploy/release.sh} in a repository with the real poms and changelog. A script stands in for the long build. */
+/** {@code deploy/release.sh} in a repository with the real poms and changelog. A script stands in for {@code .ci/run}. */
 @Tag("full")
 class ReleaseTest {
     private static final String DESCRIPTORS = "raft-state-machine/src/test/resources/admin-api";
     private static final String SURFACES = "cluster-tests/src/test/resources/surfaces";
-    private static final String MVN = """
+    private static final String CI = """
         #!/bin/sh
         [ -z "$FAIL" ] || exit 1
         mkdir -p deploy/target/packages raft-state-machine/target
@@ -103,12 +103,13 @@ class ReleaseTest {
     }
 
     private void createRepository() throws Exception {
-        Files.writeString(Files.createDirectory(repository.resolve("target")).resolve("mvn"), MVN);
+        Files.writeString(Files.createDirectory(repository.resolve("target")).resolve("mvn"), "#!/bin/sh\n");
+        Files.writeString(Files.createDirectory(repository.resolve(".ci")).resolve("run"), CI);
         shell("""
                 (cd "$OLDPWD/.." && tar c .gitignore CHANGELOG.md pom.xml */pom.xml */messages/pom.xml deploy/release.sh %s) | tar x
                 awk '{ print } /^## Unreleased/ { print "- A change." }' CHANGELOG.md >target/log
                 mv target/log CHANGELOG.md
-                chmod +x target/mvn
+                chmod +x target/mvn .ci/run
                 git init -q
                 git config user.name Tester
                 git config user.email tester@example.com
