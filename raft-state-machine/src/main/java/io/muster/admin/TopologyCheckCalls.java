@@ -68,10 +68,10 @@ record TopologyCheckCalls(LocalGroups groups, NodeEnvironment environment, Execu
         CallDeadlines.requireNotCancelled();
         TopologyOverview overview = TopologyCalls.requireOverview(snapshot);
         try {
-            ProcessorGraph release = DescriptionParser.parse(description);
+            ProcessorGraph deploy = DescriptionParser.parse(description);
             return overview.current().isEmpty()
                     ? Optional.empty()
-                    : Optional.of(new GroupDeployCheck(snapshot, overview, release));
+                    : Optional.of(new GroupDeployCheck(snapshot, overview, deploy));
         } catch (IllegalArgumentException e) {
             throw AdminErrors.invalid("description", String.valueOf(e.getMessage()));
         }

@@ -114,15 +114,15 @@ final class TopologyCommand implements Callable<Integer> {
             @Parameters(paramLabel = "FILE", description = "The text of Topology.describe(); - for standard input.")
                     String file) {
         requireArgumentsAfter("check", options);
-        DescriptionFile release = DescriptionFile.read(file, options);
+        DescriptionFile deploy = DescriptionFile.read(file, options);
         File oldFile = new File(running);
         if (!oldFile.exists() || oldFile.isDirectory()) {
             return options.read(
-                    stub -> TopologyCheckOutput.of(stub.checkTopology(release.request(running)), running, file));
+                    stub -> TopologyCheckOutput.of(stub.checkTopology(deploy.request(running)), running, file));
         }
         ProcessorGraph old = DescriptionFile.read(running, options).graph();
         try {
-            return options.print(TopologyCheckOutput.of(DeployComparison.between(old, release.graph()), null, file));
+            return options.print(TopologyCheckOutput.of(DeployComparison.between(old, deploy.graph()), null, file));
         } catch (IllegalArgumentException e) {
             throw options.usageError(String.valueOf(e.getMessage()));
         }
@@ -145,9 +145,9 @@ final class TopologyCommand implements Callable<Integer> {
                     String versionOrFile) {
         requireArgumentsAfter("approve", options);
         if (!VERSION.matcher(versionOrFile).matches()) {
-            DescriptionFile release = DescriptionFile.read(versionOrFile, options);
+            DescriptionFile deploy = DescriptionFile.read(versionOrFile, options);
             return options.change(stub -> {
-                var done = stub.approveDescribedTopology(release.request(groupId));
+                var done = stub.approveDescribedTopology(deploy.request(groupId));
                 return approved(groupId, done.hasVersion() ? done.getVersion() : null);
             });
         }

@@ -30,8 +30,8 @@ public final class GroupDeployCheck {
      * @param overview of a group that has a topology
      * @throws IllegalArgumentException if no client could join with the described version
      */
-    public GroupDeployCheck(GroupSnapshot snapshot, TopologyOverview overview, ProcessorGraph release) {
-        if (release.nodes().isEmpty()) {
+    public GroupDeployCheck(GroupSnapshot snapshot, TopologyOverview overview, ProcessorGraph deploy) {
+        if (deploy.nodes().isEmpty()) {
             throw new IllegalArgumentException(
                     "The version has only global stores, so it joins no group. Compare the files of the two versions.");
         }
@@ -42,7 +42,7 @@ public final class GroupDeployCheck {
         this.featureLevel = snapshot.context().featureLevel();
         this.current = entry.version().topology();
         this.knowsProcessors = running.isPresent();
-        this.comparison = new DeployComparison(snapshot.group().id() + "-", current, running, release);
+        this.comparison = new DeployComparison(snapshot.group().id() + "-", current, running, deploy);
         List<Object> names = topicNames(comparison.topology());
         this.remembered = overview.versions().stream()
                 .filter(each -> topicNames(each.version().topology()).equals(names))
