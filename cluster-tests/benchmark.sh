@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds what is missing, measures Muster beside Kafka and prints the tables of docs/performance.md, for example:
+# Builds what is missing, measures Muster beside Kafka and prints the tables for docs/performance.md, for example:
 # cluster-tests/benchmark.sh --short
 # Needs a JDK 17 and Maven; --help lists the options.
 set -euo pipefail

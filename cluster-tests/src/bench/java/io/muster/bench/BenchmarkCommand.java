@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = BenchmarkCommand.NAME,
         sortOptions = false,
-        description = "Measures Muster beside Kafka on this machine, and prints the tables of docs/performance.md. "
+        description = "Measures Muster beside Kafka on this machine, and prints the tables for docs/performance.md. "
                 + "Exits with 1 if a scenario failed.")
 public final class BenchmarkCommand implements Callable<Integer> {
     static final String NAME = "cluster-tests/benchmark.sh";

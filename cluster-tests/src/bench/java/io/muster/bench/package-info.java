@@ -1,4 +1,4 @@
-/** The command that measures Muster beside Kafka, and prints the tables of docs/performance.md. */
+/** The command that measures Muster beside Kafka, and prints the tables for docs/performance.md. */
 @NullMarked
 package io.muster.bench;
 

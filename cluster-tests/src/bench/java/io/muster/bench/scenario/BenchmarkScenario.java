@@ -3,7 +3,7 @@ package io.muster.bench.scenario;
 import io.muster.bench.report.ResultTable;
 import java.util.List;
 
-/** One table of docs/performance.md. */
+/** One table of the benchmark. */
 public interface BenchmarkScenario {
     /** In the order in which they run. The fail-over leaves servers dead, so those that follow it restart them or have their own. */
     static List<BenchmarkScenario> all() {
