@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.muster</groupId>
   <artifactId>muster</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>Muster</name>
   <description>A replicated group coordinator for Apache Kafka</description>
@@ -24,7 +24,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>17</maven.compiler.release>
     <!-- The time of every entry in every archive, so that builds are reproducible. deploy/release.sh sets it. -->
-    <project.build.outputTimestamp>2026-12-29T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- The tiers of the tests, as JUnit tag expressions (CONTRIBUTING.md). Tests without a tag run in every build. -->
     <tests.included/>
