@@ -33,9 +33,11 @@ import io.muster.core.streams.assignment.StreamsGroupEpoch;
 import io.muster.core.streams.topology.TopologyUpdates;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
+import io.muster.core.value.history.HistoryEntry.Reason;
 import io.muster.core.versions.DescribedVersions;
 import io.muster.core.versions.TopologyProposals;
 import io.muster.core.versions.TopologyRollbacks;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -49,6 +51,7 @@ import java.util.function.Consumer;
  */
 record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index, Arrival arrival)
         implements Command.Handler<Optional<GroupLogic<?, ?>>> {
+    private static final String AFTER_GAP = "others may have had the group upstream";
 
     @Override
     public Optional<GroupLogic<?, ?>> on(ConsumerCommand command) {
@@ -83,6 +86,11 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
     }
 
     private <C extends Command> Optional<GroupLogic<?, ?>> toType(GroupLogic<C, ?> logic, C command) {
+        if (command instanceof MemberHeartbeat join && join.joins() && !claims.mayKeep(draft)) {
+            // The member has given up everything. Its join waits for the claim, which must not wait for the member.
+            draft.findMember(join.memberId())
+                    .ifPresent(member -> ifExists(own -> own.remove(draft, List.of(member), Reason.FENCED, AFTER_GAP)));
+        }
         if (draft.group().is(logic.type()) || command instanceof MemberHeartbeat || command instanceof ClassicCommand) {
             logic.accept(draft, index, arrival, command);
             return Optional.of(logic);
@@ -352,7 +360,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
         public Optional<GroupLogic<?, ?>> on(InternalCommand.BrokersAnswered reported) {
             ifExists(logic -> seeks(logic).onReport(reported));
             if (claims.onReport(draft, reported, arrival.arrivedAtMillis())) {
-                ifExists(logic -> logic.removeAll(draft, "others may have had the group upstream"));
+                ifExists(logic -> logic.removeAll(draft, AFTER_GAP));
             }
             return Optional.empty();
         }

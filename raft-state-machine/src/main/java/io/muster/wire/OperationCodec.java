@@ -215,7 +215,7 @@ public final class OperationCodec {
     private record OutcomeEncoder(Wire.ClaimOutcome.Builder message) implements BrokerOutcome.Handler {
         @Override
         public void on(BrokerOutcome.Locked outcome) {
-            message.setLocked(NOTHING);
+            message.setLocked(NOTHING).setLockedOffsets(outcome.offsets().value());
         }
 
         @Override
@@ -301,7 +301,7 @@ public final class OperationCodec {
     /** The outcome of a message; {@link InvalidFrameException} if it is none that this version knows. */
     public static BrokerOutcome decode(Wire.ClaimOutcome message) {
         return switch (message.getOutcomeCase()) {
-            case LOCKED -> new BrokerOutcome.Locked();
+            case LOCKED -> new BrokerOutcome.Locked(new OffsetsDigest(message.getLockedOffsets()));
             case VACANT -> new BrokerOutcome.Vacant(new OffsetsDigest(message.getVacant()));
             case JOINED ->
                 new BrokerOutcome.Joined(

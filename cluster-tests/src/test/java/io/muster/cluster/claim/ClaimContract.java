@@ -327,8 +327,11 @@ abstract class ClaimContract
             assertThat(offsets.fetch(early.groupId())).isEqualTo(7);
             Errors late = offsets.commit(early.groupId(), early.identity(), 2);
             assertThat(late).isIn(Errors.UNKNOWN_MEMBER_ID, Errors.ILLEGAL_GENERATION);
-            assertThat(blue.assign(early.groupId(), early.identity(), 1).continues(early.identity()))
-                    .isEqualTo(late == Errors.ILLEGAL_GENERATION);
+            for (int attempt = 0; attempt < 2; attempt++) {
+                assertThat(blue.assign(early.groupId(), early.identity(), 1).continues(early.identity()))
+                        .as("nobody else has joined, also for a fence that is repeated")
+                        .isTrue();
+            }
         }
     }
 

@@ -159,6 +159,21 @@ interface EarlyCommitContract {
         }
     }
 
+    @Test
+    default void fence_ofAProvisionalIdentity_showsTheGapIfTheClaimHasLeft() throws InterruptedException {
+        try (RawKafka broker = connection()) {
+            // Given
+            EarlyCommit early = commitEarly(new Offsets(broker));
+            blue().leave(early.groupId(), ((BrokerOutcome.Joined) early.end().join()).identity());
+
+            // When
+            BrokerOutcome.Fenced fenced = blue().assign(early.groupId(), early.identity(), 1);
+
+            // Then
+            assertThat(fenced.continues(early.identity())).isFalse();
+        }
+    }
+
     /** Commits offset 7 of a new group. */
     default EarlyCommit commitEarly(Offsets offsets) {
         return commitEarly(groupId -> {}, (groupId, identity) -> offsets.commit(groupId, identity, 7));

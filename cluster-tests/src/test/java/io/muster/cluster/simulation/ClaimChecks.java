@@ -138,9 +138,12 @@ final class ClaimChecks {
                 && lost.toString().contains("other members live in it")) {
             count(Reached.SERVED_GROUPS_LOST_TO_AN_OCCUPANT);
         }
+        // A record that only notes the offsets of a vacant group does not outdate its description.
+        group.foundFree &= group.claim instanceof Claim.None
+                && next instanceof Claim.None none
+                && none.offsets().isKnown();
         group.claim = next;
         group.claimSetAtIndex = index;
-        group.foundFree = false;
     }
 
     /** An applied batch has given an owner to a partition that had none. */

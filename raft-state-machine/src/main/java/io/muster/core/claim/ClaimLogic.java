@@ -155,6 +155,7 @@ public final class ClaimLogic implements ClaimRules {
     @Override
     public void onLoaded(GroupDraft draft, InternalCommand.Loaded loaded) {
         Upgrade.giveUpUnlessStored(draft, "the shard's leader has changed");
+        DeferredClaim.onLoaded(draft);
         if (draft.group().claim() instanceof Claim.Held held) {
             if (loaded.claimDelayMillis() == 0) {
                 renew(draft, held);
@@ -174,6 +175,7 @@ public final class ClaimLogic implements ClaimRules {
             ClaimDraft.want(draft, Wanted.FENCE);
         }
         DeferredClaim.endIfOver(draft);
+        DeferredClaim.store(draft);
         if (Downgrade.isUnderWay(draft)) {
             DeferredClaim.prioritize(draft);
         }
@@ -264,6 +266,9 @@ public final class ClaimLogic implements ClaimRules {
             admitUnclaimed(draft, index, arrival, admit);
         } else if (MemberConnections.isSuperseded(draft, admit, arrival.arrivedAtMillis())) {
             draft.reply(index, new Response.CommitRefused(GroupError.CONNECTION_SUPERSEDED, true));
+        } else if (phase == ClaimPhase.EXPOSED && !admit.memberId().isEmpty()) {
+            // Its member will be removed, and a client gives up no partition while its commit waits.
+            draft.reply(index, new Response.CommitRefused(GroupError.UNKNOWN_MEMBER_ID, true));
         } else if (phase == ClaimPhase.INHERITED
                 && RoutineCommits.isRoutine(
                         draft.group(), draft.memory(), admit, draft.context().featureLevel())) {

@@ -25,7 +25,7 @@ import io.muster.core.value.claim.Claim;
  * </pre>
  *
  * A join leads from SUSPENDED, LOST and EXPOSED back to HELD. Any phase with members becomes EXPOSED once the broker
- * shows that other clients can join the group.
+ * shows that other clients can join the group, or could have. It stays so until the members have given up their partitions.
  *
  * <pre>
  * phase       joins   hand-overs      commits               members' partitions
@@ -39,7 +39,7 @@ import io.muster.core.value.claim.Claim;
  * LEAVING     wait    no              wait                  kept
  * SUSPENDED   wait    no              wait                  kept
  * LOST        wait    no              wait                  kept
- * EXPOSED     wait    no              wait                  revoked
+ * EXPOSED     wait    no              refused if a member's revoked
  * </pre>
  *
  * A partition is settled if no other member has an admission for it.

@@ -10,6 +10,7 @@ import io.muster.core.state.ClaimProgress;
 import io.muster.core.state.ClaimProgress.FirstJoin.Stage;
 import io.muster.core.state.ClaimProgress.Wanted;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.state.GroupMember;
 import io.muster.core.state.MemberConnections;
 import io.muster.core.value.claim.Claim;
 import java.util.Optional;
@@ -18,16 +19,22 @@ import java.util.Optional;
  * Applies the outcome of a broker operation to a group.
  *
  * @param before the claim's phase while the operation was under way
+ * @param stage how far a first join had come
  */
-record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase before, long arrivedAtMillis)
+record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase before, Stage stage, long arrivedAtMillis)
         implements BrokerOutcome.Handler {
     /** How long the claim waits before it rejoins, unless the gateway reports earlier that the offsets are deleted. */
     static final long DELETION_WINDOW_MILLIS = 5_000;
 
-    /** Returns whether the claim is held again after a gap in which other clients may have used the group. */
+    /** Returns whether the claim is held again after a gap in which other clients may have used the group, so that all members must go. */
     static boolean accept(GroupDraft draft, InternalCommand.BrokersAnswered report, long arrivedAtMillis) {
         BrokerOutcome outcome = report.outcome();
-        ClaimReports reports = new ClaimReports(draft, report.operation(), ClaimPhase.of(draft), arrivedAtMillis);
+        ClaimReports reports = new ClaimReports(
+                draft,
+                report.operation(),
+                ClaimPhase.of(draft),
+                ClaimDraft.of(draft).firstJoin().stage(),
+                arrivedAtMillis);
         if (report.operation() instanceof BrokerOperation.Prioritize
                 && outcome instanceof BrokerOutcome.Joined provisional) {
             reports.onProvisional(provisional);
@@ -40,9 +47,23 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
             ListedPartitions.onEnded(draft, report.operation(), outcome);
             ClaimDraft.change(draft, ClaimProgress::ended);
         }
-        outcome.accept(reports);
+        boolean waits = hadGap && draft.group().typed().members().all().stream().anyMatch(GroupMember::mayBeReading);
+        if (waits) {
+            reports.awaitRevocations();
+        } else {
+            outcome.accept(reports);
+        }
         DeferredClaim.endIfOver(draft);
-        return hadGap;
+        return hadGap && !waits;
+    }
+
+    /** A removed member reads on until its next heartbeat. So the claim counts as lost, and is taken again, until no member reads. */
+    private void awaitRevocations() {
+        Upgrade.onClaimed(draft);
+        draft.cancel(ClaimDraft.HEARTBEAT);
+        lose("other clients may have used the group", true);
+        ClaimDraft.onFailure(draft, "the members have yet to give up their partitions");
+        ClaimDraft.want(draft, Wanted.JOIN);
     }
 
     private boolean showsGap(BrokerOutcome outcome) {
@@ -79,9 +100,7 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
         };
         if (isNewMember) {
             Admissions.reset(draft);
-            ClaimDraft.change(
-                    draft,
-                    progress -> progress.withFirstJoin(progress.firstJoin().at(Stage.LOCKED)));
+            DeferredClaim.onLocked(draft, locked.offsets());
         }
     }
 
@@ -91,7 +110,7 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
      */
     private void onProvisional(BrokerOutcome.Joined provisional) {
         if (before == ClaimPhase.DEFERRED
-                && ClaimDraft.of(draft).firstJoin().stage() == Stage.PRIORITIZED
+                && stage == Stage.PRIORITIZED
                 && hasMembers()
                 && !draft.group().typed().migration().isUnderWay()
                 && DeferredClaim.missedNothing(draft, provisional)) {
@@ -246,7 +265,7 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
                 || operation instanceof BrokerOperation.ReadMembers) {
             onReadFailed(unavailable.detail());
         } else if (!(operation instanceof BrokerOperation.CheckExistence)) {
-            onFailure(unavailable.detail(), before == ClaimPhase.LOCKED);
+            onFailure(unavailable.detail(), before == ClaimPhase.LOCKED && !DeferredClaim.isServing(draft));
         }
     }
 
@@ -278,7 +297,8 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
             lose(detail, false);
         } else if (hasMembers() && lostLock) {
             lose("upstream dropped the join before it was complete: " + detail, true);
-        } else if (hasMembers() && DeferredClaim.hasFailedTooOften(draft)) {
+        } else if (hasMembers() && stage != Stage.NONE && DeferredClaim.hasFailedTooOften(draft)) {
+            // The broker has described the group in this try, so it is not away for others either.
             lose("the group could not be claimed: " + detail, true);
         }
     }

@@ -23,7 +23,7 @@ final class DeferredClaim {
         return servedOn(draft).isKnown();
     }
 
-    /** Members of an earlier leadership may have read other offsets than these, unless there are none: they wait for the claim. */
+    /** Members whose digest is not stored may have read other offsets than these, unless there are none: they wait for the claim. */
     static void onVacant(GroupDraft draft, OffsetsDigest offsets) {
         boolean begins = !isServing(draft) && (draft.group().typed().isEmpty() || offsets.equals(OffsetsDigest.EMPTY));
         if (begins) {
@@ -32,6 +32,28 @@ final class DeferredClaim {
         set(draft, new FirstJoin(Stage.DEFERRED, begins ? offsets : servedOn(draft)));
         if (!isServing(draft)) {
             prioritize(draft);
+        }
+    }
+
+    /** The broker lists our member, with the offsets that it has had since. If that join is cut short, the next one is deferred. */
+    static void onLocked(GroupDraft draft, OffsetsDigest offsets) {
+        set(draft, new FirstJoin(Stage.LOCKED, isServing(draft) ? servedOn(draft) : offsets));
+    }
+
+    /** Lets the next leader go on serving. It needs no record to see that a group has no offsets. */
+    static void store(GroupDraft draft) {
+        if (isServing(draft) && hasUnclaimedMembers(draft) && !servedOn(draft).equals(OffsetsDigest.EMPTY)) {
+            EarlyRelease.storeOffsets(draft, servedOn(draft));
+        }
+    }
+
+    static void onLoaded(GroupDraft draft) {
+        OffsetsDigest stored = EarlyRelease.state(draft).offsets();
+        if (stored.isKnown()
+                && hasUnclaimedMembers(draft)
+                && !draft.group().typed().migration().isUnderWay()) {
+            Admissions.reset(draft);
+            set(draft, new FirstJoin(Stage.NONE, stored));
         }
     }
 
@@ -56,11 +78,16 @@ final class DeferredClaim {
 
     /** The vacancy counts while its join is under way, and between tries for as long as members are served on it. */
     static void endIfOver(GroupDraft draft) {
-        boolean serving = draft.group().claim() instanceof Claim.None
-                && !draft.group().typed().isEmpty();
-        if (isServing(draft) && !serving && ClaimDraft.of(draft).operation().isEmpty()) {
+        if (isServing(draft)
+                && !hasUnclaimedMembers(draft)
+                && ClaimDraft.of(draft).operation().isEmpty()) {
             set(draft, FirstJoin.NONE);
         }
+    }
+
+    private static boolean hasUnclaimedMembers(GroupDraft draft) {
+        return draft.group().claim() instanceof Claim.None
+                && !draft.group().typed().isEmpty();
     }
 
     private static OffsetsDigest servedOn(GroupDraft draft) {

@@ -70,6 +70,15 @@ final class EarlyRelease {
         }
     }
 
+    /** Notes the offsets on which members are served before the claim. Should that never come, their use also earns the group a restart. */
+    static void storeOffsets(GroupDraft draft, OffsetsDigest offsets) {
+        Claim.None state = state(draft);
+        if (draft.context().featureLevel() >= FeatureLevel.EARLY_RELEASES && !offsets.equals(state.offsets())) {
+            long restartAtMillis = draft.clock().wallMillis() + retention(draft).emptyGroupReleaseMillis();
+            set(draft, new Claim.None(restartAtMillis, offsets, state.generation()));
+        }
+    }
+
     /** The restart stays in the log until its claim is held, because a join that is cut short may leave our member at the broker. */
     static void onChecked(GroupDraft draft, BrokerOutcome.Present found) {
         Claim.None state = state(draft);

@@ -58,8 +58,16 @@ public sealed interface BrokerOutcome {
         }
     }
 
-    /** Upstream lists our member but has not answered the join yet. Other clients can no longer join. */
-    record Locked() implements BrokerOutcome {
+    /**
+     * Upstream lists our member but has not answered the join yet. Other clients can no longer join.
+     *
+     * @param offsets the group's offsets, read after that, if the join was deferrable
+     */
+    record Locked(OffsetsDigest offsets) implements BrokerOutcome {
+        public Locked() {
+            this(OffsetsDigest.UNKNOWN);
+        }
+
         @Override
         public void accept(Handler handler) {
             handler.on(this);
@@ -118,7 +126,7 @@ public sealed interface BrokerOutcome {
      * Every commit with an older identity is refused from now on.
      *
      * @param inPlace whether this replaced an existing member of ours; if not, other clients could have joined before
-     * @param ownRebalances how many of the latest generations the claim began itself, without leaving the group
+     * @param ownRebalances how many of the latest generations the claim began itself, with no other member in between
      * @param assigned whether the claim's assignment names the partitions that the fence asked for
      * @param coverage how the claim's subscription compares with the fence's
      */
@@ -145,12 +153,12 @@ public sealed interface BrokerOutcome {
         }
 
         /**
-         * Whether the claim has been in the group ever since {@code earlier} was issued. Joins and leaves raise the generation; a static
+         * Whether the group has had no other member since {@code earlier} was issued. Joins and leaves raise the generation; a static
          * replacement does not. A replacement alone proves nothing: a late fence of ours may have recreated our member after others left.
          */
         public boolean continues(ClaimIdentity earlier) {
             int rebalances = identity.generation() - earlier.generation();
-            return inPlace && rebalances >= 0 && rebalances <= ownRebalances;
+            return rebalances >= (inPlace ? 0 : 1) && rebalances <= ownRebalances;
         }
 
         @Override

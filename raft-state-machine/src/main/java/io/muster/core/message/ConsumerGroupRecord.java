@@ -173,6 +173,11 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
         }
 
         @Override
+        public boolean isEmpty() {
+            return assigned.isEmpty() && pendingRevocation.isEmpty();
+        }
+
+        @Override
         public CurrentSet afterTemporaryLeave() {
             return new CurrentSet(
                     memberId,

@@ -10,6 +10,9 @@ public interface CurrentAssignment extends GroupRecord.OfMember {
     /** Whether the member has something to give up. */
     boolean isRevoking();
 
+    /** Whether the member has nothing, neither to use nor to give up. */
+    boolean isEmpty();
+
     /** The partitions or tasks that the member may use. */
     Object assigned();
 

@@ -333,6 +333,11 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
         }
 
         @Override
+        public boolean isEmpty() {
+            return assigned.isEmpty() && pendingRevocation.isEmpty();
+        }
+
+        @Override
         public CurrentSet afterTemporaryLeave() {
             return new CurrentSet(
                     memberId,

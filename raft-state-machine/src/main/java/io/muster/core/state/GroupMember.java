@@ -47,6 +47,11 @@ public interface GroupMember {
         return epoch() == assignmentEpoch && current().hasReached(target());
     }
 
+    /** Whether it has, or has not yet given up, any partition or task. A static member that is away reads none. */
+    default boolean mayBeReading() {
+        return epoch() != MemberHeartbeat.TEMPORARY_LEAVE_EPOCH && !current().isEmpty();
+    }
+
     /** Whether the join names this member's process id. Kafka Streams keeps it in a directory that only one process can lock. */
     default boolean isOfSameProcess(MemberHeartbeat join) {
         return join instanceof StreamsHeartbeat streams

@@ -8,10 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
+import io.muster.core.message.FeatureLevel;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.OffsetsDigest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members of a vacant group are served before it is claimed. */
 class DeferredClaimTest {
@@ -117,6 +120,7 @@ class DeferredClaimTest {
         servedOn(SOME);
         for (int i = 0; i < 7; i++) {
             failOnce();
+            story.report(new BrokerOutcome.Vacant(SOME));
         }
         assertThat(story.mayHandOver(P0, "a")).isTrue();
 
@@ -126,6 +130,53 @@ class DeferredClaimTest {
         // Then
         assertThat(story.mayKeep()).isFalse();
         assertThat(story.join(true)).isFalse();
+    }
+
+    @Test
+    void broker_thatIsAwayForLong_costsMembersNothing() {
+        // Given
+        servedOn(SOME);
+
+        // When
+        for (int i = 0; i < 20; i++) {
+            failOnce();
+        }
+        joinedWith(SOME);
+
+        // Then
+        assertThat(story.openedUp()).isFalse();
+    }
+
+    @Test
+    void lock_thatTheBrokerDrops_costsMembersNothing_ifTheOffsetsWereRead() {
+        // Given
+        story.join(true);
+        story.report(new BrokerOutcome.Locked(SOME));
+        story.members("a");
+
+        // When
+        failOnce();
+        assertThat(story.mayKeep()).isTrue();
+        joinedWith(SOME);
+
+        // Then
+        assertThat(story.openedUp()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void newLeader_comparesTheOffsetsWithTheStoredOnes(boolean changed) {
+        // Given
+        servedOn(SOME);
+        story.step(draft -> {});
+
+        // When
+        story.newLeader();
+        assertThat(story.mayHandOver(P0, "a")).isTrue();
+        joinedWith(changed ? OTHERS : SOME);
+
+        // Then
+        assertThat(story.openedUp()).isEqualTo(changed);
     }
 
     @Test
@@ -173,9 +224,11 @@ class DeferredClaimTest {
     }
 
     @Test
-    void newLeader_cannotVouchForOffsetsThatMembersReadBefore() {
+    void newLeader_cannotVouchForOffsetsThatAreNotStored() {
         // Given
+        story.atLevel(FeatureLevel.EARLY_RELEASES - 1);
         servedOn(SOME);
+        story.step(draft -> {});
 
         // When
         story.newLeader();

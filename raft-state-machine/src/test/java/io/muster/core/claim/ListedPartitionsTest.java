@@ -133,7 +133,15 @@ class ListedPartitionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true,3,2,false", "true,3,1,true", "true,2,0,true", "false,2,1,true", "true,0,5,true"})
+    @CsvSource({
+        "true,3,2,false",
+        "true,3,1,true",
+        "true,2,0,true",
+        "false,2,1,false",
+        "false,2,0,true",
+        "false,1,1,true",
+        "true,0,5,true"
+    })
     void generations_thatTheClaimDidNotBegin_meanALoss(boolean inPlace, int generation, int own, boolean lost) {
         updating(Map.of("t", 3));
 

@@ -83,7 +83,7 @@ class ProvisionalClaimTest {
         reportProvisional(SOME);
 
         // Then
-        assertThat(story.claim()).isEqualTo(new Claim.None());
+        assertThat(story.claim()).isInstanceOf(Claim.None.class);
     }
 
     @Test

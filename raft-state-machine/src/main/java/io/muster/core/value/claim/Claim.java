@@ -3,7 +3,8 @@ package io.muster.core.value.claim;
 /** The durable part of a group's claim on the upstream cluster. */
 public sealed interface Claim {
     /**
-     * Not claimed. The fields are set only between an early release and the restart of the brokers' offset retention that makes up for it.
+     * Not claimed. The fields are set between an early release and the restart of the brokers' offset retention that makes up for it,
+     * and while members are served before the claim.
      *
      * @param restartAtMillis when that restart is due, in milliseconds since 1970; 0 if none is
      * @param offsets the offsets as Muster and its clients left them; unknown until they are read

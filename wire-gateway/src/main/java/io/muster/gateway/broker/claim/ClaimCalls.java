@@ -327,8 +327,15 @@ final class ClaimCalls {
         });
     }
 
+    /**
+     * A broker that loads the group forgets a member whose first join is not complete. If a fence then begins the very next generation,
+     * nobody has joined in between.
+     */
     private ClaimAssignment firstAssignment(ClaimIdentity identity, ClaimSubscription topics) {
-        return new ClaimAssignment(firstPartitions, identity, identity.generation(), topics);
+        int previous = identity.generation() - 1;
+        boolean follows = task.operation() instanceof BrokerOperation.Fence fence
+                && fence.replaced().generation() == previous;
+        return new ClaimAssignment(firstPartitions, identity, follows ? previous : identity.generation(), topics);
     }
 
     private static ClaimIdentity identityOf(JoinGroupResponseData joined) {

@@ -202,10 +202,17 @@ final class OperationsAtBroker {
                 .describe(task.groupId())
                 .thenCompose(group -> GroupInspector.isVacant(group)
                         ? joinLater(task, sessionTimeoutMillis, group)
-                        : joinNow(task, sessionTimeoutMillis))
+                        : join(task, sessionTimeoutMillis, () -> reportLockedWithOffsets(task)))
                 .thenCompose(outcome -> outcome instanceof BrokerOutcome.Joined joined
                         ? withOffsets(task, joined)
                         : completedFuture(outcome));
+    }
+
+    private void reportLockedWithOffsets(OperationTask task) {
+        var unused = inspector
+                .offsets(task.groupId())
+                .exceptionally(failure -> OffsetsDigest.UNKNOWN)
+                .thenAccept(offsets -> task.report(new BrokerOutcome.Locked(offsets)));
     }
 
     /** The claim is held even if the offsets cannot be read. Members that were served before it then rejoin. */
