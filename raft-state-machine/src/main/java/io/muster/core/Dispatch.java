@@ -279,14 +279,16 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
         @Override
         public Optional<GroupLogic<?, ?>> on(CommitCommand.Admit admit) {
             return ifValid(
-                    CommitValidation.validate(draft.group(), admit).or(() -> SeekValidation.validate(draft, admit)),
+                    CommitValidation.validate(draft.group(), draft.memory(), admit)
+                            .or(() -> refusal(SeekValidation.validate(draft, admit))),
                     () -> claims.admitCommit(draft, index, arrival, admit));
         }
 
         @Override
         public Optional<GroupLogic<?, ?>> on(CommitCommand.AdmitFetch fetch) {
             return ifValid(
-                    CommitValidation.validate(draft.group().typed(), fetch), () -> claims.admitFetch(draft, index));
+                    refusal(CommitValidation.validate(draft.group().typed(), fetch)),
+                    () -> claims.admitFetch(draft, index));
         }
 
         @Override
@@ -311,10 +313,14 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
                     : Optional.empty();
         }
 
+        private static Optional<Response.CommitRefused> refusal(Optional<GroupError> error) {
+            return error.map(some -> new Response.CommitRefused(some, true));
+        }
+
         /** A group that does not exist is left to the claim, whatever the error. */
-        private Optional<GroupLogic<?, ?>> ifValid(Optional<GroupError> error, Runnable admit) {
-            if (error.isPresent() && draft.group().exists()) {
-                return reply(new Response.CommitRefused(error.get(), true));
+        private Optional<GroupLogic<?, ?>> ifValid(Optional<Response.CommitRefused> refusal, Runnable admit) {
+            if (refusal.isPresent() && draft.group().exists()) {
+                return reply(refusal.get());
             }
             admit.run();
             return Optional.empty();
@@ -353,7 +359,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
         /** The heartbeats that wait for topics are decided on together with this. */
         @Override
         public Optional<GroupLogic<?, ?>> on(InternalCommand.TopicsChanged changed) {
-            return types.of(draft.group());
+            return ifExists(logic -> logic.onTopicsChanged(draft));
         }
 
         @Override

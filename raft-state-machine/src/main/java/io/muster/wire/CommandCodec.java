@@ -2,6 +2,7 @@ package io.muster.wire;
 
 import io.muster.codec.TopologyCodec;
 import io.muster.codec.ValueCodec;
+import io.muster.codec.proto.Values;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.ConsumerCommand;
@@ -11,6 +12,7 @@ import io.muster.core.message.MemberRequest.Connection;
 import io.muster.core.message.StreamsCommand;
 import io.muster.rpc.proto.Wire;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -140,12 +142,15 @@ public final class CommandCodec {
                 message.hasProducer() ? Optional.of(OperationCodec.decode(message.getProducer())) : Optional.empty());
     }
 
-    private static CommitCommand admit(String groupId, Wire.AdmitCommit message) {
+    static Set<CommitCommand.TopicPartition> decode(Values.NamePartitions message) {
         TreeSet<CommitCommand.TopicPartition> partitions = new TreeSet<>();
-        message.getPartitions()
-                .getEntriesList()
+        message.getEntriesList()
                 .forEach(entry -> entry.getNumbersList()
                         .forEach(number -> partitions.add(new CommitCommand.TopicPartition(entry.getKey(), number))));
+        return partitions;
+    }
+
+    private static CommitCommand admit(String groupId, Wire.AdmitCommit message) {
         CommitCommand.Kind kind = switch (message.getKind()) {
             case KIND_PLAIN -> CommitCommand.Kind.PLAIN;
             case KIND_TRANSACTIONAL -> CommitCommand.Kind.TRANSACTIONAL;
@@ -167,7 +172,7 @@ public final class CommandCodec {
                         message.getTransactionalId()),
                 kind,
                 message.getApiVersion(),
-                partitions);
+                decode(message.getPartitions()));
     }
 
     private static SortedMap<String, SortedSet<String>> decode(Wire.PatternsResolved message) {

@@ -14,6 +14,7 @@ import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.StreamsCommand;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.rpc.proto.Wire;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -204,9 +205,9 @@ record CommandEncoder(Wire.Command.Builder message)
         return message.build();
     }
 
-    private static Wire.AdmitCommit encode(CommitCommand.Admit admit) {
+    static Values.NamePartitions encode(Set<CommitCommand.TopicPartition> committed) {
         SortedMap<String, Values.NamePartitions.Entry.Builder> byTopic = new TreeMap<>();
-        new TreeSet<>(admit.partitions())
+        new TreeSet<>(committed)
                 .forEach(each -> byTopic.computeIfAbsent(
                                 each.topic(),
                                 topic ->
@@ -214,6 +215,10 @@ record CommandEncoder(Wire.Command.Builder message)
                         .addNumbers(each.partition()));
         Values.NamePartitions.Builder partitions = Values.NamePartitions.newBuilder();
         byTopic.values().forEach(partitions::addEntries);
+        return partitions.build();
+    }
+
+    private static Wire.AdmitCommit encode(CommitCommand.Admit admit) {
         return Wire.AdmitCommit.newBuilder()
                 .setAdmissionId(admit.admissionId())
                 .setConnectionId(admit.connection().id())
@@ -231,7 +236,7 @@ record CommandEncoder(Wire.Command.Builder message)
                             case TRANSACTIONAL -> Wire.AdmitCommit.Kind.KIND_TRANSACTIONAL;
                         })
                 .setApiVersion(admit.apiVersion())
-                .setPartitions(partitions)
+                .setPartitions(encode(admit.partitions()))
                 .build();
     }
 

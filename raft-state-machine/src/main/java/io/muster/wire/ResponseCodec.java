@@ -33,12 +33,14 @@ public final class ResponseCodec {
         } else if (response instanceof Response.Done) {
             message.setDone(Wire.Nothing.getDefaultInstance());
         } else if (response instanceof Response.CommitAdmitted admitted) {
-            message.setCommitAdmitted(
-                    Wire.CommitAdmitted.newBuilder().setIdentity(ValueCodec.encode(admitted.identity())));
+            message.setCommitAdmitted(Wire.CommitAdmitted.newBuilder()
+                    .setIdentity(ValueCodec.encode(admitted.identity()))
+                    .setRecreated(CommandEncoder.encode(admitted.recreated())));
         } else if (response instanceof Response.CommitRefused refused) {
             message.setCommitRefused(Wire.CommitRefused.newBuilder()
                     .setError(refused.error().name())
-                    .setClaimed(refused.claimed()));
+                    .setClaimed(refused.claimed())
+                    .setIgnorable(CommandEncoder.encode(refused.ignorable())));
         } else if (response instanceof Response.TopicsAllowed topics) {
             message.setTopicsAllowed(Values.Strings.newBuilder().addAllValues(topics.allowed()));
         } else if (response instanceof Response.MembersRemoved removed) {
@@ -85,14 +87,16 @@ public final class ResponseCodec {
                         ValueCodec.decodeEntries(message.getConfigs().getEntriesList()));
             case COMMIT_ADMITTED ->
                 new Response.CommitAdmitted(
-                        ValueCodec.decode(message.getCommitAdmitted().getIdentity()));
+                        ValueCodec.decode(message.getCommitAdmitted().getIdentity()),
+                        CommandCodec.decode(message.getCommitAdmitted().getRecreated()));
             case TOPICS_ALLOWED ->
                 new Response.TopicsAllowed(
                         new TreeSet<>(message.getTopicsAllowed().getValuesList()));
             case COMMIT_REFUSED ->
                 new Response.CommitRefused(
                         NameCodec.decodeError(message.getCommitRefused().getError()),
-                        message.getCommitRefused().getClaimed());
+                        message.getCommitRefused().getClaimed(),
+                        CommandCodec.decode(message.getCommitRefused().getIgnorable()));
             case CONSUMER_DESCRIPTION -> DescriptionCodec.decode(message.getConsumerDescription());
             case STREAMS_DESCRIPTION -> DescriptionCodec.decode(message.getStreamsDescription());
             case COUNT_UNREAD_RECORDS -> countRequest(message.getCountUnreadRecords());

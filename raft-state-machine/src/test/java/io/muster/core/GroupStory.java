@@ -129,6 +129,12 @@ public final class GroupStory {
         topics.put(name, new Present(new TopicInfo(name, idOf(name), partitions, racks)));
     }
 
+    /** The topic gets the id that {@link #idOf} has for its name with an apostrophe. */
+    public void recreate(String name) {
+        int partitions = ((Present) topics.get(name)).topic().partitions();
+        topics.put(name, new Present(new TopicInfo(name, idOf(name + "'"), partitions)));
+    }
+
     public static UUID idOf(String topic) {
         return UUID.nameUUIDFromBytes(topic.getBytes(StandardCharsets.UTF_8));
     }

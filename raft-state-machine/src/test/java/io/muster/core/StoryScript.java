@@ -118,12 +118,13 @@ public abstract class StoryScript {
         return List.of();
     }
 
-    /** {@code foo=2} exists, {@code foo=2@a,b+c} with a rack or more for each partition; {@code foo=-} is absent, {@code foo=?} unknown. */
+    /** {@code foo=2} exists, {@code foo=2@a,b+c} with a rack or more for each partition; {@code foo=-} is absent, {@code foo=?} unknown, {@code foo=new} created again. */
     private List<Scene> topics(List<String> words) {
         for (String word : words.subList(1, words.size())) {
             String[] nameAndCount = word.split("=");
             switch (nameAndCount[1]) {
                 case "-" -> story.absent(nameAndCount[0]);
+                case "new" -> story.recreate(nameAndCount[0]);
                 case "?" -> story.forgetTopic(nameAndCount[0]);
                 default -> present(nameAndCount[0], nameAndCount[1].split("@"));
             }

@@ -5,6 +5,7 @@ import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
+import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.Effect;
 import io.muster.core.message.GroupRecord;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -202,9 +204,10 @@ public final class StoryText {
         if (response instanceof Response.Refused refused) {
             return refused.error() + " " + refused.message();
         } else if (response instanceof Response.CommitAdmitted admitted) {
-            return "admitted as " + admitted.identity().memberId();
+            return "admitted as " + admitted.identity().memberId()
+                    + partitions(", with offset 0 for ", admitted.recreated());
         } else if (response instanceof Response.CommitRefused refused) {
-            return refused.error().toString();
+            return refused.error() + partitions(", unless it leaves out ", refused.ignorable());
         } else if (response instanceof Response.MembersRemoved removed) {
             return removed.results().stream()
                     .map(result ->
@@ -221,5 +224,15 @@ public final class StoryText {
             epochs.put(answer.memberId(), answer.memberEpoch());
         }
         return format.response(response, command).orElse("done");
+    }
+
+    private static String partitions(String before, Set<TopicPartition> some) {
+        return some.isEmpty()
+                ? ""
+                : before
+                        + some.stream()
+                                .sorted()
+                                .map(one -> one.topic() + "-" + one.partition())
+                                .toList();
     }
 }

@@ -1,11 +1,16 @@
 package io.muster.core.claim;
 
+import io.muster.core.group.CommitValidation;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.message.Response;
 import io.muster.core.state.CommitLedger;
 import io.muster.core.state.CommitLedger.Admission;
+import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.state.LeaderMemory;
 import io.muster.core.state.MemberConnections;
+import io.muster.core.value.claim.Claim;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -28,6 +33,12 @@ final class Admissions {
                 commit.isExclusive() ? EXCLUSIVE : commit.connection().id(),
                 nowMillis,
                 commit.partitions());
+    }
+
+    /** The group's claim must be held. */
+    static Response response(Group group, LeaderMemory memory, CommitCommand.Admit commit) {
+        return new Response.CommitAdmitted(
+                ((Claim.Held) group.claim()).identity(), CommitValidation.recreated(group, memory, commit));
     }
 
     static void add(GroupDraft draft, String admissionId, Admission admission) {

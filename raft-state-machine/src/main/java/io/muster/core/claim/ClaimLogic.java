@@ -293,9 +293,7 @@ public final class ClaimLogic implements ClaimRules {
             MemberConnections.record(draft, admit);
             AdmissionTimeouts.armIfFirst(draft);
             Admissions.add(draft, admit);
-            draft.reply(
-                    index,
-                    new Response.CommitAdmitted(((Claim.Held) draft.group().claim()).identity()));
+            draft.reply(index, Admissions.response(draft.group(), draft.memory(), admit));
             return;
         }
         if (AdmissionTimeouts.isGraceOver(draft, contested.getAsLong())) {

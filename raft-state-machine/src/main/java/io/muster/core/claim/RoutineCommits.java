@@ -11,7 +11,6 @@ import io.muster.core.state.Group;
 import io.muster.core.state.LeaderMemory;
 import io.muster.core.state.MemberConnections;
 import io.muster.core.value.TimerChange;
-import io.muster.core.value.claim.Claim;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,10 +29,10 @@ public final class RoutineCommits {
             Group group, LeaderMemory memory, Command command, int featureLevel, long nowMillis) {
         if (command instanceof CommitCommand.Admit admit
                 && isRoutine(group, memory, admit, featureLevel)
-                && CommitValidation.validate(group, admit).isEmpty()
+                && CommitValidation.validate(group, memory, admit).isEmpty()
                 && !mayUndoSeek(group, admit)) {
             CommitLedger next = memory.commits().with(admit.admissionId(), Admissions.of(admit, nowMillis));
-            Response admitted = new Response.CommitAdmitted(((Claim.Held) group.claim()).identity());
+            Response admitted = Admissions.response(group, memory, admit);
             // Only a decision is weighed.
             return next.isUsualFor(group)
                     ? Optional.of(new Result(admitted, next, AdmissionTimeouts.forNext(memory.commits())))

@@ -110,10 +110,9 @@ record ClassicAnswers(ConsumerReconciler steps, GroupDraft draft, int index, Arr
         if (target.equals(assigned)) {
             return false;
         }
-        ConsumerMembers members = ConsumerGroup.of(draft).members();
         return !target.containsAll(assigned)
                 || target.minus(assigned)
-                        .filter((topic, partition) -> members.isHeldByOthers(topic, partition, member.id()))
+                        .filter(RecreatedTopics.heldByOthers(draft, member.id()))
                         .isEmpty();
     }
 

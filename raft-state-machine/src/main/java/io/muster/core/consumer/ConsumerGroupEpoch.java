@@ -32,6 +32,7 @@ final class ConsumerGroupEpoch {
     static void raise(GroupDraft draft, Reason reason, String memberId, HistoryDetail detail) {
         PatternSubscriptions.forgetUnused(draft);
         ConsumerGroup group = ConsumerGroup.of(draft);
+        RecreatedTopics.noteDeletions(draft);
         EpochRecords.updateBasis(draft, group.members().subscribedTopics());
         GroupSet status = group.status();
         int epoch = status.groupEpoch() + 1;

@@ -103,6 +103,11 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
     }
 
     @Override
+    public void onTopicsChanged(GroupDraft draft) {
+        RecreatedTopics.noteDeletions(draft);
+    }
+
+    @Override
     public void onTargetComputed(GroupDraft draft, TargetComputed computed) {
         ConsumerTargetAssignments.take(draft, computed);
     }

@@ -66,11 +66,20 @@ record ConsumerMember(MemberSet profile, CurrentSet current, Partitions<UUID> ta
     public Predicate<TopicPartition> heldOrUnread(Group group) {
         return partition -> {
             TopicInfo topic = group.topicBasis().get(partition.topic());
-            boolean holds = topic != null
-                    && (current.assigned().contains(topic.id(), partition.partition())
-                            || current.pendingRevocation().contains(topic.id(), partition.partition()));
-            return holds || !group.typed().consumes(partition.topic());
+            return (topic != null && holds(topic.id(), partition.partition()))
+                    || !group.typed().consumes(partition.topic());
         };
+    }
+
+    @Override
+    public boolean holds(UUID topicId, int partition) {
+        return current.assigned().contains(topicId, partition)
+                || current.pendingRevocation().contains(topicId, partition);
+    }
+
+    @Override
+    public boolean mustCommitToAdvance() {
+        return current.isRevoking() || !target.containsAll(current.assigned());
     }
 
     @Override

@@ -77,7 +77,7 @@ record ConsumerReconciler(ClaimRules claims) {
                         member.target(),
                         group.assignmentEpoch(),
                         owned,
-                        (topic, partition) -> group.members().isHeldByOthers(topic, partition, member.id()),
+                        RecreatedTopics.heldByOthers(draft, member.id()),
                         mayTake(draft, member.id()),
                         subscribed(draft, member))
                 .next();

@@ -3,8 +3,12 @@ package io.muster.core.group;
 import io.muster.core.message.CommitCommand.Admit;
 import io.muster.core.message.CommitCommand.AdmitFetch;
 import io.muster.core.message.CommitCommand.Kind;
+import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.message.Response.CommitRefused;
+import io.muster.core.state.DeletedTopics;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupMember;
+import io.muster.core.state.LeaderMemory;
 import io.muster.core.state.TypedGroup;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.classic.Migration;
@@ -12,6 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Whether members may commit and fetch offsets, by Kafka's rules. */
 public final class CommitValidation {
@@ -24,7 +30,7 @@ public final class CommitValidation {
     private CommitValidation() {}
 
     /** Why a commit may not be admitted; empty if it may. */
-    public static Optional<GroupError> validate(Group group, Admit commit) {
+    public static Optional<CommitRefused> validate(Group group, LeaderMemory memory, Admit commit) {
         TypedGroup typed = group.typed();
         if (typed.migration().isAt(Migration.Stage.INTERCEPTING)) {
             return Optional.empty(); // it waits for the claim, and is validated again once the members are known
@@ -35,12 +41,36 @@ public final class CommitValidation {
         }
         GroupMember member = typed.find(commit.memberId()).orElse(null);
         if (member == null) {
-            return Optional.of(GroupError.UNKNOWN_MEMBER_ID);
+            return Optional.of(new CommitRefused(GroupError.UNKNOWN_MEMBER_ID, true));
         }
         if (!member.isClassic() && commit.kind() == Kind.PLAIN && commit.apiVersion() < MEMBER_EPOCH_VERSION) {
-            return Optional.of(GroupError.UNSUPPORTED_VERSION);
+            return Optional.of(new CommitRefused(GroupError.UNSUPPORTED_VERSION, true));
         }
-        return isCurrent(group, member, commit) ? Optional.empty() : Optional.of(outdated(group, commit));
+        if (isAt(typed, member, commit.memberEpoch())) {
+            return commit.memberEpoch() == typed.assignmentEpoch()
+                    ? Optional.empty()
+                    : validateReconciling(group, memory, member, commit);
+        }
+        // An earlier epoch is fine for partitions that the member has held since then (KIP-1251).
+        boolean isHeld = commit.memberEpoch() < member.epoch()
+                && commit.partitions().stream().allMatch(member.heldSince(group, commit.memberEpoch()));
+        return isHeld ? Optional.empty() : Optional.of(new CommitRefused(outdated(group, commit), true));
+    }
+
+    /**
+     * The partitions whose offsets must be stored as 0, because the member holds them of a deleted topic. Nothing tells whether it has
+     * counted in that topic or in the new one. Outputs would be written twice, so this is never done in a transaction.
+     */
+    public static Set<TopicPartition> recreated(Group group, LeaderMemory memory, Admit commit) {
+        DeletedTopics deleted = memory.deletedTopics();
+        if (deleted.byName().isEmpty() || commit.kind() != Kind.PLAIN) {
+            return Set.of();
+        }
+        return group.typed().find(commit.memberId()).stream()
+                .flatMap(member -> commit.partitions().stream()
+                        .filter(partition ->
+                                deleted.hasReplaced(partition.topic(), id -> member.holds(id, partition.partition()))))
+                .collect(Collectors.toSet());
     }
 
     /** The error for a commit of partitions that are not the sender's. */
@@ -52,17 +82,20 @@ public final class CommitValidation {
     }
 
     /**
-     * An earlier epoch is fine for partitions that the member has held since then (KIP-1251). With the current epoch this is stricter
-     * than Kafka: a reconciling member may have revoked partitions without changing its epoch, and a late commit for them on an old
-     * connection would overwrite the next owner's offset.
+     * This is stricter than Kafka: a reconciling member may have revoked partitions without changing its epoch, and a late commit for them
+     * would overwrite the next owner's offset. Clients repeat an automatic commit until their epoch is right, and revoke nothing
+     * meanwhile. So if the epoch depends on that, the commit goes on without those partitions.
      */
-    private static boolean isCurrent(Group group, GroupMember member, Admit commit) {
-        if (!isAt(group.typed(), member, commit.memberEpoch())) {
-            return commit.memberEpoch() < member.epoch()
-                    && commit.partitions().stream().allMatch(member.heldSince(group, commit.memberEpoch()));
+    private static Optional<CommitRefused> validateReconciling(
+            Group group, LeaderMemory memory, GroupMember member, Admit commit) {
+        Predicate<TopicPartition> isOwn = member.heldOrUnread(group).or(recreated(group, memory, commit)::contains);
+        Set<TopicPartition> foreign =
+                commit.partitions().stream().filter(isOwn.negate()).collect(Collectors.toSet());
+        if (foreign.isEmpty()) {
+            return Optional.empty();
         }
-        return commit.memberEpoch() == group.typed().assignmentEpoch()
-                || commit.partitions().stream().allMatch(member.heldOrUnread(group));
+        boolean goesOn = commit.kind() == Kind.PLAIN && member.mustCommitToAdvance();
+        return Optional.of(new CommitRefused(outdated(group, commit), true, goesOn ? foreign : Set.of()));
     }
 
     /** A member may be ahead of what a new leader has loaded, until its next heartbeat. */

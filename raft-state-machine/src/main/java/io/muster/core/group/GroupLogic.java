@@ -60,6 +60,9 @@ public interface GroupLogic<C extends Command, R extends GroupRecord> {
         return "";
     }
 
+    /** The topics have changed on the brokers. The group's epoch follows with the next heartbeat. */
+    default void onTopicsChanged(GroupDraft draft) {}
+
     /** The group's configs changed. */
     default void onConfigsChanged(GroupDraft draft) {}
 

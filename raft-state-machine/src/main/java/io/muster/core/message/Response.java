@@ -1,7 +1,9 @@
 package io.muster.core.message;
 
 import io.muster.core.collection.Partitions;
+import io.muster.core.collection.SafeCopies;
 import io.muster.core.limit.ClientText;
+import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.claim.ClaimIdentity;
@@ -9,6 +11,7 @@ import io.muster.core.value.history.HistoryEntry;
 import io.muster.core.value.member.Endpoint;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.UUID;
@@ -234,15 +237,35 @@ public sealed interface Response
 
     record Configs(SortedMap<String, String> configs) implements Response {}
 
-    /** @param identity what the commit must carry to the broker */
-    record CommitAdmitted(ClaimIdentity identity) implements Response {}
+    /**
+     * @param identity what the commit must carry to the broker
+     * @param recreated the partitions whose offset it must give as 0, because their topic was created again
+     */
+    record CommitAdmitted(ClaimIdentity identity, Set<TopicPartition> recreated) implements Response {
+        public CommitAdmitted {
+            recreated = SafeCopies.setOf(recreated);
+        }
+
+        public CommitAdmitted(ClaimIdentity identity) {
+            this(identity, Set.of());
+        }
+    }
 
     /**
      * A commit that was refused.
      *
      * @param claimed whether the group is Muster's at all; if not, the gateway passes the request on as it is
+     * @param ignorable if there are any, the gateway asks again without these partitions, and the client gets no error for them
      */
-    record CommitRefused(GroupError error, boolean claimed) implements Response {}
+    record CommitRefused(GroupError error, boolean claimed, Set<TopicPartition> ignorable) implements Response {
+        public CommitRefused {
+            ignorable = SafeCopies.setOf(ignorable);
+        }
+
+        public CommitRefused(GroupError error, boolean claimed) {
+            this(error, claimed, Set.of());
+        }
+    }
 
     /** The topics of an OffsetDelete that no member subscribes to. */
     record TopicsAllowed(SortedSet<String> allowed) implements Response {}

@@ -12,6 +12,7 @@ import io.muster.core.value.classic.ClassicProfile;
 import io.muster.core.value.member.MemberOrigin;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.Predicate;
 
 /** The view of a member that is common to all group types. */
@@ -66,6 +67,16 @@ public interface GroupMember {
 
     /** Tests whether it holds a partition, or the partition can have no next owner because the group does not read its topic. */
     Predicate<TopicPartition> heldOrUnread(Group group);
+
+    /** Whether it holds this partition of the topic with this id. A Streams member holds tasks, whatever their topics' ids are. */
+    default boolean holds(UUID topicId, int partition) {
+        return false;
+    }
+
+    /** Whether it is a consumer that reaches the next epoch only by giving something up, which its client does after a commit. */
+    default boolean mustCommitToAdvance() {
+        return false;
+    }
 
     /** Tests whether it has held a partition without a break since this member epoch. */
     Predicate<TopicPartition> heldSince(Group group, int epoch);

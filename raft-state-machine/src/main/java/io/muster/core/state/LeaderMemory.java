@@ -15,6 +15,7 @@ package io.muster.core.state;
  * @param producers the members' transactional producers, if the group fences them
  * @param turnover the members that have joined lately, and whether such members keep leaving
  * @param unconfirmed the members that have yet to list what they were assigned
+ * @param deletedTopics those of which members may still hold partitions
  */
 public record LeaderMemory(
         CommitLedger commits,
@@ -27,7 +28,8 @@ public record LeaderMemory(
         SeekProgress seek,
         KnownProducers producers,
         Turnover turnover,
-        UnconfirmedAssignments unconfirmed) {
+        UnconfirmedAssignments unconfirmed,
+        DeletedTopics deletedTopics) {
     /** A time before any clock reading, far enough from the minimum to avoid overflow. */
     public static final long NEVER = Long.MIN_VALUE / 2;
 
@@ -46,11 +48,12 @@ public record LeaderMemory(
             SeekProgress.IDLE,
             KnownProducers.NONE,
             Turnover.NONE,
-            UnconfirmedAssignments.NONE);
+            UnconfirmedAssignments.NONE,
+            DeletedTopics.NONE);
 
     /**
      * Whether the two differ only in what the keep-alive of a reconciled member ignores: commits, connections, derived values, the seek,
-     * producers and unconfirmed assignments. The turnover's delay changes only with the group epoch.
+     * producers, unconfirmed assignments and deleted topics. The turnover's delay changes only with the group epoch.
      */
     public boolean answersKeepAlivesLike(LeaderMemory other) {
         return other.equals(new LeaderMemory(
@@ -64,7 +67,8 @@ public record LeaderMemory(
                 other.seek,
                 other.producers,
                 other.turnover,
-                other.unconfirmed));
+                other.unconfirmed,
+                other.deletedTopics));
     }
 
     /** Whether nothing is under way or wanted, and only the {@code TimerKey.RELEASE} timer is awaited. */
@@ -90,12 +94,24 @@ public record LeaderMemory(
                 seek,
                 producers,
                 turnover,
-                unconfirmed);
+                unconfirmed,
+                deletedTopics);
     }
 
     public LeaderMemory withConnections(KnownConnections next) {
         return new LeaderMemory(
-                commits, next, claim, streams, patterns, largeTarget, derived, seek, producers, turnover, unconfirmed);
+                commits,
+                next,
+                claim,
+                streams,
+                patterns,
+                largeTarget,
+                derived,
+                seek,
+                producers,
+                turnover,
+                unconfirmed,
+                deletedTopics);
     }
 
     public LeaderMemory withClaim(ClaimProgress next) {
@@ -110,7 +126,8 @@ public record LeaderMemory(
                 seek,
                 producers,
                 turnover,
-                unconfirmed);
+                unconfirmed,
+                deletedTopics);
     }
 
     public LeaderMemory withStreams(StreamsMemory next) {
@@ -125,7 +142,8 @@ public record LeaderMemory(
                 seek,
                 producers,
                 turnover,
-                unconfirmed);
+                unconfirmed,
+                deletedTopics);
     }
 
     public LeaderMemory withPatterns(PatternRequest next) {
@@ -140,12 +158,24 @@ public record LeaderMemory(
                 seek,
                 producers,
                 turnover,
-                unconfirmed);
+                unconfirmed,
+                deletedTopics);
     }
 
     public LeaderMemory withLargeTarget(LargeTarget next) {
         return new LeaderMemory(
-                commits, connections, claim, streams, patterns, next, derived, seek, producers, turnover, unconfirmed);
+                commits,
+                connections,
+                claim,
+                streams,
+                patterns,
+                next,
+                derived,
+                seek,
+                producers,
+                turnover,
+                unconfirmed,
+                deletedTopics);
     }
 
     public LeaderMemory withDerived(CachedDerivation.Results next) {
@@ -160,7 +190,8 @@ public record LeaderMemory(
                 seek,
                 producers,
                 turnover,
-                unconfirmed);
+                unconfirmed,
+                deletedTopics);
     }
 
     public LeaderMemory withSeek(SeekProgress next) {
@@ -175,7 +206,8 @@ public record LeaderMemory(
                 next,
                 producers,
                 turnover,
-                unconfirmed);
+                unconfirmed,
+                deletedTopics);
     }
 
     public LeaderMemory withProducers(KnownProducers next) {
@@ -190,7 +222,8 @@ public record LeaderMemory(
                 seek,
                 next,
                 turnover,
-                unconfirmed);
+                unconfirmed,
+                deletedTopics);
     }
 
     public LeaderMemory withTurnover(Turnover next) {
@@ -205,11 +238,39 @@ public record LeaderMemory(
                 seek,
                 producers,
                 next,
-                unconfirmed);
+                unconfirmed,
+                deletedTopics);
     }
 
     public LeaderMemory withUnconfirmed(UnconfirmedAssignments next) {
         return new LeaderMemory(
-                commits, connections, claim, streams, patterns, largeTarget, derived, seek, producers, turnover, next);
+                commits,
+                connections,
+                claim,
+                streams,
+                patterns,
+                largeTarget,
+                derived,
+                seek,
+                producers,
+                turnover,
+                next,
+                deletedTopics);
+    }
+
+    public LeaderMemory withDeletedTopics(DeletedTopics next) {
+        return new LeaderMemory(
+                commits,
+                connections,
+                claim,
+                streams,
+                patterns,
+                largeTarget,
+                derived,
+                seek,
+                producers,
+                turnover,
+                unconfirmed,
+                next);
     }
 }

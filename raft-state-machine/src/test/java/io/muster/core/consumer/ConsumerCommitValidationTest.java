@@ -15,7 +15,9 @@ import io.muster.core.message.ConsumerGroupRecord.GroupSet;
 import io.muster.core.message.ConsumerGroupRecord.MemberSet;
 import io.muster.core.message.MemberProfile;
 import io.muster.core.message.MemberRequest;
+import io.muster.core.message.Response.CommitRefused;
 import io.muster.core.state.Group;
+import io.muster.core.state.LeaderMemory;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.member.ClientInfo;
 import io.muster.core.value.topic.TopicInfo;
@@ -58,11 +60,12 @@ class ConsumerCommitValidationTest {
     void validate_withCurrentEpoch_ofAMemberOnItsWayToTheTarget_admitsWhatItHas() {
         Group behind = GROUP.withTyped(ConsumerGroup.of(GROUP).withStatus(new GroupSet(8, 8, 0)));
 
-        assertThat(CommitValidation.validate(behind, commit("m", 7, Kind.PLAIN, 9, 0)))
+        assertThat(CommitValidation.validate(behind, LeaderMemory.UNKNOWN, commit("m", 7, Kind.PLAIN, 9, 0)))
                 .isEmpty();
-        assertThat(CommitValidation.validate(behind, commit("m", 7, Kind.PLAIN, 9, 1)))
+        assertThat(CommitValidation.validate(behind, LeaderMemory.UNKNOWN, commit("m", 7, Kind.PLAIN, 9, 1)))
                 .isEmpty();
-        assertThat(CommitValidation.validate(behind, commit("m", 7, Kind.PLAIN, 9, 2)))
+        assertThat(CommitValidation.validate(behind, LeaderMemory.UNKNOWN, commit("m", 7, Kind.PLAIN, 9, 2))
+                        .map(CommitRefused::error))
                 .contains(GroupError.STALE_MEMBER_EPOCH);
     }
 
@@ -78,7 +81,8 @@ class ConsumerCommitValidationTest {
                 9,
                 Set.of(new TopicPartition("bar", 0)));
 
-        assertThat(CommitValidation.validate(behind, unread)).isEmpty();
+        assertThat(CommitValidation.validate(behind, LeaderMemory.UNKNOWN, unread))
+                .isEmpty();
     }
 
     @Test
@@ -106,7 +110,9 @@ class ConsumerCommitValidationTest {
         assertThat(validate("", -1, Kind.PLAIN, 9, 0)).contains(GroupError.UNKNOWN_MEMBER_ID);
         assertThat(validate("", -1, Kind.TRANSACTIONAL, 4, 0)).isEmpty();
         assertThat(CommitValidation.validate(
-                        Group.absent("g").withTyped(ConsumerGroup.NEW), commit("", -1, Kind.PLAIN, 9, 0)))
+                        Group.absent("g").withTyped(ConsumerGroup.NEW),
+                        LeaderMemory.UNKNOWN,
+                        commit("", -1, Kind.PLAIN, 9, 0)))
                 .isEmpty();
     }
 
@@ -125,7 +131,8 @@ class ConsumerCommitValidationTest {
     }
 
     private static Optional<GroupError> validate(String memberId, int epoch, Kind kind, int version, int partition) {
-        return CommitValidation.validate(GROUP, commit(memberId, epoch, kind, version, partition));
+        return CommitValidation.validate(GROUP, LeaderMemory.UNKNOWN, commit(memberId, epoch, kind, version, partition))
+                .map(CommitRefused::error);
     }
 
     private static Admit commit(String memberId, int epoch, Kind kind, int version, int partition) {

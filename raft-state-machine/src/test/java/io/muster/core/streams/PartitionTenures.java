@@ -8,6 +8,7 @@ import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.state.Group;
+import io.muster.core.state.LeaderMemory;
 import io.muster.core.streams.state.StreamsGroup;
 import io.muster.core.streams.state.StreamsMember;
 import io.muster.core.value.topology.Topology;
@@ -84,7 +85,7 @@ final class PartitionTenures {
                 CommitCommand.Kind.PLAIN,
                 9,
                 Set.of(reading.partition()));
-        return CommitValidation.validate(Group.absent("g").withTyped(group), commit)
+        return CommitValidation.validate(Group.absent("g").withTyped(group), LeaderMemory.UNKNOWN, commit)
                 .isEmpty();
     }
 }

@@ -1,5 +1,6 @@
 package io.muster.core.value.topic;
 
+import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
@@ -30,6 +31,15 @@ public record TopicInfo(String name, UUID id, int partitions, PartitionRacks rac
             }
         }
         return true;
+    }
+
+    /** The id of a topic on brokers that have no topic ids. Groups store these ids, so the derivation must never change. */
+    public static UUID derivedId(String name) {
+        return UUID.nameUUIDFromBytes(("muster-topic:" + name).getBytes(StandardCharsets.UTF_8));
+    }
+
+    public boolean hasDerivedId() {
+        return id.equals(derivedId(name));
     }
 
     public TopicInfo withRacks(PartitionRacks next) {

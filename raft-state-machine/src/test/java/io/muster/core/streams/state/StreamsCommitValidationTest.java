@@ -13,10 +13,12 @@ import io.muster.core.message.CommitCommand.Kind;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.MemberProfile;
 import io.muster.core.message.MemberRequest;
+import io.muster.core.message.Response.CommitRefused;
 import io.muster.core.message.StreamsGroupRecord.CurrentSet;
 import io.muster.core.message.StreamsGroupRecord.GroupSet;
 import io.muster.core.message.StreamsGroupRecord.MemberSet;
 import io.muster.core.state.Group;
+import io.muster.core.state.LeaderMemory;
 import io.muster.core.topology.Topologies;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.assignment.TaskAssignment;
@@ -57,9 +59,16 @@ class StreamsCommitValidationTest {
     void validate_withCurrentEpoch_ofAMemberOnItsWayToTheTarget_admitsWhatItHas() {
         StreamsGroup behind = GROUP.withStatus(at(6).status());
 
-        assertThat(CommitValidation.validate(Group.absent("g").withTyped(behind), commit("m", 5, Kind.PLAIN, 9, "foo")))
+        assertThat(CommitValidation.validate(
+                        Group.absent("g").withTyped(behind),
+                        LeaderMemory.UNKNOWN,
+                        commit("m", 5, Kind.PLAIN, 9, "foo")))
                 .isEmpty();
-        assertThat(CommitValidation.validate(Group.absent("g").withTyped(behind), commit("m", 5, Kind.PLAIN, 9, "bar")))
+        assertThat(CommitValidation.validate(
+                                Group.absent("g").withTyped(behind),
+                                LeaderMemory.UNKNOWN,
+                                commit("m", 5, Kind.PLAIN, 9, "bar"))
+                        .map(CommitRefused::error))
                 .contains(GroupError.STALE_MEMBER_EPOCH);
     }
 
@@ -87,7 +96,9 @@ class StreamsCommitValidationTest {
         TopicPartition since4 = new TopicPartition("bar", 0);
         TopicPartition standby = new TopicPartition("bar", 1);
         BiPredicate<Integer, Set<TopicPartition>> admits = (epoch, partitions) -> CommitValidation.validate(
-                        Group.absent("g").withTyped(group), commit("m", epoch, kind, 9, partitions))
+                        Group.absent("g").withTyped(group),
+                        LeaderMemory.UNKNOWN,
+                        commit("m", epoch, kind, 9, partitions))
                 .isEmpty();
 
         assertThat(admits.test(2, Set.of(since2))).isTrue();
@@ -110,7 +121,9 @@ class StreamsCommitValidationTest {
         assertThat(validate("", -1, Kind.PLAIN, 9, "foo")).contains(GroupError.UNKNOWN_MEMBER_ID);
         assertThat(validate("", -1, Kind.TRANSACTIONAL, 4, "foo")).isEmpty();
         assertThat(CommitValidation.validate(
-                        Group.absent("g").withTyped(StreamsGroup.NEW), commit("", -1, Kind.PLAIN, 9, "foo")))
+                        Group.absent("g").withTyped(StreamsGroup.NEW),
+                        LeaderMemory.UNKNOWN,
+                        commit("", -1, Kind.PLAIN, 9, "foo")))
                 .isEmpty();
     }
 
@@ -134,7 +147,10 @@ class StreamsCommitValidationTest {
 
     private static Optional<GroupError> validate(String memberId, int epoch, Kind kind, int version, String topic) {
         return CommitValidation.validate(
-                Group.absent("g").withTyped(GROUP), commit(memberId, epoch, kind, version, topic));
+                        Group.absent("g").withTyped(GROUP),
+                        LeaderMemory.UNKNOWN,
+                        commit(memberId, epoch, kind, version, topic))
+                .map(CommitRefused::error);
     }
 
     private static Admit commit(String memberId, int epoch, Kind kind, int version, String topic) {

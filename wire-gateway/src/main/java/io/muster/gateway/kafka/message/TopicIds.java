@@ -1,6 +1,6 @@
 package io.muster.gateway.kafka.message;
 
-import java.nio.charset.StandardCharsets;
+import io.muster.core.value.topic.TopicInfo;
 import java.util.UUID;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
@@ -9,12 +9,12 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopi
 public final class TopicIds {
     private TopicIds() {}
 
-    /** Upstream's id of an existing topic, or else one derived from its name. Groups store these ids, so the derivation must never change. */
+    /** Upstream's id of an existing topic, or else one derived from its name. */
     public static Uuid of(MetadataResponseTopic topic) {
         if (!Uuid.ZERO_UUID.equals(topic.topicId())) {
             return topic.topicId();
         }
-        UUID derived = UUID.nameUUIDFromBytes(("muster-topic:" + topic.name()).getBytes(StandardCharsets.UTF_8));
+        UUID derived = TopicInfo.derivedId(topic.name());
         return new Uuid(derived.getMostSignificantBits(), derived.getLeastSignificantBits());
     }
 }

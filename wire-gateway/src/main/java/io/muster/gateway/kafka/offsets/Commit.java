@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
@@ -195,6 +198,37 @@ final class Commit {
         return refusesClaim(response)
                 ? topics.without(rejected).map(fewer -> new Commit(messages, request, fewer))
                 : Optional.empty();
+    }
+
+    /** The commit with offset 0 for these partitions. */
+    Commit fromTheStart(Set<TopicPartition> recreated) {
+        return changing((partition, offset) -> Stream.of(
+                recreated.contains(partition)
+                        ? offset.duplicate().setCommittedOffset(0).setCommittedLeaderEpoch(-1)
+                        : offset));
+    }
+
+    /** The commit of only the partitions that pass the test. */
+    Commit only(Predicate<TopicPartition> test) {
+        return changing((partition, offset) -> test.test(partition) ? Stream.of(offset) : Stream.empty());
+    }
+
+    private Commit changing(
+            BiFunction<TopicPartition, OffsetCommitRequestPartition, Stream<OffsetCommitRequestPartition>> change) {
+        List<OffsetCommitRequestTopic> changed = new ArrayList<>();
+        for (OffsetCommitRequestTopic topic : request.topics()) {
+            String name = topics.nameOf(topic.topicId(), topic.name());
+            List<OffsetCommitRequestPartition> partitions = topic.partitions().stream()
+                    .flatMap(offset -> change.apply(new TopicPartition(name, offset.partitionIndex()), offset))
+                    .toList();
+            if (!partitions.isEmpty()) {
+                changed.add(new OffsetCommitRequestTopic()
+                        .setName(topic.name())
+                        .setTopicId(topic.topicId())
+                        .setPartitions(partitions));
+            }
+        }
+        return new Commit(messages, withTopics(changed), topics);
     }
 
     /**

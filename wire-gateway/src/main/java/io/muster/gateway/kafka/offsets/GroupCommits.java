@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.offsets;
 
+import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.claim.ClaimIdentity;
@@ -12,6 +13,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponseTopic;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -91,6 +93,10 @@ final class GroupCommits {
     private void onAdmission(PendingCommit pending, Response response) {
         if (response instanceof Response.CommitAdmitted admitted) {
             pending.admission().onGranted(admitted.identity());
+            if (!admitted.recreated().isEmpty()) {
+                pending.admission().end();
+                pending.commit = Optional.of(pending.commit().fromTheStart(admitted.recreated()));
+            }
             pending.identity = Optional.of(admitted.identity());
             pending.stage = Stage.READY;
         } else {
@@ -112,8 +118,8 @@ final class GroupCommits {
             // The outcome of the last try may be unknown, so that it counts as in flight.
             pending.admission().release(false);
             finish(pending, pending.commit().refusal(errorOf(response)));
-        } else if (response instanceof Response.CommitRefused) {
-            probeBeforeRefusing(pending, errorOf(response));
+        } else if (response instanceof Response.CommitRefused refused) {
+            probeBeforeRefusing(pending, refused);
         } else {
             finish(pending, pending.commit().refusal(errorOf(response)));
         }
@@ -184,16 +190,20 @@ final class GroupCommits {
      * As in Kafka, the broker's errors (permissions, unknown topics) come before the coordinator's. So a refused commit is sent under
      * an identity that stores nothing, and its epoch is validated on the remaining partitions.
      */
-    private void probeBeforeRefusing(PendingCommit pending, Errors error) {
+    private void probeBeforeRefusing(PendingCommit pending, Response.CommitRefused refused) {
         pending.stage = Stage.SENT;
         pending.identity = Optional.of(Commit.PROBE_IDENTITY);
         var unused = pending.commit()
                 .sendAs(Commit.PROBE_IDENTITY, upstream)
-                .whenComplete((response, failure) -> onProbeResponse(pending, error, response, failure));
+                .whenComplete((response, failure) -> onProbeResponse(pending, refused, response, failure));
     }
 
     private void onProbeResponse(
-            PendingCommit pending, Errors error, OffsetCommitResponseData response, Throwable failure) {
+            PendingCommit pending,
+            Response.CommitRefused refused,
+            OffsetCommitResponseData response,
+            Throwable failure) {
+        Errors error = errorOf(refused);
         if (failure != null) {
             fail(pending, failure);
         } else {
@@ -202,6 +212,9 @@ final class GroupCommits {
                     : Optional.empty();
             if (fewer.isPresent()) {
                 pending.commit = fewer;
+                ask(pending);
+            } else if (!refused.ignorable().isEmpty() && Commit.refusesClaim(response)) {
+                pending.ignore(refused.ignorable());
                 ask(pending);
             } else {
                 finish(pending, pending.commit().refusal(error, response));
@@ -246,6 +259,7 @@ final class GroupCommits {
 
     private void finish(PendingCommit pending, OffsetCommitResponseData answer) {
         queue.remove(pending);
+        answer.topics().addAll(pending.ignored);
         pending.answer.complete(answer);
     }
 
@@ -267,6 +281,7 @@ final class GroupCommits {
         private final CompletableFuture<OffsetCommitResponseData> answer = new CompletableFuture<>();
         private final long deadlineNanos;
         private final BooleanSupplier refusedEarly;
+        private final List<OffsetCommitResponseTopic> ignored = new ArrayList<>(0);
         private Optional<Commit> commit = Optional.empty();
         private Stage stage = Stage.RESOLVING_TOPICS;
         private Optional<CommitAdmission> admission = Optional.empty();
@@ -278,6 +293,13 @@ final class GroupCommits {
         PendingCommit(long deadlineNanos, BooleanSupplier refusedEarly) {
             this.refusedEarly = refusedEarly;
             this.deadlineNanos = deadlineNanos;
+        }
+
+        /** These partitions are answered without an error, and not sent. */
+        void ignore(Set<TopicPartition> partitions) {
+            ignored.addAll(
+                    commit().only(partitions::contains).refusal(Errors.NONE).topics());
+            commit = Optional.of(commit().only(partition -> !partitions.contains(partition)));
         }
 
         Commit commit() {

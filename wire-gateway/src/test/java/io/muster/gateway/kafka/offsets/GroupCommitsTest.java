@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.muster.core.message.CommitCommand;
+import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
@@ -180,6 +182,44 @@ class GroupCommitsTest extends GroupCommitsFixture {
                 .extracting(each -> Errors.forCode(each.errorCode()))
                 .containsExactly(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(upstream.stored).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void commit_withAPartitionThatMayBeLeftOut_storesTheOthers_andSucceeds() {
+        // Given
+        upstream.claimedAs(OLD);
+        OffsetCommitRequestData request = request(1);
+        request.topics().get(0).setPartitions(List.of(partition(0, 1), partition(9, 200)));
+        CompletableFuture<OffsetCommitResponseData> answer = submit(plain(request, 9));
+
+        // When
+        coordinator.answerOne(new Response.CommitRefused(
+                GroupError.STALE_MEMBER_EPOCH, true, Set.of(new CommitCommand.TopicPartition("t", 9))));
+        upstream.answerAll();
+        coordinator.admitAll(OLD);
+        upstream.answerAll();
+
+        // Then
+        assertThat(answer.join().topics())
+                .flatExtracting(topic -> topic.partitions())
+                .extracting(each -> each.partitionIndex(), each -> Errors.forCode(each.errorCode()))
+                .containsExactly(tuple(0, Errors.NONE), tuple(9, Errors.NONE));
+        assertThat(upstream.stored).containsExactly(1L);
+    }
+
+    @Test
+    void commit_ofARecreatedTopic_storesOffsetZero() {
+        // Given
+        upstream.claimedAs(OLD);
+        CompletableFuture<OffsetCommitResponseData> answer = commit(200);
+
+        // When
+        coordinator.answerOne(new Response.CommitAdmitted(OLD, Set.of(new CommitCommand.TopicPartition("t", 0))));
+        upstream.answerAll();
+
+        // Then
+        assertThat(errorOf(answer)).isEqualTo(Errors.NONE);
+        assertThat(upstream.stored).containsExactly(0L);
     }
 
     @Test

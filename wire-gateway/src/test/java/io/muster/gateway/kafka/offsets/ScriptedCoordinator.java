@@ -28,6 +28,10 @@ final class ScriptedCoordinator implements CommitCoordinator {
         asked.remove(0).answer().complete(new Response.CommitAdmitted(identity));
     }
 
+    void answerOne(Response response) {
+        asked.remove(0).answer().complete(response);
+    }
+
     void admitLast(ClaimIdentity identity) {
         asked.remove(asked.size() - 1).answer().complete(new Response.CommitAdmitted(identity));
     }
