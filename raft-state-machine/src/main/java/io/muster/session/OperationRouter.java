@@ -206,7 +206,7 @@ final class OperationRouter implements BrokerOperations {
                         .addKeyValue("memberId", fence.producer().memberId())
                         .addKeyValue("transactionalId", fence.producer().transactionalId())
                         .log(
-                                "a removed member's producer is not fenced, because no gateway can show that the open transaction is not a successor's");
+                                "a removed member's producer is not fenced, because no gateway can show that the open transaction is that member's");
                 report.accept(outcome);
             }
         };

@@ -181,12 +181,17 @@ public final class OperationCodec {
                 .setTransactionalId(producer.transactionalId())
                 .setProducerId(producer.producerId())
                 .setMaxEpoch(producer.maxEpoch())
+                .setTransactionEpoch(producer.transactionEpoch())
                 .build();
     }
 
     static TransactionalProducer decode(Wire.TransactionalProducer message) {
         return new TransactionalProducer(
-                message.getMemberId(), message.getTransactionalId(), message.getProducerId(), message.getMaxEpoch());
+                message.getMemberId(),
+                message.getTransactionalId(),
+                message.getProducerId(),
+                message.getMaxEpoch(),
+                message.hasTransactionEpoch() ? message.getTransactionEpoch() : TransactionalProducer.NO_EPOCH);
     }
 
     /** The message of marks. */

@@ -9,15 +9,22 @@ import io.muster.core.state.GroupMember;
 import io.muster.core.state.KnownProducers;
 import io.muster.core.value.claim.TransactionalProducer;
 import io.muster.core.value.history.HistoryEntry.Reason;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * Ends the open transaction of a member that is removed, which would otherwise hold up its successor until it times out (ADR 29). It is
  * tried once, because that timeout remains.
  */
 public final class ProducerFences {
+    private static final Pattern THREAD_NUMBER = Pattern.compile("[0-9]+");
+    private static final BinaryOperator<TransactionalProducer> LATEST =
+            BinaryOperator.maxBy(Comparator.comparingInt(TransactionalProducer::transactionEpoch));
+
     private ProducerFences() {}
 
     /** The brokers have accepted a commit, and so have checked that the client may use this transactional id. */
@@ -43,7 +50,10 @@ public final class ProducerFences {
                 remaining = remaining.without(member.id());
                 known.byMemberId()
                         .find(member.id())
-                        .ifPresent(producer -> byTransactionalId.put(producer.transactionalId(), producer));
+                        .map(producer -> isOfStreamThread(draft.group().id(), member, producer)
+                                ? producer
+                                : producer.onlyItsTransaction())
+                        .ifPresent(producer -> byTransactionalId.merge(producer.transactionalId(), producer, LATEST));
             }
         }
         for (TransactionalProducer producer : byTransactionalId.values()) {
@@ -51,6 +61,19 @@ public final class ProducerFences {
                 draft.effect(new Effect.AskBrokers(draft.group().id(), new BrokerOperation.FenceProducer(producer)));
             }
         }
+    }
+
+    /**
+     * Kafka Streams gives each thread a producer of its own, and names it after the application, the process and the thread's number. Any
+     * other producer may come from a pool, and work for somebody else by now.
+     */
+    private static boolean isOfStreamThread(String groupId, GroupMember member, TransactionalProducer producer) {
+        String processId = member.profile().processId();
+        String prefix = groupId + "-" + processId + "-";
+        String id = producer.transactionalId();
+        return !processId.isEmpty()
+                && id.startsWith(prefix)
+                && THREAD_NUMBER.matcher(id.substring(prefix.length())).matches();
     }
 
     private static boolean isByTimeoutOrOperator(Reason reason) {

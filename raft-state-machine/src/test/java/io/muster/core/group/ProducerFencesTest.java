@@ -31,9 +31,10 @@ import org.junit.jupiter.api.Test;
 
 class ProducerFencesTest {
     private final GroupDraft draft = draftWith("a", "b");
+    private int epoch;
 
     @Test
-    void sharedProducer_isFencedWithItsLastMember() {
+    void sharedProducer_losesItsTransactionWithItsLastMember() {
         commit("a", "shared");
         commit("a", "shared");
         TransactionalProducer last = commit("b", "shared");
@@ -44,15 +45,15 @@ class ProducerFencesTest {
     }
 
     @Test
-    void sharedProducer_whoseMembersGoTogether_isFencedOnce() {
-        commit("a", "shared");
-        TransactionalProducer last = commit("b", "shared");
+    void sharedProducer_whoseMembersGoTogether_losesItsLatestTransaction() {
+        commit("b", "shared");
+        TransactionalProducer last = commit("a", "shared");
 
         assertThat(remove(Reason.REMOVED_BY_OPERATOR, "a", "b")).containsExactly(fenceOf(last));
     }
 
     @Test
-    void producer_thatAnotherMemberNoLongerUses_isFenced() {
+    void producer_thatAnotherMemberNoLongerUses_losesItsTransaction() {
         TransactionalProducer producer = commit("a", "shared");
         commit("b", "shared");
         commit("b", "own");
@@ -61,7 +62,8 @@ class ProducerFencesTest {
     }
 
     private TransactionalProducer commit(String memberId, String transactionalId) {
-        TransactionalProducer producer = new TransactionalProducer(memberId, transactionalId, 7, 1);
+        TransactionalProducer producer = new TransactionalProducer(memberId, transactionalId, 7, epoch + 1, epoch);
+        epoch++;
         ProducerFences.onCommit(draft, producer);
         return producer;
     }
@@ -77,7 +79,7 @@ class ProducerFencesTest {
     }
 
     private static Effect fenceOf(TransactionalProducer producer) {
-        return new Effect.AskBrokers("g", new BrokerOperation.FenceProducer(producer));
+        return new Effect.AskBrokers("g", new BrokerOperation.FenceProducer(producer.onlyItsTransaction()));
     }
 
     private static GroupDraft draftWith(String... memberIds) {

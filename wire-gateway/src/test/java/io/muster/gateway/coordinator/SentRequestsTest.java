@@ -51,7 +51,7 @@ final class SentRequestsTest {
     void settled_ofARefusedIdentityOrAProducer_leavesAtOnce() {
         Command refused = new Settled("g", "refused", true);
         Command transactional =
-                new Settled("g", "transactional", false, Optional.of(new TransactionalProducer("m", "t", 1, 1)));
+                new Settled("g", "transactional", false, Optional.of(new TransactionalProducer("m", "t", 1, 1, 0)));
         stream.lead();
 
         submit(refused);

@@ -13,18 +13,23 @@ import io.muster.support.Futures;
 import io.muster.support.LogThrottle;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsResponseData;
+import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeTransactionsRequest;
 import org.apache.kafka.common.requests.DescribeTransactionsResponse;
+import org.apache.kafka.common.requests.EndTxnRequest;
+import org.apache.kafka.common.requests.EndTxnResponse;
 import org.apache.kafka.common.requests.FindCoordinatorRequest;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
@@ -39,6 +44,8 @@ final class ProducerFencer {
     private static final Logger LOG = LoggerFactory.getLogger(ProducerFencer.class);
 
     private static final int MAX_DESCRIPTIONS = 3;
+    private static final Set<Errors> ENDED_MEANWHILE =
+            Set.of(Errors.CONCURRENT_TRANSACTIONS, Errors.INVALID_TXN_STATE, Errors.PRODUCER_FENCED);
 
     private final LogThrottle failures = new LogThrottle(10, Duration.ofMinutes(1), System::nanoTime);
     private final BrokerCalls calls;
@@ -47,7 +54,7 @@ final class ProducerFencer {
     private enum Result {
         ABORTED,
         NOT_OPEN,
-        /** A transaction is open, but may be a successor's. */
+        /** A transaction is open, but may be somebody else's. */
         OWNER_UNKNOWN
     }
 
@@ -114,7 +121,9 @@ final class ProducerFencer {
                         return completedFuture(Result.NOT_OPEN);
                     }
                     if (!isOwn(state, producer)) {
-                        return completedFuture(Result.OWNER_UNKNOWN);
+                        return holdsItsOffsets(state, producer)
+                                ? abortTransaction(connection, state)
+                                : completedFuture(Result.OWNER_UNKNOWN);
                     }
                     if (response.throttleTimeMs() == 0) {
                         return connection
@@ -133,6 +142,39 @@ final class ProducerFencer {
     private boolean isOwn(DescribeTransactionsResponseData.TransactionState state, TransactionalProducer producer) {
         return state.producerId() == producer.producerId()
                 && (state.producerEpoch() <= producer.maxEpoch() || bumps.hasReached(producer, state.producerEpoch()));
+    }
+
+    /** Offsets in a second partition are another group's. The brokers leave out a topic that Muster may not describe. */
+    private static boolean holdsItsOffsets(
+            DescribeTransactionsResponseData.TransactionState state, TransactionalProducer producer) {
+        DescribeTransactionsResponseData.TopicData offsets = state.topics().find(Topic.GROUP_METADATA_TOPIC_NAME);
+        return state.producerId() == producer.producerId()
+                && state.producerEpoch() == producer.transactionEpoch()
+                && offsets != null
+                && offsets.partitions().size() == 1;
+    }
+
+    /**
+     * With transactions version 2, the broker checks the epoch of an EndTxn and raises it in one step. So this cannot hit the producer's
+     * next transaction, and the producer cannot commit a second half of this one.
+     */
+    private static CompletableFuture<Result> abortTransaction(
+            BrokerConnection connection, DescribeTransactionsResponseData.TransactionState state) {
+        EndTxnRequestData abort = new EndTxnRequestData()
+                .setTransactionalId(state.transactionalId())
+                .setProducerId(state.producerId())
+                .setProducerEpoch(state.producerEpoch())
+                .setCommitted(false);
+        return connection
+                .call(new EndTxnRequest.Builder(abort, true), ConnectionPool.TIMEOUT_MILLIS)
+                .thenApply(response -> {
+                    Errors error = ((EndTxnResponse) response).error();
+                    if (ENDED_MEANWHILE.contains(error)) {
+                        return Result.NOT_OPEN;
+                    }
+                    requireSuccess(error);
+                    return Result.ABORTED;
+                });
     }
 
     /** If a successor has taken over the id since, the broker refuses this epoch, unless the successor already has an open transaction. */

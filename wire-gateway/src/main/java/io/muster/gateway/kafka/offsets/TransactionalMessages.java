@@ -60,10 +60,15 @@ final class TransactionalMessages extends CommitMessages {
         boolean accepted = response.topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .anyMatch(partition -> partition.errorCode() == Errors.NONE.code());
-        int maxEpoch = original.producerEpoch() + (version() >= FIRST_THAT_ADDS_PARTITIONS ? 1 : 0);
+        boolean raisesEpoch = version() >= FIRST_THAT_ADDS_PARTITIONS;
+        int epoch = original.producerEpoch();
         return accepted && !original.memberId().isEmpty()
                 ? Optional.of(new TransactionalProducer(
-                        original.memberId(), original.transactionalId(), original.producerId(), maxEpoch))
+                        original.memberId(),
+                        original.transactionalId(),
+                        original.producerId(),
+                        raisesEpoch ? epoch + 1 : epoch,
+                        raisesEpoch ? epoch : TransactionalProducer.NO_EPOCH))
                 : Optional.empty();
     }
 

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.DescribeTransactionsResponseData;
+import org.apache.kafka.common.message.EndTxnResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** The member's last commit proves the epochs up to 5 to be its own. */
 class ProducerFencerTest {
-    private static final TransactionalProducer PRODUCER = new TransactionalProducer("m", "tx", 7, 5);
+    private static final TransactionalProducer PRODUCER = new TransactionalProducer("m", "tx", 7, 5, 4);
 
     private final StandInBroker broker = new StandInBroker();
     private final Node node = new Node(0, "127.0.0.1", broker.port());
@@ -35,6 +36,7 @@ class ProducerFencerTest {
     private final EpochBumps bumps = new EpochBumps();
     private final AtomicInteger throttledDescriptions = new AtomicInteger();
     private final AtomicInteger aborts = new AtomicInteger();
+    private final AtomicInteger endings = new AtomicInteger();
 
     ProducerFencerTest() throws IOException {
         var coordinator = new FindCoordinatorResponseData.Coordinator()
@@ -43,6 +45,10 @@ class ProducerFencerTest {
         broker.answers(
                 ApiKeys.FIND_COORDINATOR,
                 request -> Optional.of(new FindCoordinatorResponseData().setCoordinators(List.of(coordinator))));
+        broker.answers(ApiKeys.END_TXN, request -> {
+            endings.incrementAndGet();
+            return Optional.of(new EndTxnResponseData());
+        });
         broker.answers(ApiKeys.INIT_PRODUCER_ID, request -> {
             aborts.incrementAndGet();
             return Optional.of(new InitProducerIdResponseData().setErrorCode(Errors.CONCURRENT_TRANSACTIONS.code()));
@@ -90,24 +96,48 @@ class ProducerFencerTest {
         assertThat(aborts).hasValue(1);
     }
 
+    @Test
+    void pooledProducer_losesOnlyTheTransactionWithTheMembersOffsets() {
+        TransactionalProducer pooled = PRODUCER.onlyItsTransaction();
+        end(4, 5);
+
+        assertThat(fence(pooled, 5)).isEqualTo(new BrokerOutcome.Present());
+        assertThat(fence(pooled, 6, 0)).isEqualTo(new BrokerOutcome.Present());
+        assertThat(fence(pooled, 4, 0, 1)).isEqualTo(new BrokerOutcome.Present());
+        assertThat(endings).hasValue(0);
+        assertThat(fence(pooled, 4, 0)).isEqualTo(new BrokerOutcome.Absent());
+        assertThat(endings).hasValue(1);
+        assertThat(aborts).hasValue(0);
+    }
+
     private void end(int... epochs) {
         IntStream.of(epochs).forEach(epoch -> bumps.add(PRODUCER.producerId(), epoch));
     }
 
     private BrokerOutcome fenceAtEpoch(int epoch) {
+        return fence(PRODUCER, epoch);
+    }
+
+    private BrokerOutcome fence(TransactionalProducer producer, int epoch, Integer... offsetsPartitions) {
         var open = new DescribeTransactionsResponseData.TransactionState()
                 .setTransactionalId(PRODUCER.transactionalId())
                 .setTransactionState("Ongoing")
                 .setTransactionTimeoutMs(60_000)
                 .setProducerId(PRODUCER.producerId())
                 .setProducerEpoch((short) epoch);
+        if (offsetsPartitions.length > 0) {
+            open.topics()
+                    .add(new DescribeTransactionsResponseData.TopicData()
+                            .setTopic("__consumer_offsets")
+                            .setPartitions(List.of(offsetsPartitions)));
+        }
         broker.answers(
                 ApiKeys.DESCRIBE_TRANSACTIONS,
                 request -> Optional.of(new DescribeTransactionsResponseData()
                         .setThrottleTimeMs(throttledDescriptions.getAndDecrement() > 0 ? 1 : 0)
                         .setTransactionStates(List.of(open))));
         return new ProducerFencer(client, client.brokers(), bumps)
-                .fence(node, "g", PRODUCER)
+                .fence(node, "g", producer)
                 .orTimeout(20, TimeUnit.SECONDS)
                 .join();
     }
