@@ -5,6 +5,7 @@ import io.muster.core.message.CurrentAssignment;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand.ShortenSession;
 import io.muster.core.message.InternalCommand.MemberSilent;
+import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
@@ -26,14 +27,16 @@ public final class MemberTimers {
         armSession(draft, memberId, memberEpoch, sessionTimeoutMillis(draft, memberId));
     }
 
-    /** Shortens the member's session, and answers. */
+    /** Shortens the member's session, and answers. A static member whose leave has arrived keeps its time to come back. */
     public static void shortenSession(GroupDraft draft, int index, ShortenSession command) {
         Optional<GroupMember> member = draft.findMember(command.memberId());
         if (member.isEmpty()) {
             draft.reply(index, GroupValidation.unknownMember(draft, command.memberId()));
             return;
         }
-        shortenSession(draft, member.get());
+        if (member.get().epoch() != MemberHeartbeat.TEMPORARY_LEAVE_EPOCH) {
+            shortenSession(draft, member.get());
+        }
         draft.reply(index, new Response.Done());
     }
 

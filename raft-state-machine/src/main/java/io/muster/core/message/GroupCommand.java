@@ -89,8 +89,8 @@ public sealed interface GroupCommand extends Command {
     }
 
     /**
-     * Expires a member's session within two heartbeat intervals unless it sends a heartbeat. This is how a possibly lost leave is
-     * retried, because the member may have rejoined since. Answered with UNKNOWN_MEMBER_ID if there is no such member.
+     * Expires a member's session within two heartbeat intervals unless it sends a heartbeat. This stands in for a possibly lost leave
+     * when the member may have rejoined since. Answered with UNKNOWN_MEMBER_ID if there is no such member.
      */
     record ShortenSession(String groupId, String memberId, MemberRequest.Connection connection)
             implements GroupCommand, MemberRequest {

@@ -15,6 +15,18 @@ public final class ConnectedMember {
     /** Empty if there is none. */
     private String memberId = "";
 
+    private int joins;
+
+    /** A join is on its way to the coordinator. */
+    public void onJoin() {
+        joins++;
+    }
+
+    /** How many joins this connection has begun. */
+    public int joins() {
+        return joins;
+    }
+
     /** The coordinator has accepted a heartbeat of a member that stays in the group. */
     public void onHeartbeat(String group, String member) {
         groupId = group;

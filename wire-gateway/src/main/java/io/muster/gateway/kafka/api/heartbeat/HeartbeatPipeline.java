@@ -69,6 +69,7 @@ final class HeartbeatPipeline {
                     : authorize(heartbeat, session, deadlineNanos);
         }
         if (heartbeat.command().joins()) {
+            session.member().onJoin();
             // The join's turn is over by now, so the delay holds up no other group.
             answer = answer.thenCompose(message -> waitsForForeignClaim(message)
                     ? MemberRequests.delayed(message, session)

@@ -18,6 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LeaveHeartbeatsTest {
     private static final long DEADLINE_NANOS = Duration.ofSeconds(25).toNanos();
@@ -30,29 +33,54 @@ class LeaveHeartbeatsTest {
             null);
 
     private final OneAfterAnother answers = new OneAfterAnother();
+    private final Session session = new Session(answers);
 
     @Test
-    void leave_thatMayBeLost_isNotRepeated_butHasTheSessionEndSoon() {
+    void leave_thatMayBeLost_isRepeatedUntilALeaderAnswers() {
+        // Given
+        Response done = new Response.MembersRemoved(List.of());
+        answers.give(refused(GroupError.NOT_COORDINATOR), refused(GroupError.COORDINATOR_LOAD_IN_PROGRESS), done);
+
+        // When
+        CompletableFuture<Response> answer = leave();
+        session.thread.advance(Duration.ofSeconds(1));
+
+        // Then
+        assertThat(answer.getNow(null)).isSameAs(done);
+        assertThat(answers.asked())
+                .hasSize(3)
+                .allMatch(command -> command instanceof MemberHeartbeat heartbeat && heartbeat.leaves());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void leave_ofAClientThatHasRejoinedOrHungUp_isNotRepeated_butHasTheSessionEndSoon(boolean rejoins) {
         // Given
         answers.give(refused(GroupError.NOT_COORDINATOR), new Response.Done());
 
         // When
         CompletableFuture<Response> answer = leave();
+        if (rejoins) {
+            session.member().onJoin();
+        } else {
+            session.fresh = false;
+        }
+        session.thread.advance(Duration.ofSeconds(1));
 
         // Then
         assertThat(answer).isCompletedWithValue(LEFT);
-        assertThat(answers.asked())
-                .containsExactly(
-                        LEAVE.withConnection(connection()), new GroupCommand.ShortenSession("g", "m", connection()));
+        assertThat(answers.asked()).hasSize(2).last().isInstanceOf(GroupCommand.ShortenSession.class);
     }
 
-    @Test
-    void leave_thatHadBeenDoneWhenItsAnswerWasLost_isAnsweredAsDone() {
+    @ParameterizedTest
+    @EnumSource(names = {"UNKNOWN_MEMBER_ID", "GROUP_ID_NOT_FOUND", "FENCED_INSTANCE_ID"})
+    void leave_thatHadBeenDoneWhenItsAnswerWasLost_isAnsweredAsDone(GroupError error) {
         // Given
-        answers.give(refused(GroupError.NOT_COORDINATOR), refused(GroupError.UNKNOWN_MEMBER_ID));
+        answers.give(refused(GroupError.NOT_COORDINATOR), refused(error));
 
         // When
         CompletableFuture<Response> answer = leave();
+        session.thread.advance(Duration.ofSeconds(1));
 
         // Then
         assertThat(answer).isCompletedWithValue(LEFT);
@@ -73,7 +101,7 @@ class LeaveHeartbeatsTest {
     }
 
     private CompletableFuture<Response> leave() {
-        return new LeaveHeartbeats(answers).answer(LEAVE, LEFT, new Session(answers), DEADLINE_NANOS);
+        return new LeaveHeartbeats(answers).answer(LEAVE, LEFT, session, DEADLINE_NANOS);
     }
 
     private MemberRequest.Connection connection() {
@@ -85,8 +113,15 @@ class LeaveHeartbeatsTest {
     }
 
     private static final class Session extends OpenSession {
+        private boolean fresh = true;
+
         Session(OneAfterAnother answers) {
             super(answers);
+        }
+
+        @Override
+        public boolean isFresh() {
+            return fresh;
         }
 
         @Override
