@@ -96,7 +96,8 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
         this.inbox = new ShardInbox(shard, ports.timers(), counters, () -> active().ifPresent(this::afterTasks));
         this.logicalClock = new LogicalClock(shard, ports.announcements()::connectionRecorded);
         this.newGroups = new NewGroupGate(ports.groups());
-        this.budget = new StateBudget(shard, memory, ports.clock());
+        this.budget = new StateBudget(
+                shard, memory, ports.clock(), groupId -> ports.groups().history(groupId));
         this.weigher = new StoreWeigher(shard, engine, ports, inbox::put);
         this.queue = memory.queue();
         this.failing = new FailingGroups(shard, ports.clock(), counters);

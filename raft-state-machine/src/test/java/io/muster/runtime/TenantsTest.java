@@ -3,15 +3,20 @@ package io.muster.runtime;
 import static io.muster.runtime.SampleHeartbeats.beat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand;
+import io.muster.core.message.GroupCommand.MemberKey;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
+import io.muster.core.value.classic.ClassicProfile;
+import io.muster.core.value.classic.ClassicSubscription;
 import io.muster.core.value.member.ClientInfo;
 import io.muster.runtime.budget.QueuedCommands;
 import io.muster.runtime.budget.ShardMemory;
@@ -24,6 +29,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class TenantsTest {
     private static final int SHARD_BYTES = 1024 * 1024;
@@ -199,7 +206,7 @@ final class TenantsTest {
         start(TEAM, "c", 5);
         stop("c", 5);
         stop("b", 2);
-        assertLimited(join(JOB, "c", "m0"));
+        assertLimited(join(JOB, "c", "new"));
         ShardFixture restored = new ShardFixture();
         restored.restoreFrom(shard);
         assertThat(restored.tenantLimits()).containsExactly(new TenantLimit(JOB, 2, 3));
@@ -219,6 +226,80 @@ final class TenantsTest {
         limit(TenantLimit.unlimited(JOB));
         start(JOB, "c", 1);
         assertThat(shard.tenantLimits()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void memberThatRejoins_passesTheLimit_alsoAfterAFailOverOrEviction(int maxMembers) {
+        start(JOB, "a", 3);
+        start(JOB, "b", 1);
+        stop("b", 1);
+        limit(new TenantLimit(JOB, 0, maxMembers));
+
+        start(JOB, "a", 3);
+        stop("a", 2);
+        start(JOB, "a", 1);
+        shard.lead();
+        start(JOB, "a", 2);
+        assertLimited(join(JOB, "a", "new"));
+
+        shard.run(3_600_000);
+        assertThat(shard.isEvicted("b")).isTrue();
+        start(JOB, "b", 1);
+        assertLimited(join(JOB, "b", "new"));
+    }
+
+    @Test
+    void members_whoseSessionsEndedTogether_allComeBack() {
+        start(JOB, "a", 30);
+        limit(new TenantLimit(JOB, TenantLimit.ANY, 1));
+        shard.lead();
+        shard.run(50_000);
+        assertThat(shard.members("a")).isEmpty();
+
+        start(JOB, "a", 30);
+        assertLimited(join(JOB, "a", "new"));
+    }
+
+    @Test
+    void newcomer_inOneDecisionWithAMemberThatRejoins_isRefusedAlone() {
+        start(JOB, "a", 2);
+        limit(new TenantLimit(JOB, TenantLimit.ANY, 1));
+        stop("a", 1);
+
+        CompletableFuture<Response> newcomer = shard.leader().submit(join(JOB, "a", "x"));
+        CompletableFuture<Response> back = shard.leader().submit(join(JOB, "a", "m0"));
+        shard.run(1_000);
+
+        assertThat(newcomer.getNow(null)).isInstanceOf(Response.Refused.class);
+        assertThat(back.getNow(null)).isInstanceOf(Response.ConsumerHeartbeatResponse.class);
+    }
+
+    @Test
+    void member_thatAnOperatorHasRemoved_staysOut() {
+        start(JOB, "a", 3);
+        limit(new TenantLimit(JOB, TenantLimit.ANY, 1));
+        stop("a", 2);
+        start(JOB, "a", 2);
+
+        assertAccepted(
+                new GroupCommand.RemoveMembers("a", List.of(new MemberKey("m0", ""), new MemberKey("m1", "")), true));
+
+        assertLimited(join(JOB, "a", "m0"));
+        assertLimited(join(JOB, "a", "m1"));
+    }
+
+    @Test
+    void classicMember_thatRejoinsUnderANewId_getsItsPlaceBackOnce() {
+        start(HOST, "a", 1);
+        assertAccepted(classicJoin("old"));
+        limit(new TenantLimit(HOST, TenantLimit.ANY, 1));
+
+        assertAccepted(new GroupCommand.RemoveMembers("a", List.of(new MemberKey("old", "")), false));
+
+        assertAccepted(classicJoin("new"));
+        assertThat(shard.ask(classicJoin("another"))).isInstanceOf(Response.Refused.class);
+        assertThat(shard.members("a")).containsExactlyInAnyOrder("m0", "new");
     }
 
     @Test
@@ -274,6 +355,17 @@ final class TenantsTest {
         return SampleHeartbeats.join(groupId, memberId)
                 .withSender(new MemberHeartbeat.Sender(
                         groupId, memberId, epoch, null, null, 30_000, client, 1, isAddress ? "" : tenant));
+    }
+
+    private static Command classicJoin(String memberId) {
+        var profile = new ClassicProfile(45_000, List.of("range"), 3);
+        return new ClassicCommand.Join(
+                new ClassicCommand.Sender("a", memberId, null),
+                true,
+                false,
+                new ClientInfo("classic", HOST),
+                ClassicCommand.CONSUMER_PROTOCOL,
+                new ClassicSubscription(profile, 60_000, List.of("orders"), null, Partitions.none()));
     }
 
     private Response limit(TenantLimit limit) {

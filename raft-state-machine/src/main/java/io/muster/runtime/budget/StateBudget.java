@@ -1,5 +1,6 @@
 package io.muster.runtime.budget;
 
+import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.FeatureLevel;
@@ -14,6 +15,7 @@ import io.muster.core.state.GroupWeight;
 import io.muster.core.state.HeapBytes;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.claim.Claim;
+import io.muster.core.value.history.HistoryEntry;
 import io.muster.runtime.budget.StateAccounts.Verdict;
 import io.muster.runtime.log.TenantLimit;
 import io.muster.runtime.mailbox.GroupMailbox;
@@ -35,7 +37,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -53,12 +57,16 @@ public final class StateBudget {
     private final LongAdder refusals = new LongAdder();
     private final LogThrottle lines = LogThrottle.oncePer(Duration.ofMinutes(1));
     private final ThreadOwner owner = new ThreadOwner();
+    private final FormerMembers former;
+    private boolean hasLimits;
     private IntSupplier featureLevel = () -> FeatureLevel.FIRST;
     private Consumer<String> visit = groupId -> {};
     private volatile StateAccounts accounts;
     private volatile long usedBytes;
 
-    public StateBudget(int shard, ShardMemory limits, Clock clock) {
+    /** @param histories reads a group's stored history */
+    public StateBudget(int shard, ShardMemory limits, Clock clock, Function<String, List<HistoryEntry>> histories) {
+        this.former = new FormerMembers(histories);
         this.shard = shard;
         this.limits = limits;
         this.clock = clock;
@@ -97,6 +105,10 @@ public final class StateBudget {
     /** Replaces the limits of all tenants, for this leadership. */
     public void setLimits(List<TenantLimit> all) {
         accounts.tenants().setLimits(all);
+        hasLimits = !all.isEmpty();
+        if (!hasLimits) {
+            former.clear();
+        }
     }
 
     /** Takes the ids of all groups that the store holds at the start of a leadership. */
@@ -107,6 +119,7 @@ public final class StateBudget {
     /** A leadership ends. */
     public void end() {
         accounts = accounts.next();
+        former.clear();
         begin(() -> FeatureLevel.FIRST, groupId -> {}); // lets go of the leadership
         usedBytes = 0;
     }
@@ -147,7 +160,7 @@ public final class StateBudget {
 
     /**
      * Refuses a join of a new or evicted group that is sure to find no room, before the group is loaded and the brokers are asked for its
-     * claim and topics. Also refuses every join of a tenant that may have no members, whoever started the group.
+     * claim and topics.
      */
     public boolean refusesJoin(PendingCommand pending) {
         if (!(pending.command() instanceof MemberHeartbeat join && join.joins())) {
@@ -156,14 +169,12 @@ public final class StateBudget {
         String tenant = tenantOf(join);
         long weight = GroupWeight.MIN_BYTES + HeapBytes.of(join);
         boolean evicted = accounts.isEvicted(join.groupId());
-        Verdict verdict = Verdict.FITS;
-        if (limitOf(tenant).maxMembers() == 0) {
-            verdict = Verdict.TENANT_FULL;
-        } else if (evicted || accounts.isUnknown(join.groupId())) {
-            verdict = accounts.isWithinLimit(join.groupId(), tenant, 1)
-                    ? accounts.check(join.groupId(), tenant, weight, evicted, clock.monotonicMillis())
-                    : Verdict.TENANT_FULL;
+        if (!evicted && !accounts.isUnknown(join.groupId())) {
+            return false;
         }
+        Verdict verdict = accounts.isWithinLimit(join.groupId(), tenant, 1) || former.returns(join)
+                ? accounts.check(join.groupId(), tenant, weight, evicted, clock.monotonicMillis())
+                : Verdict.TENANT_FULL;
         if (!verdict.fits()) {
             refuse(pending, verdict, message(verdict, tenant, weight), true);
         }
@@ -195,14 +206,15 @@ public final class StateBudget {
             GroupMailbox mailbox,
             List<PendingCommand> arrived,
             BiFunction<GroupMailbox, List<PendingCommand>, Decision> decider) {
-        List<PendingCommand> commands = arrived;
+        List<PendingCommand> commands = hasLimits ? withoutBarred(mailbox.group(), arrived) : arrived;
         while (true) {
             Decision decision = decider.apply(mailbox, commands);
             long weight = mailbox.weigh(decision);
-            Verdict verdict = check(mailbox, decision.after(), weight);
+            List<PendingCommand> beyondLimit = beyondLimit(mailbox.group(), decision, commands);
+            Verdict verdict = beyondLimit.isEmpty() ? check(mailbox, decision.after(), weight) : Verdict.TENANT_FULL;
             if (!verdict.fits()) {
                 GrowthRequests growth = new GrowthRequests(decision);
-                List<PendingCommand> causes = growth.among(commands);
+                List<PendingCommand> causes = beyondLimit.isEmpty() ? growth.among(commands) : beyondLimit;
                 if (!causes.isEmpty()) {
                     String message = message(verdict, decision.after().tenant(), weight);
                     commands = withoutHeavierHalf(commands, causes, growth, verdict, message);
@@ -218,16 +230,58 @@ public final class StateBudget {
                 accounts.grant(mailbox.groupId(), weight, verdict);
                 charge(decision.after(), weight);
             }
+            if (hasLimits) {
+                former.onDecision(mailbox.group(), decision);
+            }
             return new PendingReplies(decision, commands);
         }
     }
 
-    private Verdict check(GroupMailbox mailbox, Group after, long weight) {
-        int members = after.typed().members().size();
-        if (members > mailbox.group().typed().members().size()
-                && !accounts.isWithinLimit(after.id(), after.tenant(), members)) {
-            return Verdict.TENANT_FULL;
+    /** Refuses the new members of a tenant that may have none, whoever started the group. */
+    private List<PendingCommand> withoutBarred(Group group, List<PendingCommand> commands) {
+        List<PendingCommand> kept = new ArrayList<>(commands.size());
+        for (PendingCommand pending : commands) {
+            if (pending.command() instanceof MemberHeartbeat join
+                    && join.joins()
+                    && limitOf(tenantOf(join)).maxMembers() == 0
+                    && isNewcomer(group, join)) {
+                refuse(pending, Verdict.TENANT_FULL, message(Verdict.TENANT_FULL, tenantOf(join), 0), true);
+            } else {
+                kept.add(pending);
+            }
         }
+        return kept;
+    }
+
+    /** The joins of new members, if the decision takes the group's tenant beyond its limit. */
+    private List<PendingCommand> beyondLimit(Group before, Decision decision, List<PendingCommand> commands) {
+        Group after = decision.after();
+        int members = after.typed().members().size();
+        if (members <= before.typed().members().size() || accounts.isWithinLimit(after.id(), after.tenant(), members)) {
+            return List.of();
+        }
+        return new GrowthRequests(decision)
+                .among(commands).stream()
+                        .filter(pending -> isNewcomer(before, pending.command()))
+                        .toList();
+    }
+
+    /** Whether it is a join of a member that the group neither has nor has had. A static member's successor takes its place. */
+    private boolean isNewcomer(Group group, Command command) {
+        if (command instanceof MemberHeartbeat join && join.joins()) {
+            return isNewcomer(group, join.memberId(), join.instanceId()) && !former.returns(join);
+        }
+        return command instanceof ClassicCommand.Join join
+                && isNewcomer(group, join.memberId(), join.sender().instanceId())
+                && !former.returns(join);
+    }
+
+    private static boolean isNewcomer(Group group, String memberId, @Nullable String instanceId) {
+        return group.typed().find(memberId).isEmpty()
+                && (instanceId == null || group.typed().findStatic(instanceId).isEmpty());
+    }
+
+    private Verdict check(GroupMailbox mailbox, Group after, long weight) {
         return weight <= mailbox.weight()
                 ? Verdict.FITS
                 : accounts.check(
