@@ -45,6 +45,7 @@ final class TimedConsumer {
     private boolean committing;
     private boolean commitsNoMore;
     private boolean fenced;
+    private boolean left;
 
     TimedConsumer(String groupId, String memberId, long commitIntervalMillis, SimulatedCluster cluster) {
         this.groupId = groupId;
@@ -93,6 +94,22 @@ final class TimedConsumer {
         return overdueMillis;
     }
 
+    /** Sends its leave once, as real clients do, and nothing after it. */
+    void leave() {
+        left = true;
+        stopCommitting();
+        take(List.of());
+        var request = new ConsumerGroupHeartbeatRequestData()
+                .setGroupId(groupId)
+                .setMemberId(memberId)
+                .setMemberEpoch(-1);
+        channel.send(
+                request,
+                cluster.deployment().clientTimeoutMillis(),
+                ConsumerGroupHeartbeatResponseData.class,
+                response -> {});
+    }
+
     void stopCommitting() {
         commitsNoMore = true;
     }
@@ -113,6 +130,9 @@ final class TimedConsumer {
     }
 
     private void heartbeat(boolean full) {
+        if (left) {
+            return;
+        }
         ConsumerGroupHeartbeatRequestData request = join(groupId, memberId).setMemberEpoch(epoch);
         if (full) {
             owned.forEach(topic -> request.topicPartitions()
