@@ -89,7 +89,7 @@ public final class KafkaBrokers implements AutoCloseable {
             brokers.ids().forEach(brokers::launch);
             brokers.ids().forEach(brokers::awaitReady);
             brokers.awaitCluster();
-            brokers.process(0).shareClasses();
+            brokers.shareClasses();
             return brokers;
         } catch (RuntimeException e) {
             brokers.close();
@@ -122,6 +122,11 @@ public final class KafkaBrokers implements AutoCloseable {
 
     public long pid(int id) {
         return process(id).pid();
+    }
+
+    /** See {@link ChildProcess#shareClasses}. */
+    public void shareClasses() {
+        process(0).shareClasses();
     }
 
     /** The lines that a broker has logged as warnings or errors. */

@@ -153,8 +153,15 @@ public final class MusterCluster implements AutoCloseable {
 
     /** Starts three nodes that clients cannot starve. They could starve a node in the tests' JVM, so the test must be isolated. */
     public static MusterCluster startWithOwnCpuShares(KafkaBrokers upstream, String extra) {
+        return startWithOwnCpuShares(upstream, extra, node -> {});
+    }
+
+    /** The same, each after it has been prepared. */
+    public static MusterCluster startWithOwnCpuShares(
+            KafkaBrokers upstream, String extra, Consumer<MusterNode> prepare) {
         NodeHost host = new NodeHost(NodeHost.LOCAL.address(), Surroundings.OWN_CPU_SHARE, Optional.empty());
-        return start(upstream, extra, Collections.nCopies(NODES, host));
+        List<NodeHost> hosts = Collections.nCopies(NODES, host);
+        return start(MusterLayout.of(hosts, upstream, extra, IntUnaryOperator.identity()), upstream, prepare);
     }
 
     /** Starts three nodes, each after it has been prepared. */

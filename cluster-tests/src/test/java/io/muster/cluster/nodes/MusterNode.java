@@ -255,7 +255,7 @@ public final class MusterNode implements AutoCloseable {
     }
 
     /** See {@link ChildProcess#shareClasses}. */
-    void shareClasses() {
+    public void shareClasses() {
         process().shareClasses();
     }
 

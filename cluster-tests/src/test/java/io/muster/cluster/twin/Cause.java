@@ -1,0 +1,80 @@
+package io.muster.cluster.twin;
+
+import io.muster.cluster.twin.Fact.Kind;
+import io.muster.cluster.twin.Harm.Type;
+
+/** What the events do to an application on Kafka too. Chance decides which twin it hits, so the other need not show it. */
+enum Cause {
+    /** Its successor reads what it had not committed. Until its session ends, its instance id is taken and its group is not empty. */
+    VANISHED_MEMBER {
+        @Override
+        boolean explains(Suspect harm) {
+            return (harm.isRepeatedRead() && harm.spans(Kind.VANISHED))
+                    || (harm.isError("Unreleased.*|_FATAL.*UNRELEASED.*|_FATAL.*instance.*|ResetUnknownMemberId.*")
+                            && harm.follows(ReadPass.SESSION_MILLIS + Suspect.SOON_MILLIS, Kind.VANISHED));
+        }
+    },
+    /** The earlier harm is judged by itself. */
+    EARLIER_HARM {
+        @Override
+        boolean explains(Suspect harm) {
+            return harm.isRepeatedRead() && (harm.spans(Kind.ERROR, Kind.LOST) || harm.spansOffsetBack());
+        }
+    },
+    RESET {
+        @Override
+        boolean explains(Suspect harm) {
+            return harm.is(Type.OFFSET_BACK) && harm.harm().detail().endsWith(" to 0") && harm.isNear(Kind.RESET);
+        }
+    },
+    MISSING_TOPIC {
+        @Override
+        boolean explains(Suspect harm) {
+            return harm.isError("(?i).*Unknown_?(Topic|Partition).*")
+                    && harm.isNear(Kind.CREATED, Kind.DELETED, Kind.SUBSCRIBED);
+        }
+    },
+    /** Clients know a partition by its name, so for a moment they take their place in the old topic for one in the new. */
+    RECREATED_TOPIC {
+        @Override
+        boolean explains(Suspect harm) {
+            return harm.is(Type.MISSED)
+                    ? harm.isWithinDeletedOffsets()
+                    : (harm.isRepeatedRead() || harm.is(Type.OFFSET_BACK) || harm.is(Type.TWO_OWNERS))
+                            && harm.isNear(Kind.DELETED);
+        }
+    },
+    /** The Java client commits no position that it has yet to validate with the partition's new leader. */
+    NEW_PARTITION_LEADER {
+        @Override
+        boolean explains(Suspect harm) {
+            return harm.isRepeatedRead() && harm.isNear(Kind.BROKER_STOPS);
+        }
+    },
+    /** librdkafka gives up on a commit after two retries, and a retry can overtake a newer commit. */
+    NEW_COORDINATOR {
+        @Override
+        boolean explains(Suspect harm) {
+            return harm.isFailedCommitOfLibrdkafka() && harm.isNear(Kind.COORDINATOR_MOVES, Kind.BROKER_STOPS);
+        }
+    },
+    /** A client that closes does not look for its coordinator again, so its partitions wait for the end of its session. */
+    LOST_LEAVE {
+        @Override
+        boolean explains(Suspect harm) {
+            return harm.isWaitForLeaveLostIn(Kind.COORDINATOR_MOVES, Kind.BROKER_STOPS);
+        }
+    },
+    /** A stall that outlasts Streams' transaction timeout is judged by itself, and the warning is true. */
+    TRANSACTION_TIMEOUT {
+        @Override
+        boolean explains(Suspect harm) {
+            return harm.is(Type.WARNING)
+                    && harm.harm().name().equals("TRANSACTION_FENCED")
+                    && Harm.allIn(harm.journal()).stream()
+                            .anyMatch(other -> other.type() == Type.STALL && other.amount() >= 10_000);
+        }
+    };
+
+    abstract boolean explains(Suspect harm);
+}

@@ -1,0 +1,54 @@
+package io.muster.cluster.twin;
+
+import java.util.Map;
+
+/** The kinds of applications. They have their default settings, apart from those here and in {@link Member#settings}. */
+enum ClientKind {
+    JAVA_AUTO(2, JavaApplication::run, Map.of()),
+    JAVA_MANUAL(2, JavaApplication::run, Map.of("enable.auto.commit", "false")),
+    JAVA_STATIC(1, JavaApplication::run, Map.of("group.instance.id", "{seat}")),
+    LIBRDKAFKA_AUTO(2, LibrdkafkaApplication::run, Map.of()),
+    LIBRDKAFKA_MANUAL(2, LibrdkafkaApplication::run, Map.of("enable.auto.commit", "false")),
+    LIBRDKAFKA_STATIC(1, LibrdkafkaApplication::run, Map.of("group.instance.id", "{seat}")),
+    STREAMS(
+            1,
+            CountingApplication::run,
+            Map.of("group.protocol", "streams", "processing.guarantee", "exactly_once_v2"));
+
+    /** Runs a client until the member is told to end, or until the client dies. */
+    interface Application {
+        void run(Member member) throws Exception;
+    }
+
+    /** How many groups of this kind a life has on each side. */
+    final int groups;
+
+    @SuppressWarnings("ImmutableEnumChecker") // a reference to a static method
+    final Application application;
+
+    @SuppressWarnings("ImmutableEnumChecker") // Map.of
+    final Map<String, String> settings;
+
+    ClientKind(int groups, Application application, Map<String, String> settings) {
+        this.groups = groups;
+        this.application = application;
+        this.settings = settings;
+    }
+
+    boolean commitsManually() {
+        return settings.containsKey("enable.auto.commit");
+    }
+
+    boolean isStatic() {
+        return settings.containsKey("group.instance.id");
+    }
+
+    /** Streams on Kafka stops when its topics change, so only consumers get such events. */
+    boolean isConsumer() {
+        return this != STREAMS;
+    }
+
+    boolean isLibrdkafka() {
+        return name().startsWith("LIBRDKAFKA");
+    }
+}

@@ -1,0 +1,31 @@
+package io.muster.cluster.twin;
+
+import io.muster.cluster.twin.Fact.Kind;
+
+/** How Muster's twin may be worse than Kafka's. docs/limits.md has the same list. */
+enum Difference {
+    NODE_RESTART("A node's restart is one more restart for clients.") {
+        @Override
+        boolean explains(Suspect harm) {
+            return (harm.isFailedCommitOfLibrdkafka() && harm.isNear(Kind.NODE_STOPS))
+                    || harm.isWaitForLeaveLostIn(Kind.NODE_STOPS)
+                    || (harm.isStallOfAtMost(2 * Verdict.CHANCE_MILLIS) && harm.isNear(Kind.NODE_STOPS));
+        }
+    },
+    LONGER_SESSION("A change of leader prolongs a dead member's session.") {
+        @Override
+        boolean explains(Suspect harm) {
+            return harm.isStallOfAtMost(15_000 + Verdict.CHANCE_MILLIS)
+                    && harm.spans(Kind.NODE_STOPS)
+                    && (harm.isNear(Kind.VANISHED) || harm.spans(Kind.VANISHED));
+        }
+    };
+
+    final String title;
+
+    Difference(String title) {
+        this.title = title;
+    }
+
+    abstract boolean explains(Suspect harm);
+}

@@ -1,0 +1,69 @@
+package io.muster.cluster.twin;
+
+import io.muster.cluster.twin.Fact.Kind;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+
+/** A poll loop in this JVM. Without automatic commits, it commits after each batch. It crashes by closing at once, without leaving. */
+record JavaApplication(Member member) implements ConsumerRebalanceListener {
+    static void run(Member member) {
+        var consumer = new KafkaConsumer<>(member.settings(), new StringDeserializer(), new StringDeserializer());
+        try {
+            new JavaApplication(member).consume(consumer);
+        } finally {
+            consumer.close(
+                    member.crashes()
+                            ? CloseOptions.groupMembershipOperation(
+                                            CloseOptions.GroupMembershipOperation.REMAIN_IN_GROUP)
+                                    .withTimeout(Duration.ZERO)
+                            : CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.DEFAULT));
+        }
+    }
+
+    private void consume(KafkaConsumer<String, String> consumer) {
+        boolean commits = member.twin().client().commitsManually();
+        while (member.runsAfter(Duration.ZERO)) {
+            Set<String> topics = member.twin().subscription();
+            if (!topics.equals(consumer.subscription())) {
+                consumer.subscribe(topics, this);
+            }
+            ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(500));
+            records.forEach(
+                    each -> member.note(Kind.READ, each.topic() + "-" + each.partition(), each.offset(), each.value()));
+            try {
+                if (commits && !records.isEmpty()) {
+                    consumer.commitSync();
+                }
+            } catch (KafkaException e) {
+                member.note(e);
+            }
+        }
+    }
+
+    @Override
+    public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+        note(Kind.ASSIGNED, partitions);
+    }
+
+    @Override
+    public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+        note(Kind.REVOKED, partitions);
+    }
+
+    @Override
+    public void onPartitionsLost(Collection<TopicPartition> partitions) {
+        note(Kind.LOST, partitions);
+    }
+
+    private void note(Kind kind, Collection<TopicPartition> partitions) {
+        partitions.forEach(partition -> member.note(kind, partition.toString(), 0, ""));
+    }
+}

@@ -1,0 +1,115 @@
+package io.muster.cluster.twin;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * All that a seed does to the groups and the servers, in the order of time. Each restart has a busy moment of its own. In every other
+ * moment the coordinator moves too, and most events of the groups fall into one.
+ *
+ * @param groups by their names
+ */
+record Life(long seed, Map<String, ClientKind> groups, List<Step> steps) {
+    static final int MILLIS = 70_000;
+
+    private static final int FIRST_MOMENT_MILLIS = 6_000;
+    private static final int MOMENT_MILLIS = 4_000;
+
+    /** @param millis since all groups have begun to read, unless slow servers have held it up */
+    record Step(int millis, String text, Consumer<Run> action) {
+        @Override
+        public String toString() {
+            return String.format(Locale.ROOT, "%5.1f %s", millis / 1000.0, text);
+        }
+    }
+
+    static Life draw(long seed) {
+        // Neighbouring seeds would begin with almost the same numbers.
+        Random random = new Random(new Random(seed).nextLong());
+        List<Step> steps = new ArrayList<>();
+        List<Integer> moments = drawServerEvents(random, steps);
+        Map<String, ClientKind> groups = new LinkedHashMap<>();
+        for (ClientKind client : ClientKind.values()) {
+            for (int i = 1; i <= client.groups; i++) {
+                String name = client.name().toLowerCase(Locale.ROOT).replace('_', '-') + i;
+                groups.put(name, client);
+                Draw draw = new Draw(name, client, random, moments, steps);
+                Stream.of(GroupEvent.values())
+                        .filter(event -> random.nextDouble() < event.chance)
+                        .forEach(event -> event.draw(draw));
+            }
+        }
+        steps.sort(Comparator.comparingInt(Step::millis));
+        return new Life(seed, groups, steps);
+    }
+
+    private static List<Integer> drawServerEvents(Random random, List<Step> steps) {
+        List<ServerEvent> events = Stream.of(ServerEvent.values())
+                .flatMap(event -> Collections.nCopies(event.times, event).stream())
+                .collect(Collectors.toCollection(ArrayList::new));
+        Collections.shuffle(events, random);
+        List<Boolean> moves = IntStream.range(0, events.size())
+                .mapToObj(i -> i % 2 == 0)
+                .collect(Collectors.toCollection(ArrayList::new));
+        Collections.shuffle(moves, random);
+        List<Integer> moments = new ArrayList<>();
+        for (ServerEvent event : events) {
+            int moment = FIRST_MOMENT_MILLIS + moments.size() * MILLIS / events.size();
+            moments.add(moment);
+            steps.add(new Step(moment, "(waits until the servers are up)", Run::awaitServers));
+            steps.add(new Step(
+                    moment + random.nextInt(MOMENT_MILLIS / 2, MOMENT_MILLIS),
+                    event.name(),
+                    run -> run.onServers(event)));
+            if (moves.remove(0)) {
+                steps.add(new Step(
+                        moment + random.nextInt(MOMENT_MILLIS / 2, MOMENT_MILLIS),
+                        "COORDINATOR_MOVES",
+                        Run::moveCoordinator));
+            }
+        }
+        return moments;
+    }
+
+    /** What an event of one group is drawn with. */
+    record Draw(String group, ClientKind client, Random random, List<Integer> moments, List<Step> steps) {
+        int time() {
+            return time(0, MILLIS);
+        }
+
+        /** A time within these bounds, which in four cases of five belongs to a busy moment. */
+        int time(int fromMillis, int toMillis) {
+            List<Integer> within = moments.stream()
+                    .filter(moment -> fromMillis <= moment && moment < toMillis)
+                    .toList();
+            return within.isEmpty() || random.nextInt(5) == 0
+                    ? random.nextInt(fromMillis, toMillis)
+                    : within.get(random.nextInt(within.size())) + random.nextInt(MOMENT_MILLIS);
+        }
+
+        void at(int millis, String text, Consumer<TwinPair> action) {
+            steps.add(new Step(millis, group + " " + text, run -> action.accept(run.group(group))));
+        }
+
+        void twinsAt(int millis, String text, Consumer<Twin> action) {
+            at(millis, text, both -> both.twins().forEach(action));
+        }
+    }
+
+    @Override
+    public String toString() {
+        return steps.stream()
+                .map(Step::toString)
+                .collect(Collectors.joining("\n", "The life of seed " + seed + ":\n", "\n"));
+    }
+}

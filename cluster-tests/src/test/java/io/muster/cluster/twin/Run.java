@@ -1,0 +1,160 @@
+package io.muster.cluster.twin;
+
+import io.muster.cluster.twin.Fact.Kind;
+import io.muster.cluster.twin.Life.Step;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** Gives a life to new groups, while each of their partitions gets a record a second. */
+final class Run implements AutoCloseable {
+    private static final Duration TICK = Duration.ofMillis(100);
+    private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(Long.getLong("twin.catchUpSeconds", 120));
+
+    private final Life life;
+    private final Servers servers;
+    private final Path directory;
+    private final KafkaProducer<String, String> producer;
+    private final Map<String, TwinPair> groups = new LinkedHashMap<>();
+    private final Tasks serverEvents = new Tasks();
+    private final Tasks moves = new Tasks();
+    private final Observer observer;
+    private long nextWriteMillis;
+
+    Run(Life life, Servers servers) throws Exception {
+        this.life = life;
+        this.servers = servers;
+        directory = Files.createTempDirectory(
+                Files.createDirectories(Path.of("target", "twin").toAbsolutePath()), life.seed() + "-");
+        producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", servers.kafka.bootstrap()), new StringSerializer(), new StringSerializer());
+        life.groups()
+                .forEach((name, client) -> groups.put(
+                        name, new TwinPair("s" + life.seed() + "-" + name, client, servers, producer, directory)));
+        List<String> outputs = twins().filter(twin -> !twin.client().isConsumer())
+                .map(Twin::id)
+                .toList();
+        servers.kafka
+                .admin()
+                .createTopics(outputs.stream()
+                        .map(name -> new NewTopic(name, 1, (short) 3))
+                        .toList())
+                .all()
+                .get();
+        observer = new Observer(
+                servers.kafka.bootstrap(), twins().collect(Collectors.toMap(Twin::id, Twin::journal)), outputs);
+    }
+
+    /** Starts the groups, plays the life, and lets Muster's twins catch up. */
+    List<Verdict> play() throws IOException {
+        groups.values().forEach(TwinPair::awaitTopics);
+        twins().forEach(Twin::resume);
+        catchUp();
+        int played = 0;
+        long due = System.currentTimeMillis();
+        for (Step step : life.steps()) {
+            long at = due + step.millis() - played;
+            workUntil(() -> System.currentTimeMillis() >= at);
+            long began = System.currentTimeMillis();
+            step.action().accept(this);
+            due = at + System.currentTimeMillis() - began;
+            played = step.millis();
+        }
+        awaitServers();
+        catchUp();
+        for (TwinPair group : groups.values()) {
+            servers.warnings(group.muster.id())
+                    .forEach(text -> group.muster.journal().add(Fact.now(Kind.WARNING, Fact.NONE, text)));
+        }
+        note(Fact.now(Kind.END));
+        for (Twin twin : twins().toList()) {
+            twin.journal().save(twin.file("journal"));
+        }
+        return groups.entrySet().stream()
+                .map(each -> new Verdict(
+                        each.getKey(),
+                        life.groups().get(each.getKey()),
+                        each.getValue().kafka.journal(),
+                        each.getValue().muster.journal()))
+                .toList();
+    }
+
+    /** Ends when Muster's twins have read a new record from every partition. Otherwise the verdict finds a stall. */
+    private void catchUp() {
+        groups.values().forEach(TwinPair::awaitTopics);
+        workUntil(() -> twins().allMatch(Twin::isIdle));
+        long since = System.currentTimeMillis();
+        long limit = since + CATCH_UP_LIMIT.toMillis();
+        for (TwinPair group : groups.values()) {
+            for (TopicPartition partition : group.subscribedPartitions()) {
+                workUntil(() -> System.currentTimeMillis() > limit
+                        || ReadPass.hasCaughtUp(group.muster.journal(), partition.toString(), since));
+            }
+        }
+    }
+
+    private void workUntil(Supplier<Boolean> done) {
+        while (!done.get()) {
+            if (System.currentTimeMillis() >= nextWriteMillis) {
+                nextWriteMillis = System.currentTimeMillis() + 1_000;
+                groups.values().forEach(TwinPair::write);
+            }
+            observer.poll(TICK);
+        }
+    }
+
+    TwinPair group(String name) {
+        return groups.get(name);
+    }
+
+    void onServers(ServerEvent event) {
+        serverEvents.add(() -> event.happen(servers, this::note));
+    }
+
+    void moveCoordinator() {
+        moves.add(() -> servers.moveCoordinator(this::note));
+    }
+
+    /** Holds up the life, so that a slow machine keeps the events of the next moment together. */
+    void awaitServers() {
+        workUntil(() -> serverEvents.isIdle() && moves.isIdle());
+        serverEvents.await();
+        moves.await();
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    private void note(Fact fact) {
+        groups.values().forEach(group -> group.note(fact));
+    }
+
+    private Stream<Twin> twins() {
+        return groups.values().stream().flatMap(group -> group.twins().stream());
+    }
+
+    @Override
+    public void close() {
+        twins().forEach(Twin::end);
+        try (serverEvents;
+                moves;
+                observer) {
+            groups.values().forEach(TwinPair::close);
+        } finally {
+            producer.close(Duration.ZERO);
+            servers.deleteTopics();
+        }
+    }
+}

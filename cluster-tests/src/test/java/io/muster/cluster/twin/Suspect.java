@@ -1,0 +1,72 @@
+package io.muster.cluster.twin;
+
+import io.muster.cluster.twin.Fact.Kind;
+import io.muster.cluster.twin.Harm.Type;
+
+/** A harm with its twin's journal, and the questions that a {@link Cause} or a {@link Difference} asks about it. */
+record Suspect(Harm harm, TwinJournal journal, ClientKind client) {
+    /** An event's effects begin within this time. It covers an interval of automatic commits, and a slow machine. */
+    static final long SOON_MILLIS = 10_000;
+
+    boolean is(Type type) {
+        return harm.type() == type;
+    }
+
+    boolean isError(String pattern) {
+        return is(Type.ERROR) && harm.detail().matches(pattern);
+    }
+
+    /** Nothing excuses a repeated result of exactly-once Streams. */
+    boolean isRepeatedRead() {
+        return is(Type.REPEATED) && client.isConsumer();
+    }
+
+    boolean isFailedCommitOfLibrdkafka() {
+        return client.isLibrdkafka()
+                && (isError("(NOT_COORDINATOR|COORDINATOR_\\w+|_WAIT_COORD|_TRANSPORT|_TIMED_OUT\\w*):.*")
+                        || (is(Type.OFFSET_BACK) && !client.commitsManually()));
+    }
+
+    boolean isStallOfAtMost(long millis) {
+        return is(Type.STALL) && harm.amount() <= millis;
+    }
+
+    /** Whether it is a stall that ends with the session of a member that stopped during such an event. */
+    boolean isWaitForLeaveLostIn(Kind... kinds) {
+        return is(Type.STALL)
+                && journal.of(Kind.STOPPED).stream()
+                        .mapToLong(Fact::millis)
+                        .filter(stop ->
+                                Math.abs(stop + ReadPass.SESSION_MILLIS - harm.toMillis()) <= Verdict.CHANCE_MILLIS)
+                        .anyMatch(stop -> journal.has(Fact.NONE, stop - SOON_MILLIS, stop + SOON_MILLIS / 2, kinds))
+                && harm.amount() <= ReadPass.SESSION_MILLIS + Verdict.CHANCE_MILLIS;
+    }
+
+    /** Whether such a fact falls between the harm's beginning and its end. */
+    boolean spans(Kind... kinds) {
+        return journal.has(harm.partition(), harm.fromMillis(), harm.toMillis(), kinds);
+    }
+
+    boolean isNear(Kind... kinds) {
+        return journal.has(harm.partition(), harm.fromMillis() - SOON_MILLIS, harm.fromMillis() + SOON_MILLIS, kinds);
+    }
+
+    boolean follows(long millis, Kind... kinds) {
+        return journal.has(harm.partition(), harm.fromMillis() - millis, harm.fromMillis(), kinds);
+    }
+
+    boolean spansOffsetBack() {
+        return Harm.offsetsBack(journal).stream()
+                .anyMatch(back -> back.partition().equals(harm.partition())
+                        && harm.fromMillis() <= back.toMillis()
+                        && back.toMillis() <= harm.toMillis());
+    }
+
+    /** Whether a deleted topic of this name had reached the record's offset. */
+    boolean isWithinDeletedOffsets() {
+        return journal.of(Kind.READ).stream()
+                .filter(read -> read.partition().equals(harm.partition()) && read.offset() >= harm.amount())
+                .anyMatch(read ->
+                        journal.has(harm.partition(), read.millis() - SOON_MILLIS, harm.fromMillis(), Kind.DELETED));
+    }
+}

@@ -1,0 +1,69 @@
+package io.muster.cluster.twin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.cluster.clients.Librdkafka;
+import io.muster.cluster.nodes.PreviousRelease;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** An ordinary day is never worse on Muster than on Kafka. */
+@Isolated("Dozens of clients and six servers need the whole machine.")
+class TwinTest {
+    private static final Logger LOG = LoggerFactory.getLogger(TwinTest.class);
+    private static final long FIXED_SEED = 1;
+
+    @Test
+    @Tag("full")
+    void fixedLife_isNoWorseThanOnKafka() throws Exception {
+        live(LongStream.of(Long.getLong("twin.seed", FIXED_SEED)));
+    }
+
+    @Test
+    @Tag("soak")
+    void newLives_areNoWorseThanOnKafka() throws Exception {
+        long first = Long.getLong("twin.seed", new Random().nextInt(1_000_000_000));
+        live(LongStream.range(first, first + Integer.getInteger("twin.lives", 20)));
+    }
+
+    /** The lives follow each other on the same servers. */
+    private static void live(LongStream seeds) throws Exception {
+        Librdkafka.require();
+        Optional<PreviousRelease> release = Optional.ofNullable(System.getProperty("twin.distribution"))
+                .map(Path::of)
+                .map(PreviousRelease::new);
+        List<String> failures = new ArrayList<>();
+        try (Servers servers = new Servers(release)) {
+            for (Life life : seeds.mapToObj(Life::draw).toList()) {
+                LOG.info("seed {} begins", life.seed());
+                try (Run run = new Run(life, servers)) {
+                    List<Verdict> verdicts = run.play();
+                    boolean passes = verdicts.stream()
+                            .allMatch(verdict -> verdict.unexplained().isEmpty());
+                    String report = verdicts.stream().map(Verdict::toString).collect(Collectors.joining()) + life
+                            + "The journals are in " + run.directory() + ", and the nodes' logs in "
+                            + servers.nodeLogs();
+                    Files.writeString(run.directory().resolve("report.txt"), report);
+                    LOG.info("seed {} {}, see {}", life.seed(), passes ? "passes" : "FAILS", run.directory());
+                    if (!passes) {
+                        failures.add("-Dtwin.seed=" + life.seed() + " fails:\n" + report);
+                    }
+                }
+            }
+        }
+        assertThat(failures)
+                .withFailMessage(() -> String.join("\n\n", failures))
+                .isEmpty();
+    }
+}

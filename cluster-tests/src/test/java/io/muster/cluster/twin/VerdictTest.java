@@ -1,0 +1,110 @@
+package io.muster.cluster.twin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.cluster.twin.Harm.Type;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The verdict finds each kind of harm in a journal, and excuses it only with a reason. */
+class VerdictTest {
+    /** In seconds. A member reads two records, each as it is written. */
+    private static final String HEALTHY = """
+            0 - RESUMES - 0
+            0 a ASSIGNED t-0 0
+            1 - WRITTEN t-0 0 0
+            1 a READ t-0 0 0
+            2 - WRITTEN t-0 1 0
+            2 a READ t-0 1 0
+            3 - COMMITTED t-0 2 100
+            200 - END - 0
+            """;
+
+    private static final String REPEAT = "40 b ASSIGNED t-0 0; 41 b READ t-0 1 0";
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            MISSED         | 4 - WRITTEN t-0 2 0; 5 - WRITTEN t-0 3 0; 5 a READ t-0 3 0
+            MISSED         | 4 - RESET t-0 0; 5 a READ t-0 1 0
+            REPEATED       | 4 a READ t-0 1 0
+            OFFSET_BACK    | 2 - COMMITTED t-0 1 101
+            TWO_OWNERS     | 1 b ASSIGNED t-0 0
+            LOST_PARTITION | 4 a LOST t-0 0
+            ERROR          | 4 a ERROR - 0 CommitFailedException: no member
+            STALL          | 4 - WRITTEN t-0 2 0; 30 a READ t-0 2 0
+            STALL          | 4 - WRITTEN t-0 2 0
+            STALL          | 4 a VANISHED - 0; 4 - WRITTEN t-0 2 0; 90 a READ t-0 2 0
+            """)
+    void harm_isFound_unlessKafkasTwinHasItToo(Type type, String facts) {
+        assertThat(unexplained(ClientKind.JAVA_AUTO, "", facts)).containsExactly(type);
+        assertThat(unexplained(ClientKind.JAVA_AUTO, facts, facts)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "4 a VANISHED - 0; " + REPEAT,
+                "4 a VANISHED - 0; 4 - WRITTEN t-0 2 0; 55 a READ t-0 2 0",
+                "4 - RESTS - 0; 4 - WRITTEN t-0 2 0; 60 - RESUMES - 0; 62 a READ t-0 2 0",
+                "4 - COMMITTED t-0 0 101; 4 - RESET t-0 0; 5 a READ t-0 0 0; 5 a READ t-0 1 0",
+                "4 - WRITTEN t-0 2 0; 4 - DELETED t 0 0; 5 - WRITTEN t-0 0 1; 5 a READ t-0 0 1"
+            })
+    void whatTheEventsExplain_passes(String facts) {
+        assertThat(unexplained(ClientKind.JAVA_AUTO, "", facts)).isEmpty();
+    }
+
+    @Test
+    void repeatedResultOfStreams_hasNoExcuse() {
+        assertThat(unexplained(ClientKind.STREAMS, "", "4 a VANISHED - 0; " + REPEAT))
+                .containsExactly(Type.REPEATED);
+    }
+
+    @Test
+    void warningOfAHealthyTwin_isFound() {
+        assertThat(unexplained(ClientKind.JAVA_AUTO, "", "199 - WARNING - 0 STUCK: no commits"))
+                .containsExactly(Type.WARNING);
+    }
+
+    @Test
+    void differences_areThoseOfTheManual() throws IOException {
+        String section = Files.readString(Path.of("../docs/limits.md"))
+                .split("\n## An ordinary day\n")[1]
+                .split("\n## ")[0];
+
+        assertThat(Pattern.compile("(?m)^- \\*\\*(.*?)\\*\\*")
+                        .matcher(section)
+                        .results()
+                        .map(item -> item.group(1)))
+                .containsExactlyElementsOf(
+                        Stream.of(Difference.values()).map(each -> each.title).toList());
+    }
+
+    @Test
+    void seed_drawsTheSameLifeAgain() {
+        assertThat(Life.draw(7))
+                .hasToString(Life.draw(7).toString())
+                .doesNotHaveToString(Life.draw(8).toString());
+    }
+
+    private static List<Type> unexplained(ClientKind client, String onKafka, String onMuster) {
+        return new Verdict("group", client, journal(onKafka), journal(onMuster))
+                .unexplained().stream().map(Harm::type).toList();
+    }
+
+    private static TwinJournal journal(String facts) {
+        TwinJournal journal = new TwinJournal();
+        (HEALTHY + facts.replace("; ", "\n"))
+                .lines()
+                .map(line -> Fact.parse(line.replaceFirst(" ", "000 ")))
+                .forEach(journal::add);
+        return journal;
+    }
+}
