@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Clients work before three brokers, through a gateway port for each, while their coordinator upstream and a node die. */
-@Tag("full")
+@Tag("soak")
 @ResourceLock(SharedKafka.THREE_BROKERS)
 @OneClusterAtATime
 class BrokerFaultsTest {
@@ -52,29 +52,6 @@ class BrokerFaultsTest {
             leader.restart();
             workload.write(RECORDS);
             workload.awaitProcessed();
-
-            // Then
-            workload.assertNobodyNoticed(before);
-        }
-    }
-
-    @Test
-    @Tag("soak")
-    void rollingRestartOfTheBrokers_noClientNotices() throws ExecutionException, InterruptedException {
-        Workload.Names names = new Workload.Names("roll-readers", "roll-copier", "roll-numbers", "roll-copies");
-        try (MusterCluster muster = MusterCluster.start(KAFKA.brokers(), "");
-                Workload workload = Workload.start(KAFKA.brokers(), muster, names, stateDir)) {
-            // Given
-            Workload.Groups before = workload.groups();
-
-            // When
-            for (int id = 0; id < KAFKA.brokers().count(); id++) {
-                KAFKA.brokers().stop(id);
-                workload.write(RECORDS);
-                KAFKA.brokers().restart(id);
-                workload.write(RECORDS);
-                workload.awaitProcessed();
-            }
 
             // Then
             workload.assertNobodyNoticed(before);

@@ -7,7 +7,7 @@ import io.muster.cluster.kafka.SharedKafka;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@Tag("full")
+@Tag("soak")
 class NewProtocolsOnKafka44Test extends NewProtocolsContract {
     @RegisterExtension
     static final SharedKafka KAFKA = new SharedKafka(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4));

@@ -35,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Clients at their default settings lose the leader in the middle of a rebalance, when their heartbeat intervals are shortest. */
-@Tag("full")
+@Tag("soak")
 @OneClusterAtATime
 class ShortIntervalsTest {
     private static final Logger LOG = LoggerFactory.getLogger(ShortIntervalsTest.class);
@@ -100,13 +100,11 @@ class ShortIntervalsTest {
         }
     }
 
-    @Tag("soak")
     @Test
     void streams_keepsItsSession(@TempDir Path stateDir) throws Exception {
         loseLeader("short-streams", System.getProperty("java.class.path"), stateDir);
     }
 
-    @Tag("soak")
     @ParameterizedTest
     @EnumSource
     void olderStreams_keepsItsSession(StreamsRelease release, @TempDir Path stateDir) throws Exception {

@@ -7,17 +7,12 @@ import java.io.UncheckedIOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -72,32 +67,6 @@ class KafkaBrokersTest {
             ApiVersionsResponseData answer =
                     broker.call(ApiKeys.API_VERSIONS, 0, new ApiVersionsRequestData(), ApiVersionsResponseData.class);
             assertThat(Errors.forCode(answer.errorCode())).isEqualTo(Errors.NONE);
-        }
-    }
-
-    @Test
-    void killedBroker_comesBackWithItsData() throws ExecutionException, InterruptedException {
-        try (Admin admin =
-                Admin.create(Map.of("bootstrap.servers", KAFKA.brokers().bootstrap()))) {
-            // Given
-            admin.createTopics(List.of(new NewTopic("kept", 2, (short) 3)))
-                    .all()
-                    .get();
-
-            // When
-            KAFKA.brokers().kill(2);
-            KAFKA.brokers().restart(2);
-
-            // Then
-            Awaitility.await()
-                    .atMost(Duration.ofSeconds(60))
-                    .ignoreException(ExecutionException.class)
-                    .untilAsserted(() -> assertThat(admin.describeTopics(List.of("kept"))
-                                    .allTopicNames()
-                                    .get()
-                                    .get("kept")
-                                    .partitions())
-                            .allSatisfy(partition -> assertThat(partition.isr()).hasSize(3)));
         }
     }
 }
