@@ -33,10 +33,12 @@ racks: []
 heap: 1g
 # For the server only. Commands in kubectl exec do not get them, so an agent or a JMX port is safe here.
 jvmOptions: ""
-# auto is 1.5 times the heap plus 512Mi, and at least 2Gi: RocksDB and the network buffers are outside the heap (docs/install.md).
+# RocksDB and the network buffers are outside the heap, so the memory auto is 1.5 times the heap plus 512Mi, and at least 2Gi. By default
+# the request is 2Gi and the limit is auto, and an upgrade keeps what an earlier chart chose (docs/kubernetes.md). Set the request to auto
+# with a larger heap.
 resources:
-  requests: {cpu: "1", memory: auto}
-  limits: {memory: auto}
+  requests: {cpu: "1", memory: ""}
+  limits: {memory: ""}
 
 storage:
   # If you raise it later, helm upgrade prints the steps.
@@ -52,8 +54,8 @@ terminationGracePeriodSeconds: 90
 maintenance: false
 
 # Admission policies keep an update from stopping a ready pod while another is not ready. They need Kubernetes 1.30, and belong to no
-# namespace. Set this to false if you may not create them (docs/kubernetes.md).
-updateGuard: true
+# namespace. Set this to true if you may create them. With keep, a release has them only if it had them before (docs/kubernetes.md).
+updateGuard: keep
 
 # Replaces single keys of the pods' securityContext, in which runAsUser, runAsGroup and fsGroup are 10001.
 podSecurityContext: {}

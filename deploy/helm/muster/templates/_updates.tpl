@@ -1,6 +1,19 @@
-{{/* Not empty if the chart makes the admission policies. With --reuse-values, the values of an earlier chart lack the key. */}}
+{{/*
+Not empty if the chart makes the admission policies. Whoever manages only a namespace may not even look for those, so the service says
+whether the release may have them. The charts of 0.5 did not note it there, and made them unless updateGuard was false.
+*/}}
 {{- define "muster.guarded" -}}
-{{- if and (ne (toString .Values.updateGuard) "false") (semverCompare ">=1.30.0-0" .Capabilities.KubeVersion.Version) }}true{{ end -}}
+{{- $wanted := toString .Values.updateGuard -}}
+{{- if or (eq $wanted "false") (semverCompare "<1.30.0-0" .Capabilities.KubeVersion.Version) -}}
+{{- else if eq $wanted "true" -}}
+true
+{{- else -}}
+{{- $service := lookup "v1" "Service" .Release.Namespace (include "muster.name" .) -}}
+{{- $byVersion := dig "metadata" "labels" "app.kubernetes.io/version" "" $service | hasPrefix "0.5." | toString -}}
+{{- if eq (dig "metadata" "annotations" "muster.io/update-guard" $byVersion $service) "true" -}}
+{{ include "Without the right to manage admission policies, set updateGuard=false" . }}
+{{- end -}}
+{{- end -}}
 {{- end }}
 
 {{/* Policies have no namespace. */}}

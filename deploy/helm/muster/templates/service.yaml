@@ -5,6 +5,7 @@ metadata:
   name: {{ include "muster.name" . }}
   namespace: {{ .Release.Namespace | quote }}
   labels: {{- include "muster.labels" . | nindent 4 }}
+  annotations: {muster.io/update-guard: {{ include "muster.guarded" . | default "false" | quote }}}
 spec:
   clusterIP: None
   # Nodes must reach each other before they are ready.

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.cli.CommandRun;
-import io.muster.testing.Prerequisites;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -16,6 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The chart at a real API server and StatefulSet controller. The test reports the pods' readiness, as a kubelet would. The controller
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class ChartUpdatesIT {
     private static final String LEAST = " --set tlsSecret=tls,config.upstream.bootstrapServers={kafka:9092}";
-    private static final String RELEASE_0_4 = "791fb11a";
+    private static final String TEAM = " --kube-as-user=team";
     private static final Instant LONG_AGO = Instant.parse("2020-01-01T00:00:00Z");
     /** A pod that is ready since then stays within its minReadySeconds, however slow the test is. */
     private static final Instant JUST_NOW = Instant.parse("2200-01-01T00:00:00Z");
@@ -55,7 +56,7 @@ class ChartUpdatesIT {
 
     @Test
     void update_stopsNoReadyPod_whileAnotherIsUnready_new_orTerminating() throws Exception {
-        List<String> first = install(Built.CHART, "");
+        List<String> first = install(Built.CHART, ",updateGuard=true");
         setReady(0, false, LONG_AGO);
         awaitGuard();
 
@@ -86,11 +87,12 @@ class ChartUpdatesIT {
 
     @Test
     void releaseOfAnEarlierChart_upgradesWithAnUnreadyPod_andStaysGuardedInARollback() throws Exception {
-        List<String> first = install(earlierChart(), "");
+        List<String> first = install(ReleasedChart.V0_4.in(directory), "");
         setReady(0, false, LONG_AGO);
         awaitReadyPods(2);
 
-        assertThat(run(upgrade("heap=1200m") + " --reuse-values")).contains("ON HOLD");
+        assertThat(run(upgrade("heap=1200m,updateGuard=true") + " --reuse-values"))
+                .contains("ON HOLD");
         assertThat(podsAfterSync()).isEqualTo(first);
 
         awaitGuard();
@@ -111,28 +113,70 @@ class ChartUpdatesIT {
     }
 
     @Test
-    void ownerOfANamespaceOnly_isToldWhatToSet_andItsUpgradeWaits() throws Exception {
+    void ownerOfANamespaceOnly_upgradesWithUnchangedValues_andItsUpgradeWaits() throws Exception {
         run("kubectl create rolebinding team --clusterrole=cluster-admin --user=team");
-        String team = " --kube-as-user=team";
-        List<String> first = install(Built.CHART, ",updateGuard=false" + team);
-        setReady(0, false, LONG_AGO);
+        List<String> first = install(ReleasedChart.V0_4.in(directory), TEAM);
+        run(upgrade("heap=1g") + TEAM + " --reuse-values");
+        awaitReplaced(2, first);
+        List<String> before = pods();
         awaitReadyPods(2);
 
-        kubernetes.run(namespace, upgrade("heap=2g") + team).assertFailed(1, "set updateGuard=false");
-        assertThat(run(upgrade("heap=2g,updateGuard=false") + team)).contains("ON HOLD");
-        assertThat(podsAfterSync()).isEqualTo(first);
-        deleteAndAwait(0);
-        assertThat(get("pod/muster-0", ".spec.containers[0].env[1].value")).isEqualTo("2g");
+        kubernetes.run(namespace, upgrade("heap=2g,updateGuard=true") + TEAM).assertFailed(1, "set updateGuard=false");
+        assertThat(run(upgrade("heap=2g") + TEAM)).contains("ON HOLD");
+        assertThat(podsAfterSync()).isEqualTo(before);
+        deleteAndAwait(2);
+        assertThat(get("pod/muster-2", ".spec.containers[0].env[1].value")).isEqualTo("2g");
 
-        setReady(0, true, LONG_AGO);
+        setReady(2, true, LONG_AGO);
         awaitReadyPods(3);
-        run(upgrade("heap=2g,updateGuard=false") + team);
-        awaitReplaced(2, first);
+        run(upgrade("heap=2g") + TEAM);
+        awaitReplaced(1, first);
+    }
+
+    /** The second upgrade finds what this chart has left. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "V0_4|heap=2g|true",
+                "V0_4|heap=4g,resources.limits.memory=6Gi|true",
+                "V0_5|heap=2g,updateGuard=false|true",
+                "V0_5|heap=4g,resources.limits.memory=8Gi|false"
+            })
+    void unchangedValues_keepTheMemoryAndTheGuard(ReleasedChart chart, String values, boolean byTeam) throws Exception {
+        run("kubectl create rolebinding team --clusterrole=cluster-admin --user=team");
+        String user = byTeam ? TEAM : "";
+        run("helm install muster " + chart.in(directory) + LEAST + "," + values + user);
+        String resources = get("sts/muster", "..containers[0].resources");
+        List<String> kinds = kindsInRelease();
+
+        for (int upgrades = 0; upgrades < 2; upgrades++) {
+            run(upgrade(values) + user);
+
+            assertThat(get("sts/muster", "..containers[0].resources")).isEqualTo(resources);
+            assertThat(kindsInRelease()).isEqualTo(kinds);
+        }
+    }
+
+    @Test
+    void guardThatAnAdministratorHasMade_outlastsTheUpgradesOfANamespacesOwner() throws Exception {
+        run("kubectl create rolebinding team --clusterrole=cluster-admin --user=team");
+        install(ReleasedChart.V0_5.in(directory), "");
+        setReady(0, false, LONG_AGO);
+
+        run(upgrade("updateGuard=false") + TEAM);
+        run(upgrade("heap=1g") + TEAM);
+
+        awaitGuard();
+    }
+
+    private List<String> kindsInRelease() throws Exception {
+        return Matches.of("(?m)^kind: (.*)", run("helm get manifest muster"));
     }
 
     @Test
     void allPods_returnAtOnce_afterMaintenance() throws Exception {
-        List<String> before = install(Built.CHART, "");
+        List<String> before = install(Built.CHART, ",updateGuard=true");
 
         for (boolean maintenance : List.of(true, false)) {
             run(upgrade("maintenance=" + maintenance));
@@ -160,8 +204,8 @@ class ChartUpdatesIT {
                 provisioner: muster.test/none
                 allowVolumeExpansion: true
                 """));
-        String growing = "storage.className=growing,storage.size=";
-        List<String> first = install(Built.CHART, "," + growing + "10240Mi");
+        String growing = "heap=2g,storage.className=growing,storage.size=";
+        List<String> first = install(Built.CHART, ",resources.requests.memory=auto," + growing + "10240Mi");
         run("kubectl patch pvc data-muster-0 data-muster-1 data-muster-2 --subresource=status"
                 + " -p {\"status\":{\"phase\":\"Bound\"}}");
         kubernetes.run(namespace, upgrade(growing + "5Gi")).assertFailed(1, "cannot shrink. Set it to 10Gi");
@@ -174,21 +218,10 @@ class ChartUpdatesIT {
         run(upgrade(growing + "20Gi"));
 
         assertThat(get("pvc", ".items[*].spec.resources.requests.storage")).isEqualTo("20Gi 20Gi 20Gi");
+        assertThat(get("sts/muster", "..containers[0].resources.requests.memory"))
+                .isEqualTo("3584Mi");
         awaitReadyPods(3);
         assertThat(pods()).isEqualTo(first);
-    }
-
-    private static Path earlierChart() throws Exception {
-        CommandRun copy = Programs.run(
-                "bash",
-                "-ec",
-                "set -o pipefail; git -C .. archive $0:deploy/helm | tar -x -C \"$1\"",
-                RELEASE_0_4,
-                directory);
-        Prerequisites.require(copy.exit() == 0, "the history lacks " + RELEASE_0_4 + ": " + copy.output());
-        Path metadata = directory.resolve("muster/Chart.yaml");
-        Files.writeString(metadata, Files.readString(metadata).replace("${project.version}", "0.4.0"));
-        return directory.resolve("muster");
     }
 
     /** No pod is ready before all exist, as in a first start. */

@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -54,7 +55,7 @@ class HelmChartIT {
     void leastValues_giveThreeNodesThatFindEachOther() throws Exception {
         List<JsonNode> chart = render("prod", "--set", LEAST);
 
-        assertThat(chart).hasSize(8);
+        assertThat(chart).hasSize(4);
         StatefulSet set = read(chart, StatefulSet.class);
         PodTemplateSpec pod = set.getSpec().getTemplate();
         Service service = read(chart, Service.class);
@@ -149,10 +150,11 @@ class HelmChartIT {
             value = {
                 "heap=512m|2Gi|2Gi",
                 "heap=1g|2Gi|2Gi",
-                "heap=2g|3584Mi|3584Mi",
-                "heap=3GiB|5Gi|5Gi",
-                "heap=2g,resources.limits.memory=2.5Gi|2.5Gi|2.5Gi",
-                "heap=2g,resources.limits.memory=8Gi|3584Mi|8Gi",
+                "heap=2g|2Gi|3584Mi",
+                "heap=2g,resources.requests.memory=auto|3584Mi|3584Mi",
+                "heap=3GiB,resources.requests.memory=auto|5Gi|5Gi",
+                "heap=2g,resources.requests.memory=auto,resources.limits.memory=2.5Gi|2.5Gi|2.5Gi",
+                "heap=2g,resources.requests.memory=auto,resources.limits.memory=8Gi|3584Mi|8Gi",
                 "heap=2g,resources.requests.memory=1Gi|1Gi|3584Mi",
                 "resources.requests.memory=8G|8G|8G",
                 "resources.limits.memory=null|2Gi|",
@@ -164,6 +166,43 @@ class HelmChartIT {
 
         assertThat(resources.getRequests().get("memory")).hasToString(request);
         assertThat(Objects.toString(resources.getLimits().get("memory"), null)).isEqualTo(limit);
+    }
+
+    /** Without a cluster to look at, as in Argo CD. Only 0.5.0 made policies unless it was told not to, so it is told here. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "V0_4|serviceMonitor.enabled=true,prometheusRule.enabled=true",
+                "V0_4|heap=2g,resources.limits.memory=2Gi",
+                "V0_4|heap=4g,resources.limits.memory=6Gi",
+                "V0_4|heap=4g,resources.limits.memory=null",
+                "V0_4|heap=512m,resources.requests.memory=512Mi,shareMachines=true",
+                "V0_5|updateGuard=false,serviceMonitor.enabled=true,prometheusRule.enabled=true",
+                "V0_5|updateGuard=true,resources.limits.memory=1536Mi",
+                "V0_5|updateGuard=true,heap=4g,resources.requests.memory=auto,resources.limits.memory=auto",
+                "V0_5|updateGuard=true,heap=2g,resources.requests.memory=1Gi"
+            })
+    void valuesOfARelease_giveWhatTheyGave(ReleasedChart release, String values) throws Exception {
+        String before = template(release.in(scratch), "muster", "--set", LEAST + "," + values)
+                .output();
+        List<JsonNode> released = documents(before.replace(release.version(), Built.VERSION));
+        List<JsonNode> now = render("muster", "--set", LEAST + "," + values);
+
+        assertThat(now).hasSameSizeAs(released);
+        for (int i = 0; i < now.size(); i++) {
+            assertThat(leaves("", now.get(i)))
+                    .containsAll(leaves("", released.get(i)).toList());
+        }
+    }
+
+    @Test
+    void memoryThatCannotHoldTheHeap_getsAWarning() throws Exception {
+        String values = LEAST + ",heap=2g,resources.limits.memory=2Gi";
+
+        assertThat(Programs.run("helm", "install", "muster", Built.CHART, "--dry-run=client", "--set", values)
+                        .output())
+                .contains("WARNING: resources.limits.memory: 2Gi cannot hold a heap of 2g");
     }
 
     @Test
@@ -212,7 +251,6 @@ class HelmChartIT {
         helm("muster", "--set", "tlsSecret=tls").assertFailed(1, "set config.upstream.bootstrapServers");
         helm("muster", "--set", LEAST + ",tlsSecret=").assertFailed(1, "set tlsSecret");
         helm("muster", "--set", LEAST + ",replicaCount=5").assertFailed(1, "replicaCount");
-        helm("muster", "--set", LEAST + ",heap=2g,resources.limits.memory=2Gi").assertFailed(1, "cannot hold a heap");
     }
 
     @Test
@@ -229,16 +267,34 @@ class HelmChartIT {
     }
 
     private static CommandRun helm(String release, String option, String values) throws Exception {
+        return template(Built.CHART, release, option, values);
+    }
+
+    private static CommandRun template(Path chart, String release, String option, String values) throws Exception {
         return Programs.run(
-                "helm", "template", release, Built.CHART, "--namespace=kafka", "--kube-version=1.30", option, values);
+                "helm", "template", release, chart, "--namespace=kafka", "--kube-version=1.30", option, values);
     }
 
     private static List<JsonNode> render(String release, String option, String values) throws Exception {
         CommandRun run = helm(release, option, values);
         run.assertSucceeded();
+        return documents(run.output());
+    }
+
+    private static List<JsonNode> documents(String output) throws IOException {
         // Helm may warn about the developer's kubeconfig first.
-        String documents = run.output().substring(run.output().indexOf("---"));
+        String documents = output.substring(output.indexOf("---"));
         return STRICT.readerFor(JsonNode.class).<JsonNode>readValues(documents).readAll();
+    }
+
+    /** Each as {@code path=value}. */
+    private static Stream<String> leaves(String path, JsonNode node) {
+        if (node.isArray()) {
+            return IntStream.range(0, node.size()).boxed().flatMap(i -> leaves(path + "." + i, node.get(i)));
+        }
+        return node.isObject()
+                ? node.properties().stream().flatMap(each -> leaves(path + "." + each.getKey(), each.getValue()))
+                : Stream.of(path + "=" + node);
     }
 
     private static <T extends HasMetadata> T read(List<JsonNode> chart, Class<T> kind) throws IOException {

@@ -2,7 +2,6 @@ package io.muster.cluster.compatibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
@@ -85,26 +84,14 @@ final class DeclaredSurface {
     }
 
     /** A value must be allowed by the schema, be read by a template, and keep its default. */
+    /** The names only. What the defaults give depends on other values, so {@code HelmChartIT} compares the releases' renderings. */
     private void addHelmValues() throws IOException {
-        String values = build.source(CHART + "values.yaml");
-        if (values.isEmpty()) {
+        if (build.source(CHART + "values.yaml").isEmpty()) {
             return;
         }
-        addLeaves("", new YAMLMapper().readTree(values));
         addProperties("", new ObjectMapper().readTree(build.source(CHART + "values.schema.json")));
         for (String template : TEMPLATES) {
             addMatches("helm reads", "\\.Values\\.([\\w.]+)", CHART + "templates/" + template);
-        }
-    }
-
-    private void addLeaves(String path, JsonNode value) {
-        if (value.isObject() && !value.isEmpty()) {
-            value.properties().forEach(each -> addLeaves(path + "." + each.getKey(), each.getValue()));
-        } else if (path.endsWith(".memory") && value.asText().equals("auto")) {
-            // What auto gives for the default heap, as HelmChartIT checks.
-            surface.add("helm defaults", path + "=\"2Gi\"");
-        } else {
-            surface.add("helm defaults", path + "=" + value);
         }
     }
 
