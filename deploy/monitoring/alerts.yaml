@@ -250,6 +250,22 @@ groups:
           summary: "The disk of {{ $labels.instance }} will be full within four hours."
           description: "muster cluster status shows how much of it is Muster's (docs/operations.md)."
 
+      # The last tenth of the lifetime, and at most 30 days. A CA that renews by itself does so earlier.
+      - alert: MusterCertificateExpiresSoon
+        expr: (muster_certificate_expiry_timestamp_seconds - time() > 0) < clamp_max(muster_certificate_lifetime_seconds / 10, 30 * 86400)
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The {{ $labels.kind }} certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}."
+          description: "Renew it (docs/security.md). A process reads cluster.tlsDirectory only when it starts."
+
+      - alert: MusterCertificateExpired
+        expr: muster_certificate_expiry_timestamp_seconds <= time()
+        labels: {severity: critical}
+        annotations:
+          summary: "The {{ $labels.kind }} certificate of {{ $labels.instance }} has expired, so new connections fail."
+          description: "Renew it (docs/security.md). A process reads cluster.tlsDirectory only when it starts."
+
   # For the groups that monitoring.groups matches. A symptom must last two minutes. The window keeps an alert firing while a new leader
   # finds the symptom again.
   - name: muster-groups

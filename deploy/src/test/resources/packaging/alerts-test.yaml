@@ -9,6 +9,20 @@ tests:
       - &quiet {expr: ALERTS, eval_time: 20m, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="MusterProcessDown",alertstate="firing"})', eval_time: 50m, exp_samples: &once [{labels: '{}', value: 1}]}
 
+  # Of an hour's certificate, six minutes count. One of two years has 31 days left, and one of a day has four hours.
+  - interval: 1m
+    input_series:
+      - {series: 'muster_certificate_expiry_timestamp_seconds{job="muster",instance="a",kind="node"}', values: 2400x60}
+      - {series: 'muster_certificate_lifetime_seconds{job="muster",instance="a",kind="node"}', values: 3600x60}
+      - {series: 'muster_certificate_expiry_timestamp_seconds{job="muster",instance="a",kind="authority"}', values: 2678400x60}
+      - {series: 'muster_certificate_lifetime_seconds{job="muster",instance="a",kind="authority"}', values: 63072000x60}
+      - {series: 'muster_certificate_expiry_timestamp_seconds{job="muster",instance="a",kind="gateway"}', values: 14400x60}
+      - {series: 'muster_certificate_lifetime_seconds{job="muster",instance="a",kind="gateway"}', values: 86400x60}
+    promql_expr_test:
+      - *quiet
+      - {expr: 'count(ALERTS{alertname="MusterCertificateExpiresSoon",alertstate="firing"})', eval_time: 37m, exp_samples: *once}
+      - {expr: 'count(ALERTS{alertname="MusterCertificateExpired",alertstate="firing"})', eval_time: 41m, exp_samples: *once}
+
   - interval: 1m
     input_series:
       - {series: 'muster_gateway_stepped_aside{job="muster",instance="a",reason="leaders"}', values: 0x20 1x40}

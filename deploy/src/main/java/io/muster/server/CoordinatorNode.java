@@ -30,7 +30,7 @@ import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse.Certificate;
 import io.muster.runtime.query.TenantUsage;
-import io.muster.security.ClusterTls;
+import io.muster.security.Validity;
 import io.muster.server.config.MusterConfig;
 import io.muster.server.monitoring.Readiness;
 import io.muster.server.monitoring.ShardMeters;
@@ -40,9 +40,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,7 +76,7 @@ final class CoordinatorNode implements AutoCloseable {
      * @param meters where to publish metrics, if anywhere
      * @param brokers empty if the process has no gateway, and no brokers are configured
      * @param stop stops the process cleanly, once this node has been removed
-     * @param gatewayExpiry of the certificate of the process's gateway, if it has one
+     * @param certificates those that the process uses at the moment
      */
     record Host(
             Set<SkippedEntry> skippedEntries,
@@ -88,7 +86,7 @@ final class CoordinatorNode implements AutoCloseable {
             Runnable stop,
             InstantSource wallClock,
             FatalHandler fatalHandler,
-            Supplier<Optional<Instant>> gatewayExpiry) {}
+            Supplier<Map<Certificate.Kind, Validity>> certificates) {}
 
     private CoordinatorNode(
             MusterConfig config, ClusterMembership membership, DiskWatch disk, RpcServer server, Host host) {
@@ -111,7 +109,7 @@ final class CoordinatorNode implements AutoCloseable {
         identity.nodes().follow(directory -> peers.update(AdminPeers.of(directory)));
         NodeEnvironment environment = new NodeEnvironment(
                 config.cluster().sharedSettings(),
-                this::certificateExpiries,
+                host.certificates(),
                 host.brokers().map(GroupOffsets::new),
                 host.brokers().map(TopicSettingsReader::new),
                 host.brokers().map(BrokerListReader::new),
@@ -273,16 +271,6 @@ final class CoordinatorNode implements AutoCloseable {
                 .filter(shards::isStuck)
                 .mapToObj(Integer::toString)
                 .collect(Collectors.joining(", "));
-    }
-
-    private Map<Certificate.Kind, Instant> certificateExpiries() {
-        Map<Certificate.Kind, Instant> expiries = new EnumMap<>(Certificate.Kind.class);
-        if (config.cluster().credentials() instanceof ClusterTls tls) {
-            expiries.put(Certificate.Kind.KIND_NODE, tls.expiry());
-            expiries.put(Certificate.Kind.KIND_AUTHORITY, tls.authorityExpiry());
-        }
-        host.gatewayExpiry().get().ifPresent(expiry -> expiries.put(Certificate.Kind.KIND_GATEWAY, expiry));
-        return expiries;
     }
 
     /** The leaders of the shards in order, as this node knows them. */

@@ -9,11 +9,14 @@ import io.muster.node.data.DataFormat;
 import io.muster.node.data.StartException;
 import io.muster.raft.apply.FatalHandler;
 import io.muster.raft.config.SkippedEntry;
+import io.muster.rpc.proto.AdminWire.NodeFactsResponse.Certificate;
 import io.muster.security.ClusterTls;
+import io.muster.security.Validity;
 import io.muster.server.config.MusterConfig;
 import io.muster.server.config.MusterConfig.Role;
 import io.muster.server.config.NodeMemory;
 import io.muster.server.console.ConsoleServer;
+import io.muster.server.monitoring.CertificateMeters;
 import io.muster.server.monitoring.GroupSelector;
 import io.muster.server.monitoring.MonitoringServer;
 import io.muster.server.monitoring.Readiness;
@@ -25,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,8 +50,6 @@ public final class MusterServer {
 
     /** How long the gateway waits for a coordinator that is still starting, as when it waits for other nodes. */
     private static final Duration GATEWAY_DELAY = Duration.ofSeconds(10);
-
-    private static final Duration EXPIRY_NOTICE = Duration.ofDays(30);
 
     private final MusterConfig config;
     private final Set<SkippedEntry> skippedEntries;
@@ -87,7 +89,7 @@ public final class MusterServer {
         checkSkippedEntries();
         checkMemory();
         if (config.cluster().credentials() instanceof ClusterTls tls) {
-            warnBefore(tls.expiry());
+            remindOfRenewal(tls.validity());
         }
         boolean oldFormat = config.needsMigration();
         PidFile lock = PidFile.lock(config.node().dataDirectory());
@@ -103,20 +105,33 @@ public final class MusterServer {
             stop();
             throw e;
         }
+        monitoring.ifPresent(server -> CertificateMeters.register(server.meters(), this::certificates));
         running = true;
         started.complete(true);
     }
 
     /** Reminds operators daily to renew the process's certificate. */
-    private void warnBefore(Instant expiry) {
+    private void remindOfRenewal(Validity validity) {
         long delayMillis =
-                Duration.between(Instant.now(), expiry.minus(EXPIRY_NOTICE)).toMillis();
+                Duration.between(Instant.now(), validity.renewalDue()).toMillis();
         expiryTimer.every(
                 delayMillis,
                 Duration.ofDays(1).toMillis(),
                 () -> LOG.atError()
-                        .addKeyValue("expiry", expiry)
+                        .addKeyValue("expiry", validity.expiry())
                         .log("renew the certificate in cluster.tlsDirectory and restart this process"));
+    }
+
+    private Map<Certificate.Kind, Validity> certificates() {
+        Map<Certificate.Kind, Validity> certificates = new EnumMap<>(Certificate.Kind.class);
+        if (config.cluster().credentials() instanceof ClusterTls tls) {
+            certificates.put(Certificate.Kind.KIND_NODE, tls.validity());
+            certificates.put(Certificate.Kind.KIND_AUTHORITY, tls.authorityValidity());
+        }
+        gateway.map(GatewayNode::gateway)
+                .flatMap(Gateway::certificateValidity)
+                .ifPresent(validity -> certificates.put(Certificate.Kind.KIND_GATEWAY, validity));
+        return certificates;
     }
 
     /** Logs that the node has started and when it is ready, and begins the warm-up. */
@@ -167,7 +182,7 @@ public final class MusterServer {
                         this::stopOnceStarted,
                         wallClock,
                         this::fatal,
-                        () -> gateway.map(GatewayNode::gateway).flatMap(Gateway::certificateExpiry)));
+                        this::certificates));
         coordinator = Optional.of(node);
         node.addChecks(readiness);
         monitoring.ifPresent(server -> server.addGroups(

@@ -98,6 +98,8 @@ class BackupAndDiskCommandsTest {
 
         admin("cluster status").assertFailed(3, "MB free, and its coordinator is stopped");
         admin("doctor").assertFailed(3, "MB free, and its coordinator is stopped");
+        admin("doctor --skip quorum,disk").assertSucceeded();
+        admin("doctor --skip disks").assertFailed(2, "names of checks");
         admin("cluster snapshot").assertFailed(1, "below disk.stopBelowMegabytes");
         assertThat(directory.resolve("full").toFile().list()).containsOnly("muster.lock", "muster.pid");
     }

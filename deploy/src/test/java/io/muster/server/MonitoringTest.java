@@ -14,8 +14,11 @@ import io.muster.gateway.direct.LayoutMeters;
 import io.muster.gateway.metrics.Meters;
 import io.muster.node.data.StartException;
 import io.muster.packaging.Scrape;
+import io.muster.rpc.proto.AdminWire.NodeFactsResponse.Certificate.Kind;
+import io.muster.security.Validity;
 import io.muster.server.config.ConfigFile;
 import io.muster.server.config.yaml.InvalidConfigException;
+import io.muster.server.monitoring.CertificateMeters;
 import io.muster.server.monitoring.GroupMetricsPage;
 import io.muster.testing.TestPorts;
 import java.io.IOException;
@@ -27,6 +30,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -101,7 +105,7 @@ class MonitoringTest {
         Scrape scrape = new Scrape(get("a", "/metrics").body()
                 + get("gateway", "/metrics").body()
                 + GroupMetricsPage.pageOfEveryKind()
-                + seriesOfBrokers());
+                + seriesOfBrokersAndTls());
         scrape.assertMatchesReference();
         scrape.assertServesDashboardAndAlerts();
 
@@ -135,12 +139,17 @@ class MonitoringTest {
                 .containsExactlyInAnyOrder(CloseReason.values());
     }
 
-    /** Those that appear once a broker is known. */
-    private static String seriesOfBrokers() {
+    /** Those that appear once a broker is known, or with TLS. */
+    private static String seriesOfBrokersAndTls() {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         new GatewayMeters(new Meters(registry), LIMIT).onBroker(1);
         new LayoutMeters(new Meters(registry)).update(Set.of(1), Map.of(), 0);
-        return String.join("", find("(?m)^(.*muster_gateway_(record|direct)_.*\\n)", registry.scrape()));
+        Validity validity = new Validity(Instant.EPOCH, Instant.EPOCH);
+        CertificateMeters.register(
+                new Meters(registry),
+                () -> Map.of(Kind.KIND_NODE, validity, Kind.KIND_AUTHORITY, validity, Kind.KIND_GATEWAY, validity));
+        return String.join(
+                "", find("(?m)^(.*muster_(gateway_record|gateway_direct|certificate)_.*\\n)", registry.scrape()));
     }
 
     private Future<?> start(String id, String role) throws IOException, InvalidConfigException {

@@ -87,6 +87,7 @@ public final class AdminService implements BindableService, AutoCloseable {
                 environment.sampler().classicGroups(),
                 shards,
                 shard -> node.leader(shard).groupIds(),
+                gateways.refusals(),
                 InstantSource.system(),
                 threads);
         startSampler(environment.sampler(), gateways, lagHistory);

@@ -81,9 +81,10 @@ record DoctorCalls(
                 .putAllSettings(environment.settings())
                 .putAllGatewayVersions(gateways.versions());
         new TreeMap<>(environment.certificates().get())
-                .forEach((kind, expiry) -> facts.addCertificates(NodeFactsResponse.Certificate.newBuilder()
+                .forEach((kind, validity) -> facts.addCertificates(NodeFactsResponse.Certificate.newBuilder()
                         .setKind(kind)
-                        .setExpiresAtMillis(expiry.toEpochMilli())));
+                        .setValidFromMillis(validity.start().toEpochMilli())
+                        .setExpiresAtMillis(validity.expiry().toEpochMilli())));
         if (environment.sampler().config().enabled()) {
             facts.setGroups(request.getCachedGroups() ? sampledGroups.cachedCounts() : sampledGroups.counts());
         }

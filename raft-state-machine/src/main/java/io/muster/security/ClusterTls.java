@@ -6,8 +6,8 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,7 +29,7 @@ public final class ClusterTls implements ClusterCredentials {
 
     private final X509Certificate certificate;
     private final ClusterRole role;
-    private final Instant authorityExpiry;
+    private final Validity authorityValidity;
     private final KeyManager keys;
     private final ClusterTrust trust;
 
@@ -42,9 +42,8 @@ public final class ClusterTls implements ClusterCredentials {
         var unused = GroupScope.of(certificate, role);
         X509ExtendedTrustManager signedByAuthority = trustIn(authorities);
         signedByAuthority.checkClientTrusted(chain, own.key().getAlgorithm());
-        this.authorityExpiry = Collections.max(authorities.stream()
-                .map(authority -> authority.getNotAfter().toInstant())
-                .toList());
+        this.authorityValidity =
+                Validity.of(Collections.max(authorities, Comparator.comparing(X509Certificate::getNotAfter)));
         this.keys = keysOf(own.key(), chain);
         this.trust = new ClusterTrust(signedByAuthority, role.includes(ClusterRole.GATEWAY));
     }
@@ -94,14 +93,14 @@ public final class ClusterTls implements ClusterCredentials {
         return role;
     }
 
-    /** When this process's certificate expires. */
-    public Instant expiry() {
-        return certificate.getNotAfter().toInstant();
+    /** Of this process's certificate. */
+    public Validity validity() {
+        return Validity.of(certificate);
     }
 
-    /** When the last of the trusted authorities expires. */
-    public Instant authorityExpiry() {
-        return authorityExpiry;
+    /** Of the trusted authority that expires last. */
+    public Validity authorityValidity() {
+        return authorityValidity;
     }
 
     public KeyManager keyManager() {

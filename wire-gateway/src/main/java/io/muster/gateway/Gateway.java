@@ -49,6 +49,7 @@ import io.muster.gateway.proxy.BrokerHealthProbe;
 import io.muster.gateway.tls.ClientTls;
 import io.muster.gateway.tls.ScramLogin;
 import io.muster.gateway.tls.UpstreamTls;
+import io.muster.security.Validity;
 import io.netty.channel.Channel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
@@ -57,7 +58,6 @@ import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -245,9 +245,9 @@ public final class Gateway implements AutoCloseable {
         return advertisement.bootstrapServers();
     }
 
-    /** When the certificate that clients are shown now expires; empty without TLS. */
-    public Optional<Instant> certificateExpiry() {
-        return tls.map(ClientTls::expiry);
+    /** Of the certificate that clients are shown now; empty without TLS. */
+    public Optional<Validity> certificateValidity() {
+        return tls.map(ClientTls::validity);
     }
 
     /** Whether clients can connect for at least one broker. */

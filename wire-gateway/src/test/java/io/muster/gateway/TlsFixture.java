@@ -37,6 +37,15 @@ public final class TlsFixture {
                 .buildIssuedBy(authority);
     }
 
+    public X509Bundle issueFor(Duration lifetime) throws Exception {
+        Instant start = Instant.now().minus(Duration.ofDays(1));
+        return new CertificateBuilder()
+                .subject("CN=expiring")
+                .notBefore(start)
+                .notAfter(start.plus(lifetime))
+                .buildIssuedBy(authority);
+    }
+
     public void install(X509Bundle bundle) throws IOException {
         Files.writeString(files.certificateFile(), bundle.getCertificatePEM());
         Files.writeString(files.keyFile(), bundle.getPrivateKeyPEM());

@@ -117,7 +117,7 @@ record MusterLayout(
         return new MusterLayout(places, upstream, extra, rpcProxies, advertise, count, tls);
     }
 
-    /** The same places with mutual TLS. Runs {@code muster certs} for the nodes, "operator" and "reader". They expire within days. */
+    /** The same places with mutual TLS. Runs {@code muster certs} for the nodes, "operator" and "reader". They last a week. */
     MusterLayout withTls() {
         List<String> command = new ArrayList<>(
                 List.of("certs", "--out=" + tlsDirectory(""), "--days=7", "--operator=operator", "--reader=reader"));

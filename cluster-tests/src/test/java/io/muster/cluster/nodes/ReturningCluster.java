@@ -138,7 +138,7 @@ abstract class ReturningCluster {
         // Then
         awaitProcessed(MIXED, LIBRDKAFKA, STREAMS, RESTARTED);
         awaitThat(() -> assertThat(words(node.run("doctor")))
-                .contains("claims warning", "1 group(s) at the brokers: " + IDLE, release));
+                .contains("claims note", "1 group(s) at the brokers: " + IDLE, release));
         removeClaim(IDLE);
         awaitThat(() -> assertThat(words(node.run("doctor"))).contains("claims ok"));
 

@@ -77,11 +77,11 @@ class SecureClusterTest {
     }
 
     @Test
-    void doctor_ofAReader_reachesAllNodes_andWarnsOfCertificatesThatExpireWithinDays() {
+    void doctor_ofAReader_reachesAllNodes_andAcceptsFreshCertificatesOfAWeek() {
         awaitOutput("reader", muster.follower(), "doctor", "the shared settings are equal on all nodes");
 
         assertThat(run("reader", muster.follower(), "doctor"))
-                .contains("the cluster certificate of node1 expires", "the cluster certificate of node3 expires");
+                .containsPattern("certificates +ok +the first expires at .* on all nodes");
     }
 
     @Test

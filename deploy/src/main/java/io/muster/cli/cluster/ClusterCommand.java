@@ -41,7 +41,7 @@ public final class ClusterCommand {
             },
             description =
                     "Every node and shard: roles, terms, log indices, versions, disks, claims, and what muster doctor finds."
-                            + " Exits with 3 if that is a problem, or a node does not answer.")
+                            + " Exits with 3 if a problem affects clients, or a node does not answer.")
     int status(
             @Mixin AdminOptions options,
             @Option(

@@ -2,6 +2,7 @@ package io.muster.cli.cluster;
 
 import io.muster.admin.doctor.ClusterReport;
 import io.muster.admin.doctor.Diagnosis;
+import io.muster.admin.doctor.OlderDiagnoses;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire.CheckResult;
 import io.muster.rpc.proto.AdminWire.CheckResult.Severity;
@@ -11,8 +12,9 @@ import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.support.Printable;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
-/** The doctor's verdict, as {@code cluster status} shows it. Scripts wait for exit code 0 between restarts, so a warning does not change it. */
+/** The verdict of {@code cluster status}. Scripts rely on exit code 0 while all nodes answer and all clients are served, whatever else the doctor finds. */
 record ClusterHealth(ClusterStatusResponse status) {
     /** 1 means that the node could not be asked, and 2 is wrong usage. */
     static final int UNHEALTHY_EXIT = 3;
@@ -23,7 +25,9 @@ record ClusterHealth(ClusterStatusResponse status) {
      */
     static ClusterStatusResponse diagnosed(ClusterStatusResponse status, AdminServiceBlockingStub stub) {
         if (status.hasDiagnosis()) {
-            return status;
+            return status.toBuilder()
+                    .setDiagnosis(OlderDiagnoses.revise(status.getDiagnosis()))
+                    .build();
         }
         DiagnoseResponse diagnosis =
                 silentNodes(status).isEmpty() ? DoctorCommand.diagnose(stub) : diagnoseWithoutFacts(status);
@@ -48,7 +52,8 @@ record ClusterHealth(ClusterStatusResponse status) {
 
     /** The doctor only warns of a node that is slow. But no other node may be stopped meanwhile, so here it is a problem. */
     List<String> problems() {
-        List<String> found = summaries(Severity.SEVERITY_PROBLEM);
+        List<String> found =
+                summaries(result -> result.getSeverity() == Severity.SEVERITY_PROBLEM && !result.getTolerated());
         return found.isEmpty()
                 ? silentNodes(status).stream()
                         .map(id -> id + " runs, but did not answer")
@@ -56,8 +61,9 @@ record ClusterHealth(ClusterStatusResponse status) {
                 : found;
     }
 
+    /** Includes the doctor's problems that affect no client yet. */
     List<String> warnings() {
-        return summaries(Severity.SEVERITY_WARNING);
+        return summaries(result -> result.getSeverity() == Severity.SEVERITY_WARNING || result.getTolerated());
     }
 
     /** The doctor's results, without the checks that found nothing. */
@@ -83,18 +89,19 @@ record ClusterHealth(ClusterStatusResponse status) {
         if (!problems().isEmpty()) {
             return "UNHEALTHY: " + String.join("; ", problems());
         }
+        List<String> tolerated = summaries(CheckResult::getTolerated);
+        if (!tolerated.isEmpty()) {
+            return "Healthy for now, but " + String.join("; ", tolerated);
+        }
         return warnings().isEmpty()
                 ? "Healthy: all nodes are up, every shard has a leader, upstream answers"
                 : "Healthy, but see the " + warnings().size() + " warning(s) above";
     }
 
-    private List<String> summaries(Severity severity) {
-        return results(severity).stream().map(CheckResult::getSummary).toList();
-    }
-
-    private List<CheckResult> results(Severity severity) {
+    private List<String> summaries(Predicate<CheckResult> selected) {
         return status.getDiagnosis().getResultsList().stream()
-                .filter(result -> result.getSeverity() == severity)
+                .filter(selected)
+                .map(CheckResult::getSummary)
                 .toList();
     }
 }

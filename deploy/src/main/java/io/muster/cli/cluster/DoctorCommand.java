@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.muster.admin.doctor.ClusterReport;
 import io.muster.admin.doctor.Diagnosis;
+import io.muster.admin.doctor.OlderDiagnoses;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Table;
@@ -54,6 +55,14 @@ public final class DoctorCommand implements Callable<Integer> {
                     "Leaves out the applications' health, so that an unhealthy group does not hold up work on the nodes.")
     private boolean skipGroups;
 
+    @Option(
+            names = "--skip",
+            paramLabel = "CHECK",
+            split = ",",
+            description =
+                    "Leaves out these checks, such as one whose finding lasts until every node has been restarted.")
+    private List<String> skipped = List.of();
+
     /** The result of one check, also of {@code check-broker}. */
     record Row(String check, String severity, String summary, String advice) {}
 
@@ -61,6 +70,9 @@ public final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (!Diagnosis.checkNames().containsAll(skipped)) {
+            throw options.usageError("--skip takes the names of checks: " + String.join(", ", Diagnosis.checkNames()));
+        }
         return options.read(stub -> show(selected(diagnose(stub))));
     }
 
@@ -69,6 +81,7 @@ public final class DoctorCommand implements Callable<Integer> {
                 .clearResults()
                 .addAllResults(all.getResultsList().stream()
                         .filter(result -> !(skipGroups && result.getCheck().equals(Diagnosis.GROUPS)))
+                        .filter(result -> !skipped.contains(result.getCheck()))
                         .toList())
                 .build();
     }
@@ -76,7 +89,7 @@ public final class DoctorCommand implements Callable<Integer> {
     /** Before an upgrade, the nodes may be older than this call. Their status serves most checks. */
     static DiagnoseResponse diagnose(AdminServiceBlockingStub stub) {
         try {
-            return Diagnosis.fromAnyRelease(stub.diagnose(DiagnoseRequest.getDefaultInstance()));
+            return OlderDiagnoses.revise(stub.diagnose(DiagnoseRequest.getDefaultInstance()));
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
                 throw e;

@@ -1,15 +1,25 @@
 package io.muster.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.muster.admin.doctor.ClusterReport;
+import io.muster.admin.doctor.ClusterReport.Sample;
 import io.muster.admin.doctor.Diagnosis;
+import io.muster.admin.doctor.OlderDiagnoses;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
 import io.muster.session.ConnectedGateways;
+import io.muster.session.LimitUse;
+import io.muster.wire.LimitsCodec;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class ClusterCommandTest {
 
@@ -122,8 +132,8 @@ class ClusterCommandTest {
     }
 
     @Test
-    void status_withAFullShard_isUnhealthy_andShowsTheDoctorsRemedy() {
-        var status = withShardAt(99);
+    void status_withAFullShardThatRefusesClients_isUnhealthy_andShowsTheDoctorsRemedy() {
+        var status = withLimit(withShardAt(99), new LimitUse("SHARD_STATE_BYTES", 0, 0, 1, 0, 0, "group g"));
 
         assertUnhealthy(status, "the groups of shard 0 take 99% of the 100 MB that a has for them");
         assertThat(show(status).text()).contains("muster tenants list").doesNotContain("Healthy");
@@ -136,6 +146,55 @@ class ClusterCommandTest {
 
         assertThat(shown.exitCode()).isZero();
         assertThat(shown.text()).contains("take 85%").endsWith("Healthy, but see the 1 warning(s) above");
+    }
+
+    /** As in 0.4.0, whichever release the node runs. */
+    @ParameterizedTest
+    @MethodSource
+    void status_ofAClusterThatServesAllClients_exitsWithZero_andShowsTheFinding(
+            String finding, AdminWire.ClusterStatusResponse.Builder status, NodeFactsResponse.Builder factsOfA) {
+        var factsOfB = NodeFactsResponse.newBuilder().putRaftLinks("a", true).build();
+        var report = new ClusterReport(
+                status.build(), Map.of("a", new Sample(factsOfA.build(), 0, 0), "b", new Sample(factsOfB, 0, 0)));
+        var diagnosis = Diagnosis.of(report).toBuilder();
+        var shown = ClusterCommand.show(status.setDiagnosis(diagnosis).build());
+        diagnosis.getResultsBuilderList().forEach(AdminWire.CheckResult.Builder::clearTolerated);
+        var ofOlderNode = ClusterCommand.show(
+                status.setDiagnosis(OlderDiagnoses.revise(diagnosis.build())).build());
+
+        assertThat(List.of(shown, ofOlderNode)).allSatisfy(each -> {
+            assertThat(each.exitCode()).isZero();
+            assertThat(each.text()).contains(finding, "Healthy");
+            assertThat(each.json().replaceAll("\\s", "")).contains("\"healthy\":true", "\"problems\":[]");
+        });
+    }
+
+    static Stream<Arguments> status_ofAClusterThatServesAllClients_exitsWithZero_andShowsTheFinding() {
+        var hung = healthy();
+        hung.getNodesBuilder(1)
+                .getDiskBuilder()
+                .setState(AdminWire.DiskStatus.State.STATE_OK)
+                .setHung(true);
+        var expiring = NodeFactsResponse.newBuilder();
+        expiring.addCertificatesBuilder().setValidFromMillis(-1_000_000).setExpiresAtMillis(1_000);
+        var sameName = NodeFactsResponse.newBuilder().setForeignClaimsDelayClients(false);
+        sameName.addForeignClaimsBuilder()
+                .setKind(AdminWire.ForeignClaims.Kind.KIND_BLOCKING)
+                .setCount(1);
+        var full = withLimit(healthy(), new LimitUse("MAX_CONNECTIONS", 100, 100, 0, 0, 0, ""));
+        return Stream.of(
+                arguments("expires at", healthy(), expiring),
+                arguments("is cut", healthy(), NodeFactsResponse.newBuilder().putRaftLinks("b", false)),
+                arguments("hangs", hung, NodeFactsResponse.newBuilder()),
+                arguments("take 99%", withShardAt(99), NodeFactsResponse.newBuilder()),
+                arguments("100 of 100", full, NodeFactsResponse.newBuilder()),
+                arguments("another cluster", healthy(), sameName));
+    }
+
+    private static AdminWire.ClusterStatusResponse.Builder withLimit(
+            AdminWire.ClusterStatusResponse.Builder status, LimitUse use) {
+        status.getNodesBuilder(0).putGatewayLimits("a-1", LimitsCodec.describe(List.of(use)));
+        return status;
     }
 
     private static AdminWire.ClusterStatusResponse.Builder withShardAt(long percent) {

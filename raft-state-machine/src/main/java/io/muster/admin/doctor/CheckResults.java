@@ -27,9 +27,16 @@ final class CheckResults {
         add(Severity.SEVERITY_WARNING, summary, advice);
     }
 
-    /** Clients are affected, or will be by the next failure. */
+    /** Makes the cluster unhealthy: clients are affected, or a node is missing. */
     void problem(String summary, String advice) {
         add(Severity.SEVERITY_PROBLEM, summary, advice);
+    }
+
+    /** A problem despite which all clients are served for now. Scripts rely on {@code cluster status} exiting with 0 then. */
+    void toleratedProblem(String summary, String advice) {
+        found.add(result(Severity.SEVERITY_PROBLEM, summary, advice)
+                .setTolerated(true)
+                .build());
     }
 
     /** Adds an OK result, unless something was found. */
@@ -54,11 +61,15 @@ final class CheckResults {
     }
 
     void add(Severity severity, String summary, String advice) {
-        found.add(CheckResult.newBuilder()
+        found.add(result(severity, summary, advice).build());
+    }
+
+    private CheckResult.Builder result(Severity severity, String summary, String advice) {
+        return CheckResult.newBuilder()
                 .setCheck(check)
                 .setSeverity(severity)
                 .setSummary(summary)
                 .setAdvice(advice)
-                .build());
+                .setTolerated(false);
     }
 }

@@ -45,9 +45,11 @@ final class ClusterChecks {
                 "Check the routes, firewalls and name resolution between the machines. Stop no node until then.";
         for (String other : report.cutFrom(id)) {
             if (!report.misses(id, other)) {
-                results.problem("the link from %s to %s is cut, although both run".formatted(other, id), advice);
+                results.toleratedProblem(
+                        "the link from %s to %s is cut, although both run".formatted(other, id), advice);
             } else if (id.compareTo(other) < 0) {
-                results.problem("the link between %s and %s is cut, although both run".formatted(id, other), advice);
+                results.toleratedProblem(
+                        "the link between %s and %s is cut, although both run".formatted(id, other), advice);
             }
         }
         long missed = report.status().getNodesList().stream()

@@ -4,6 +4,7 @@ import io.muster.rpc.proto.AdminWire.ClusterStatusResponse;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.rpc.proto.AdminWire.ShardState;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -26,12 +27,28 @@ public record ClusterReport(ClusterStatusResponse status, Map<String, Sample> fa
      */
     public record Sample(NodeFactsResponse facts, long sentAtMillis, long roundTripMillis) {}
 
+    private static final long RECENT_START_MILLIS = Duration.ofMinutes(10).toMillis();
+
     public ClusterReport {
         facts = Collections.unmodifiableMap(new TreeMap<>(facts));
     }
 
     List<NodeState> reachable() {
         return status.getNodesList().stream().filter(NodeState::getReachable).toList();
+    }
+
+    /** Scripts wait for exit code 0 after each restart. Neither an unhealthy application nor the next node's old certificate may hold them up. */
+    boolean hasRecentStart() {
+        return facts.values().stream()
+                .map(Sample::facts)
+                .anyMatch(node -> node.hasUptimeMillis() && node.getUptimeMillis() < RECENT_START_MILLIS);
+    }
+
+    /** For people: the nodes that have sent facts. */
+    String checkedNodes() {
+        return facts.size() == status.getNodesCount()
+                ? "all nodes"
+                : String.join(", ", facts.keySet()) + "; the others were not checked";
     }
 
     /** Whether the first node has reported that it does not reach the second one's Raft port. */

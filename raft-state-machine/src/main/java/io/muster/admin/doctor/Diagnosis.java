@@ -1,7 +1,6 @@
 package io.muster.admin.doctor;
 
 import io.muster.rpc.proto.AdminWire.CheckResult;
-import io.muster.rpc.proto.AdminWire.CheckResult.Severity;
 import io.muster.rpc.proto.AdminWire.DiagnoseResponse;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import java.util.List;
@@ -12,7 +11,7 @@ public final class Diagnosis {
     /** The one check that is about applications rather than the cluster. */
     public static final String GROUPS = "groups";
 
-    private static final String VERSIONS = "versions";
+    static final String VERSIONS = "versions";
 
     private record Check(String name, boolean needsFacts, BiConsumer<ClusterReport, CheckResults> run) {}
 
@@ -30,12 +29,16 @@ public final class Diagnosis {
             new Check("upstream", false, ClusterChecks::upstream),
             new Check(GROUPS, true, HealthChecks::groups),
             new Check("disk", true, MachineChecks::disk),
-            new Check("certificates", true, MachineChecks::certificates),
+            new Check("certificates", true, CertificateChecks::certificates),
             new Check("clocks", true, MachineChecks::clocks),
             new Check("assignors", true, AssignorChecks::assignors),
             new Check("configuration", true, MachineChecks::configuration));
 
     private Diagnosis() {}
+
+    public static List<String> checkNames() {
+        return CHECKS.stream().map(Check::name).toList();
+    }
 
     /** At least one result per check, always in the same order of checks. */
     public static DiagnoseResponse of(ClusterReport report) {
@@ -45,18 +48,6 @@ public final class Diagnosis {
                         .flatMap(check -> run(check, report).stream())
                         .toList())
                 .build();
-    }
-
-    /** A node of release 0.3 warns of groups even while releases are mixed. This makes that a note, as later nodes do. */
-    public static DiagnoseResponse fromAnyRelease(DiagnoseResponse answer) {
-        boolean mixed = answer.getResultsList().stream()
-                .anyMatch(each -> each.getCheck().equals(VERSIONS) && each.getSeverity() == Severity.SEVERITY_NOTE);
-        DiagnoseResponse.Builder revised = answer.toBuilder();
-        revised.getResultsBuilderList().stream()
-                .filter(each ->
-                        mixed && each.getCheck().equals(GROUPS) && each.getSeverity() == Severity.SEVERITY_WARNING)
-                .forEach(each -> each.setSeverity(Severity.SEVERITY_NOTE));
-        return revised.build();
     }
 
     private static List<CheckResult> run(Check check, ClusterReport report) {

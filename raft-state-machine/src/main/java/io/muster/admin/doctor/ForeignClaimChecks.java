@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Names the groups that another cluster of the same name holds at the brokers. */
+/** Names the groups that another cluster of the same name holds at the brokers. Two such clusters can each serve groups of their own. */
 final class ForeignClaimChecks {
     private static final int MAX_NAMED = 5;
 
@@ -18,11 +18,15 @@ final class ForeignClaimChecks {
         List<NodeFactsResponse> nodes = report.facts().values().stream()
                 .map(ClusterReport.Sample::facts)
                 .toList();
+        boolean delayClients = nodes.stream()
+                .anyMatch(node -> node.hasForeignClaimsDelayClients()
+                        ? node.getForeignClaimsDelayClients()
+                        : node.getForeignClaimsCount() > 0);
         nodes.stream()
                 .flatMap(node -> node.getForeignClaimsList().stream())
                 .collect(Collectors.groupingBy(ForeignClaims::getKind, TreeMap::new, Collectors.toList()))
                 .forEach((kind, parts) ->
-                        add(results, kind, parts, report.status().getClusterName()));
+                        add(results, kind, parts, report.status().getClusterName(), delayClients));
         if (nodes.stream().anyMatch(NodeFactsResponse::getForeignClaimsIncomplete)) {
             results.note(
                     "the brokers have not described all groups yet, so claims of another cluster may be missing",
@@ -30,7 +34,8 @@ final class ForeignClaimChecks {
         }
     }
 
-    private static void add(CheckResults results, Kind kind, List<ForeignClaims> parts, String clusterName) {
+    private static void add(
+            CheckResults results, Kind kind, List<ForeignClaims> parts, String clusterName, boolean delayClients) {
         int count = parts.stream().mapToInt(ForeignClaims::getCount).sum();
         String named = parts.stream()
                 .flatMap(part -> part.getGroupIdsList().stream())
@@ -40,7 +45,9 @@ final class ForeignClaimChecks {
         String summary = ForeignClaimFindings.holder(kind, clusterName) + " holds " + count
                 + " group(s) at the brokers: " + named;
         String advice = ForeignClaimFindings.effect(kind) + " " + ForeignClaimFindings.advice(kind, clusterName);
-        if (kind == Kind.KIND_LEFT_BEHIND) {
+        if (!delayClients) {
+            results.note(summary + ". No client of this cluster waits for them", advice);
+        } else if (kind == Kind.KIND_LEFT_BEHIND) {
             results.warning(summary, advice);
         } else {
             results.problem(summary, advice);

@@ -3,7 +3,6 @@ package io.muster.admin.doctor;
 import io.muster.admin.health.HealthTotals;
 import io.muster.rpc.proto.AdminWire.HealthCounts;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -14,7 +13,6 @@ final class HealthChecks {
 
     private static final String ONLY_A_NOTE =
             " This is only a note for ten minutes after a node's start, and while releases are mixed.";
-    private static final long RECENT_START_MILLIS = Duration.ofMinutes(10).toMillis();
 
     private HealthChecks() {}
 
@@ -28,7 +26,7 @@ final class HealthChecks {
         String unsampled = counts.getUnsampled() == 0 ? "" : "; " + counts.getUnsampled() + " more have no sample yet";
         String summary = "of " + counts.getSampled() + " group(s), " + counts.getProblems() + " have a problem and "
                 + counts.getWarnings() + " a warning: " + worst(counts) + unsampled;
-        if (counts.getProblems() > 0 && (hasRecentStart(report) || ReleaseChecks.areMixed(report))) {
+        if (counts.getProblems() > 0 && (report.hasRecentStart() || ReleaseChecks.areMixed(report))) {
             results.note(summary, ADVICE + ONLY_A_NOTE);
         } else if (counts.getProblems() > 0) {
             results.warning(summary, ADVICE);
@@ -45,13 +43,6 @@ final class HealthChecks {
                 parts.isEmpty()
                         ? "no node samples its groups"
                         : "none of " + counts.getSampled() + " sampled group(s) needs attention" + unsampled);
-    }
-
-    /** Scripts wait for exit code 0 after each restart, and an unhealthy application must not hold them up. */
-    private static boolean hasRecentStart(ClusterReport report) {
-        return report.facts().values().stream()
-                .map(ClusterReport.Sample::facts)
-                .anyMatch(facts -> facts.hasUptimeMillis() && facts.getUptimeMillis() < RECENT_START_MILLIS);
     }
 
     private static String worst(HealthCounts counts) {

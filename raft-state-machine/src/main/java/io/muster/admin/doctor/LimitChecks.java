@@ -62,12 +62,28 @@ final class LimitChecks {
         }
     }
 
-    /** A measured limit counts only while the gateway is close to it, so that its finding ends as soon as there is room. */
+    /** Whether the limit has refused a client in the last minute. */
+    static boolean refuses(ClusterReport report, ServiceLimit limit) {
+        return report.reachable().stream()
+                .flatMap(node -> node.getGatewayLimitsMap().values().stream())
+                .flatMap(limits -> limits.getUsesList().stream())
+                .anyMatch(use -> use.getLimit().equals(limit.name()) && refuses(use));
+    }
+
+    /** A process without a free file accepts no connection, so it cannot count whom it refuses. */
+    private static boolean refuses(GatewayLimits.Use use) {
+        return use.getLimit().equals(ServiceLimit.OPEN_FILES.name())
+                ? use.getMax() > 0 && use.getUsed() >= use.getMax()
+                : use.getRefusals() > 0 && use.getLastMinutesAgo() == 0;
+    }
+
+    /** A limit counts only while it refuses clients. A measured one must also be close, so that its finding ends as soon as there is room. */
     private static Severity severity(GatewayLimits.Use use) {
         boolean isFull = use.getMax() > 0 && 100 * use.getUsed() / use.getMax() >= FULL_PERCENT;
-        boolean refusesMany = use.getRefusals() >= MANY_REFUSALS && use.getLastMinutesAgo() == 0;
         boolean hasRoom = isConnections(use) && use.getMax() == 0;
-        return isFull || (refusesMany && !hasRoom) ? ruleOf(use.getLimit()).whileItRefuses() : Severity.SEVERITY_NOTE;
+        return refuses(use) && (isFull || (use.getRefusals() >= MANY_REFUSALS && !hasRoom))
+                ? ruleOf(use.getLimit()).whileItRefuses()
+                : Severity.SEVERITY_NOTE;
     }
 
     private static boolean isConnections(GatewayLimits.Use use) {

@@ -4,24 +4,17 @@ import static io.muster.support.ByteSizes.MEGABYTE;
 
 import io.muster.admin.doctor.ClusterReport.Sample;
 import io.muster.core.collection.SafeCopies;
-import io.muster.rpc.proto.AdminWire.NodeFactsResponse.Certificate;
 import io.muster.rpc.proto.AdminWire.NodeState;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
 /** Checks each node's machine and files. Nodes of an older release report nothing, and are left out. */
 final class MachineChecks {
 
-    private static final Duration RENEW_SOON = Duration.ofDays(30);
-    private static final Duration RENEW_NOW = Duration.ofDays(2);
     private static final long TOLERATED_SKEW_MILLIS = 2_000;
 
     private MachineChecks() {}
@@ -33,7 +26,7 @@ final class MachineChecks {
                 .toList();
         for (NodeState node : nodes) {
             if (node.getDisk().getHung()) {
-                results.problem(
+                results.toleratedProblem(
                         "the disk of " + node.getNodeId() + " hangs, so the node cannot write its log",
                         "Check its volume. The node recovers when the disk does. Stop no other node until then.");
             }
@@ -53,51 +46,7 @@ final class MachineChecks {
                 .mapToLong(node -> node.getDisk().getFreeBytes())
                 .min()
                 .orElse(0);
-        results.okIfEmpty("at least " + minFreeBytes / MEGABYTE + " MB are free on " + checkedNodes(report));
-    }
-
-    static void certificates(ClusterReport report, CheckResults results) {
-        report.facts().forEach((node, sample) -> {
-            for (Certificate certificate : sample.facts().getCertificatesList()) {
-                Duration left = Duration.ofMillis(certificate.getExpiresAtMillis() - sample.sentAtMillis());
-                String summary = "%s of %s %s at %s"
-                        .formatted(
-                                nameOf(certificate.getKind()),
-                                node,
-                                left.isNegative() ? "expired" : "expires",
-                                time(certificate.getExpiresAtMillis()));
-                if (left.compareTo(RENEW_NOW) < 0) {
-                    results.problem(summary, renewalOf(certificate.getKind()));
-                } else if (left.compareTo(RENEW_SOON) < 0) {
-                    results.warning(summary, renewalOf(certificate.getKind()));
-                }
-            }
-        });
-        Optional<Long> first = report.facts().values().stream()
-                .flatMap(sample -> sample.facts().getCertificatesList().stream())
-                .map(Certificate::getExpiresAtMillis)
-                .min(Comparator.naturalOrder());
-        results.okIfEmpty(first.map(millis -> "the first expires at " + time(millis))
-                        .orElse("none in use") + " on " + checkedNodes(report));
-    }
-
-    private static String nameOf(Certificate.Kind kind) {
-        return switch (kind) {
-            case KIND_NODE -> "the cluster certificate";
-            case KIND_AUTHORITY -> "the cluster's CA";
-            case KIND_GATEWAY -> "the gateway's certificate";
-            case KIND_UNSPECIFIED, UNRECOGNIZED -> "a certificate";
-        };
-    }
-
-    private static String renewalOf(Certificate.Kind kind) {
-        return switch (kind) {
-            case KIND_NODE ->
-                "Issue a new one with muster certs --ca, put it into cluster.tlsDirectory, and restart the node.";
-            case KIND_AUTHORITY -> "Move the cluster to a new CA (docs/security.md).";
-            case KIND_GATEWAY -> "Replace the files under gateway.tls. No restart is needed.";
-            case KIND_UNSPECIFIED, UNRECOGNIZED -> "Renew it.";
-        };
+        results.okIfEmpty("at least " + minFreeBytes / MEGABYTE + " MB are free on " + report.checkedNodes());
     }
 
     /** A node read its clock at some moment of the round trip. Only the difference that no such moment explains is counted. */
@@ -114,7 +63,7 @@ final class MachineChecks {
                             .formatted(ahead.getKey(), Math.round(skew / 1000.0), behind.getKey()),
                     "Run NTP. Sessions and elections do not depend on it, but histories and certificates do.");
         }
-        results.okIfEmpty("no difference above " + TOLERATED_SKEW_MILLIS / 1000 + " s on " + checkedNodes(report));
+        results.okIfEmpty("no difference above " + TOLERATED_SKEW_MILLIS / 1000 + " s on " + report.checkedNodes());
     }
 
     private static long maxOffset(Sample sample) {
@@ -140,16 +89,6 @@ final class MachineChecks {
                         "Make it the same and restart the nodes that differ. Until then the cluster's behaviour depends on who leads.");
             }
         });
-        results.okIfEmpty("the shared settings are equal on " + checkedNodes(report));
-    }
-
-    private static String checkedNodes(ClusterReport report) {
-        return report.facts().size() == report.status().getNodesCount()
-                ? "all nodes"
-                : String.join(", ", report.facts().keySet()) + "; the others were not checked";
-    }
-
-    private static Instant time(long millis) {
-        return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS);
+        results.okIfEmpty("the shared settings are equal on " + report.checkedNodes());
     }
 }

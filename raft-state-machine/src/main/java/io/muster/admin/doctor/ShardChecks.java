@@ -1,5 +1,6 @@
 package io.muster.admin.doctor;
 
+import io.muster.core.limit.ServiceLimit;
 import io.muster.rpc.proto.AdminWire.FailingGroups;
 import io.muster.rpc.proto.AdminWire.OverdueTopics;
 import io.muster.rpc.proto.AdminWire.ShardState;
@@ -97,8 +98,10 @@ final class ShardChecks {
                             smallest.get().getKey());
             String advice =
                     "At 100% the largest tenant is refused; muster tenants list names it. Delete unused groups, or raise MUSTER_HEAP on all nodes.";
-            if (percent >= PROBLEM_PERCENT) {
+            if (percent >= PROBLEM_PERCENT && LimitChecks.refuses(report, ServiceLimit.SHARD_STATE_BYTES)) {
                 results.problem(summary, advice);
+            } else if (percent >= PROBLEM_PERCENT) {
+                results.toleratedProblem(summary, advice);
             } else if (percent >= WARNING_PERCENT) {
                 results.warning(summary, advice);
             }

@@ -19,6 +19,7 @@ import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
 import io.muster.session.BrokerClassicGroups;
 import io.muster.session.BrokerClassicGroups.GroupIds;
 import io.muster.session.LocalShards;
+import io.muster.session.RefusalTable;
 import io.muster.support.Futures;
 import java.time.InstantSource;
 import java.util.EnumMap;
@@ -53,12 +54,16 @@ public final class ForeignClaimSearch {
     /** A live group gets a claim only through a migration, so one without is rarely described again. */
     private static final long UNCLAIMED_REUSE_MILLIS = 600_000;
 
+    /** Longer than a waiting client takes to try again. */
+    private static final long RECENT_REFUSAL_MILLIS = 120_000;
+
     private static final int MAX_NAMED = 5;
 
     private final String clusterName;
     private final Optional<BrokerClassicGroups> brokers;
     private final LocalShards shards;
     private final IntFunction<List<String>> ownGroupIds;
+    private final RefusalTable refusals;
     private final InstantSource clock;
     private final Executor thread;
     private final ShardRouter router;
@@ -89,12 +94,14 @@ public final class ForeignClaimSearch {
             Optional<BrokerClassicGroups> brokers,
             LocalShards shards,
             IntFunction<List<String>> ownGroupIds,
+            RefusalTable refusals,
             InstantSource clock,
             Executor thread) {
         this.clusterName = clusterName;
         this.brokers = brokers;
         this.shards = shards;
         this.ownGroupIds = ownGroupIds;
+        this.refusals = refusals;
         this.clock = clock;
         this.thread = thread;
         this.router = new ShardRouter(shards.count());
@@ -119,8 +126,20 @@ public final class ForeignClaimSearch {
             }
         });
         NodeFactsResponse.Builder facts = NodeFactsResponse.newBuilder().setForeignClaimsIncomplete(!complete);
+        if (!byKind.isEmpty()) {
+            facts.setForeignClaimsDelayClients(delayClients());
+        }
         byKind.values().forEach(facts::addForeignClaims);
         return facts.build();
+    }
+
+    private boolean delayClients() {
+        long now = clock.millis();
+        return refusals.all(now).stream()
+                .filter(tally -> now - tally.lastAtMillis() < RECENT_REFUSAL_MILLIS)
+                .anyMatch(tally -> found.containsKey(tally.key().groupId())
+                        || tally.clients().stream()
+                                .anyMatch(client -> client.message().startsWith(ClaimMarks.WAITING)));
     }
 
     /** Each group as the brokers see it: a classic one whose only member is the claim. Never fails. */

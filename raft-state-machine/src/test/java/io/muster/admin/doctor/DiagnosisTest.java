@@ -100,6 +100,12 @@ class DiagnosisTest {
                         second ->
                                 assertThat(second).startsWith("WARNING claims").endsWith(": idle"),
                         third -> assertThat(third).startsWith("NOTE claims: the brokers have not described"));
+
+        facts.values().forEach(node -> node.setForeignClaimsDelayClients(false));
+        assertThat(remarks()).hasSize(3).allMatch(remark -> remark.startsWith("NOTE claims"));
+
+        facts.get("b").setForeignClaimsDelayClients(true);
+        assertThat(remarks()).first().asString().startsWith("PROBLEM claims");
     }
 
     @Test
@@ -209,11 +215,13 @@ class DiagnosisTest {
     void olderNodesWarningOfGroups_becomesANote_onlyWhileReleasesAreMixed() {
         facts.get("a").setGroups(groups("stuck", "STUCK", Finding.Severity.SEVERITY_PROBLEM));
         DiagnoseResponse.Builder answer = DiagnoseResponse.newBuilder().addAllResults(results());
-        assertThat(Diagnosis.fromAnyRelease(answer.build())).isEqualTo(answer.build());
+        answer.getResultsBuilderList().forEach(CheckResult.Builder::clearTolerated);
+        assertThat(OlderDiagnoses.revise(answer.build()).getResultsList())
+                .anyMatch(each -> each.getSeverity() == Severity.SEVERITY_WARNING);
 
         answer.addResultsBuilder().setCheck("versions").setSeverity(Severity.SEVERITY_NOTE);
         answer.addResultsBuilder().setCheck("disk").setSeverity(Severity.SEVERITY_WARNING);
-        assertThat(Diagnosis.fromAnyRelease(answer.build()).getResultsList())
+        assertThat(OlderDiagnoses.revise(answer.build()).getResultsList())
                 .filteredOn(each -> each.getSeverity() == Severity.SEVERITY_WARNING)
                 .map(CheckResult::getCheck)
                 .containsExactly("disk");
@@ -326,6 +334,40 @@ class DiagnosisTest {
                         "PROBLEM certificates: the gateway's certificate of b expired at 1969-12-31T00:00:00Z");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "1, 23, ''",
+        "1, 3, ''",
+        "1, 2, WARNING",
+        "1, 0, PROBLEM",
+        "29, 695, ''",
+        "90, 480, ''",
+        "90, 200, WARNING",
+        "730, 721, ''",
+        "730, 719, WARNING",
+        "730, 49, WARNING",
+        "730, 47, PROBLEM"
+    })
+    void certificate_isJudgedByItsLifetime(int days, int hoursLeft, String severity) {
+        facts.get("a").addCertificates(certificate(days, hoursLeft));
+
+        assertThat(String.join("", remarks()).replaceFirst(" .*", "")).isEqualTo(severity);
+    }
+
+    @Test
+    void certificatesNearTheirEnd_holdUpNoRestart_unlessOneHasExpired() {
+        facts.get("a").setUptimeMillis(599_999).addCertificates(certificate(730, 730 * 24));
+        facts.get("b").addCertificates(certificate(730, 29 * 24));
+        facts.get("c").addCertificates(certificate(730, 1));
+        assertThat(remarks()).hasSize(2).allMatch(remark -> remark.startsWith("NOTE certificates"));
+
+        facts.get("c").setCertificates(0, certificate(730, -1));
+        assertThat(remarks()).last().asString().startsWith("PROBLEM certificates");
+
+        facts.get("a").setUptimeMillis(600_000);
+        assertThat(remarks()).first().asString().startsWith("WARNING certificates");
+    }
+
     @Test
     void clockThatIsAhead_isFound_butASlowAnswerIsNoSkew() {
         facts.get("b").setClockMillis(4_000);
@@ -415,10 +457,13 @@ class DiagnosisTest {
     }
 
     @Test
-    void fullGateway_isAProblemBeforeAnyRefusal_andANoteOnceItHasRoom() {
+    void fullGateway_isAProblemFromItsFirstRefusal_andANoteOnceItHasRoom() {
         reportLimit("g1", new LimitUse("MAX_CONNECTIONS", 100, 100, 0, 0, 0, ""));
         assertThat(remarks())
-                .containsExactly("PROBLEM limits: gateway.maxConnections at gateway g1: 100 of 100 are in use");
+                .containsExactly("NOTE limits: gateway.maxConnections at gateway g1: 100 of 100 are in use");
+
+        reportLimit("g1", new LimitUse("MAX_CONNECTIONS", 100, 100, 1, 0, 0, "a client"));
+        assertThat(remarks()).singleElement().asString().startsWith("PROBLEM limits");
 
         reportLimit("g1", new LimitUse("MAX_CONNECTIONS", 90, 100, 0, 0, 0, ""));
         assertThat(remarks()).singleElement().asString().startsWith("NOTE limits");
@@ -497,7 +542,16 @@ class DiagnosisTest {
     private static Certificate.Builder certificate(Certificate.Kind kind, int days) {
         return Certificate.newBuilder()
                 .setKind(kind)
+                .setValidFromMillis(Duration.ofDays(days - 730L).toMillis())
                 .setExpiresAtMillis(Duration.ofDays(days).toMillis());
+    }
+
+    private static Certificate.Builder certificate(int days, int hoursLeft) {
+        Duration left = Duration.ofHours(hoursLeft);
+        return Certificate.newBuilder()
+                .setKind(Certificate.Kind.KIND_NODE)
+                .setValidFromMillis(left.minusDays(days).toMillis())
+                .setExpiresAtMillis(left.toMillis());
     }
 
     private List<CheckResult> results() {

@@ -4,11 +4,14 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.value.claim.ClaimMarks;
+import io.muster.core.value.member.ClientInfo;
 import io.muster.rpc.proto.AdminWire.ForeignClaims;
 import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
 import io.muster.session.BrokerClassicGroups;
 import io.muster.session.OneShard;
+import io.muster.session.RefusalTable;
+import io.muster.session.RefusalTally;
 import io.muster.session.ShardLeadership;
 import java.io.IOException;
 import java.time.Instant;
@@ -33,8 +36,9 @@ class ForeignClaimSearchTest {
 
     private final List<String> described = new ArrayList<>();
     private final List<String> own = new ArrayList<>();
+    private final RefusalTable refusals = new RefusalTable();
     private final ForeignClaimSearch search = new ForeignClaimSearch(
-            "blue", Optional.of(new Brokers()), new Shard(), shard -> own, this::now, Runnable::run);
+            "blue", Optional.of(new Brokers()), new Shard(), shard -> own, refusals, this::now, Runnable::run);
     private long nowMillis;
     private boolean takesOver;
     private boolean leads = true;
@@ -58,6 +62,22 @@ class ForeignClaimSearchTest {
                         .map(claims -> claims.getKind().name())
                         .collect(Collectors.joining()))
                 .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lost, '', true", "own, " + ClaimMarks.WAITING + ", true", "own, other, false"})
+    void claims_delayClients_onlyWhileSomeAreRefusedForThem(String refusedGroup, String message, boolean delays) {
+        live.put("lost", completedFuture(Optional.of(STRANGER)));
+        assertThat(facts().getForeignClaimsDelayClients()).isFalse();
+
+        refusals.put(RefusalTally.of(
+                new RefusalTally.Key(refusedGroup, "JoinGroup", "COORDINATOR_LOAD_IN_PROGRESS", "gateway"),
+                RefusalTally.Pool.TRANSIENT,
+                new RefusalTally.RefusedClient(new ClientInfo("app", "/10.0.0.1"), "", message, nowMillis)));
+        assertThat(facts().getForeignClaimsDelayClients()).isEqualTo(delays);
+
+        nowMillis += 120_000;
+        assertThat(facts().getForeignClaimsDelayClients()).isFalse();
     }
 
     @Test

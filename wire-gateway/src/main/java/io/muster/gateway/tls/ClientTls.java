@@ -3,6 +3,7 @@ package io.muster.gateway.tls;
 import io.muster.gateway.channel.CloseReason;
 import io.muster.gateway.channel.TlsLayer;
 import io.muster.gateway.config.TlsConfig;
+import io.muster.security.Validity;
 import io.muster.support.Scheduler;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -47,8 +48,8 @@ public final class ClientTls implements AutoCloseable {
         var unused = new ServerCertificate(config);
     }
 
-    public Instant expiry() {
-        return certificate.expiry();
+    public Validity validity() {
+        return certificate.validity();
     }
 
     /**

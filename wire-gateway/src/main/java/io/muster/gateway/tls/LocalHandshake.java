@@ -1,5 +1,6 @@
 package io.muster.gateway.tls;
 
+import io.muster.security.Validity;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -10,7 +11,6 @@ import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -34,10 +34,9 @@ public final class LocalHandshake {
      * Shakes hands in memory. The JDK loads a key with the wrong certificate without complaint, and that is what the files hold halfway
      * through a renewal.
      *
-     * @return when the certificate expires
      * @throws CertificateException if clients would reject the server whomever they trust
      */
-    static Instant verify(SslContext context) throws CertificateException {
+    static Validity verify(SslContext context) throws CertificateException {
         SSLEngine clientEngine = clientContext().createSSLEngine();
         clientEngine.setUseClientMode(true);
         SSLEngine serverEngine = context.newEngine(ByteBufAllocator.DEFAULT);
@@ -48,7 +47,7 @@ public final class LocalHandshake {
                     new EmbeddedChannel(new SslHandler(serverEngine)));
             X509Certificate shown = (X509Certificate) clientEngine.getSession().getPeerCertificates()[0];
             shown.checkValidity();
-            return shown.getNotAfter().toInstant();
+            return Validity.of(shown);
         } catch (DecoderException | SSLPeerUnverifiedException e) {
             throw new CertificateException("the key is missing or does not match the certificate", e);
         } catch (CertificateException e) {

@@ -1,6 +1,7 @@
 package io.muster.gateway.tls;
 
 import io.muster.gateway.config.TlsConfig;
+import io.muster.security.Validity;
 import io.muster.support.RepeatFilter;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
@@ -28,13 +29,12 @@ import org.slf4j.LoggerFactory;
 /** The TLS context of the last usable files. One thread reloads it; any thread may read it. */
 final class ServerCertificate {
     private static final Logger LOG = LoggerFactory.getLogger(ServerCertificate.class);
-    private static final Duration NOTICE = Duration.ofDays(14);
 
     private final TlsConfig config;
     private volatile SslContext context;
     private Map<Path, ByteBuffer> loaded;
     private final RepeatFilter failures = new RepeatFilter();
-    private volatile Instant expiry = Instant.MAX;
+    private volatile Validity validity = new Validity(Instant.EPOCH, Instant.MAX);
     private Instant nextReminder = Instant.MIN;
 
     /** @throws IllegalArgumentException if the files are unusable */
@@ -52,8 +52,8 @@ final class ServerCertificate {
         return context;
     }
 
-    Instant expiry() {
-        return expiry;
+    Validity validity() {
+        return validity;
     }
 
     /** Compares contents, because a copy or a swapped link may keep the time stamp. Logs each failure once. */
@@ -73,13 +73,15 @@ final class ServerCertificate {
         }
     }
 
-    /** Warns once a day, from two weeks before the certificate expires; returns whether it did. */
+    /** Warns once a day, from when the renewal is due; returns whether it did. */
     boolean remindOfExpiry(Instant now) {
-        if (now.isBefore(expiry.minus(NOTICE)) || now.isBefore(nextReminder)) {
+        if (now.isBefore(validity.renewalDue()) || now.isBefore(nextReminder)) {
             return false;
         }
         nextReminder = now.plus(Duration.ofDays(1));
-        LOG.atWarn().addKeyValue("expiry", expiry).log("renew the certificate in gateway.tls; no restart is needed");
+        LOG.atWarn()
+                .addKeyValue("expiry", validity.expiry())
+                .log("renew the certificate in gateway.tls; no restart is needed");
         return true;
     }
 
@@ -104,7 +106,7 @@ final class ServerCertificate {
                 .ifPresent(
                         clients -> builder.clientAuth(ClientAuth.REQUIRE).trustManager(open(files, clients.caFile())));
         SslContext built = builder.build();
-        expiry = LocalHandshake.verify(built);
+        validity = LocalHandshake.verify(built);
         return built;
     }
 

@@ -119,8 +119,8 @@ final class ClientTlsTest {
     }
 
     @Test
-    void expiry_isAnnouncedDaily_fromTwoWeeksBefore() throws Exception {
-        X509Bundle issued = tls.issue("CN=expiring");
+    void expiry_isAnnouncedDaily_inTheLastTenthOfTheLifetime() throws Exception {
+        X509Bundle issued = tls.issueFor(Duration.ofDays(140));
         tls.install(issued);
         Instant expiry = issued.getCertificate().getNotAfter().toInstant();
         ServerCertificate certificate = new ServerCertificate(tls.config());
