@@ -98,7 +98,7 @@ public final class AdminService implements BindableService, AutoCloseable {
         topologies.addTo(methods);
         new TopologyCheckCalls(local, environment, explainThread).addTo(methods);
         new ConstraintCalls(local, startOffsets, explainThread).addTo(methods);
-        new GroupConfigCalls(local, leaders).addTo(methods);
+        new GroupConfigCalls(local, leaders, pool("admin-configs", 1)).addTo(methods);
         new TenantCalls(node, leaders).addTo(methods);
         new ListBrokersCalls(environment.brokers()).addTo(methods);
         new SeekCalls(local, startOffsets, gateways.brokerOperations(), explainThread).addTo(methods);

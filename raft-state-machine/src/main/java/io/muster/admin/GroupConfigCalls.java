@@ -5,6 +5,7 @@ import io.muster.core.GroupSnapshot;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.limit.ClientText;
 import io.muster.core.message.GroupCommand;
+import io.muster.core.message.Response;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.value.GroupType;
 import io.muster.rpc.Callers;
@@ -14,15 +15,25 @@ import io.muster.rpc.proto.AdminWire.AlterGroupConfigsRequest.Change;
 import io.muster.rpc.proto.AdminWire.DescribeGroupConfigsResponse;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
 import io.muster.rpc.proto.AdminWire.GroupResponse;
+import io.muster.rpc.transport.ErrorDetails;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
-/** Describes and alters group configs at the group's leader, whose defaults and bounds are the ones in force. */
-record GroupConfigCalls(LocalGroups groups, LeaderCalls leaders) {
+/**
+ * Describes and alters group configs at the group's leader, whose defaults and bounds are the ones in force.
+ *
+ * @param countingThread a single thread, so that no change slips between another one's count and its write
+ */
+record GroupConfigCalls(LocalGroups groups, LeaderCalls leaders, Executor countingThread) {
+    /** For each prefix and shard. The configs of a group that does not exist count for no tenant, and never expire. */
+    static final int MAX_ABSENT_GROUPS = 1_000;
+
     private static final Set<String> OFFLOAD_CONFIGS =
             Set.of(GroupConfigs.CONSUMER_ASSIGNOR_OFFLOAD, GroupConfigs.STREAMS_ASSIGNOR_OFFLOAD);
 
@@ -39,8 +50,42 @@ record GroupConfigCalls(LocalGroups groups, LeaderCalls leaders) {
         return leaders.ask(
                 AdminServiceGrpc.getAlterGroupConfigsMethod(),
                 leaders.shardOf(request.getGroupId()),
-                request,
-                led -> groups.submit(decode(led)).thenApply(done -> GroupResponse.getDefaultInstance()));
+                Callers.isLimited() ? withPrefix(request) : request,
+                led -> submit(decode(led), led.getLimitedPrefix())
+                        .thenApply(done -> GroupResponse.getDefaultInstance()));
+    }
+
+    private static AlterGroupConfigsRequest withPrefix(AlterGroupConfigsRequest request) {
+        return request.toBuilder()
+                .setLimitedPrefix(
+                        Callers.groups().prefixOf(request.getGroupId()).orElse(""))
+                .build();
+    }
+
+    private CompletableFuture<Response> submit(GroupCommand.AlterConfigs alter, String limitedPrefix) {
+        if (limitedPrefix.isEmpty() || alter.changes().values().stream().allMatch(Optional::isEmpty)) {
+            return groups.submit(alter);
+        }
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    requireRoom(alter.groupId(), limitedPrefix);
+                    return groups.submit(alter).join();
+                },
+                countingThread);
+    }
+
+    /** Configs outlive their group, so one that exists needs room for its first configs too. */
+    private void requireRoom(String groupId, String prefix) {
+        if (!groups.snapshot(groupId).join().snapshot().group().configs().isEmpty()) {
+            return;
+        }
+        List<String> absent = groups.absentGroupsWithConfigs(groupId, prefix);
+        if (absent.size() >= MAX_ABSENT_GROUPS) {
+            String message = "%s groups of this shard that begin with '%s' have configs and do not exist, such as '%s'."
+                            .formatted(absent.size(), prefix, absent.get(0))
+                    + " That is the limit for a certificate with this prefix. Delete the configs of some, or use a certificate without a limit.";
+            throw ErrorDetails.error(Status.RESOURCE_EXHAUSTED.withDescription(message), "TOO_MANY_ABSENT_GROUPS");
+        }
     }
 
     private static void requireNoEffectOnOthers(Change change) {

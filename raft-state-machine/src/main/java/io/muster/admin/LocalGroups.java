@@ -6,6 +6,7 @@ import io.muster.rpc.transport.ErrorDetails;
 import io.muster.runtime.query.GroupObservation;
 import io.muster.runtime.query.GroupQueries;
 import io.muster.runtime.query.LeaderSnapshot;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -36,6 +37,11 @@ record LocalGroups(LocalNode node, LeaderCalls leaders) {
     /** See {@link GroupQueries#watch}. */
     Runnable watch(String groupId, Runnable changed) {
         return queries(groupId).watch(groupId, changed);
+    }
+
+    /** See {@link GroupQueries#absentGroupsWithConfigs}; looks in this group's shard. */
+    List<String> absentGroupsWithConfigs(String groupId, String idPrefix) {
+        return queries(groupId).absentGroupsWithConfigs(idPrefix);
     }
 
     CompletableFuture<Response> submit(Command command) {

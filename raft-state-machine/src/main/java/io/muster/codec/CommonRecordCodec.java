@@ -45,10 +45,12 @@ public record CommonRecordCodec(StoreBatch writes) implements RecordWriter, Comm
 
     @Override
     public StoreBatch on(CommonRecord.ConfigsSet set) {
-        return put(
-                Section.CONFIGS.key(),
-                record().setConfigsSet(Records.ConfigsSet.newBuilder()
-                        .addAllConfigs(ValueCodec.encodeEntries(set.configs()))));
+        return set.configs().isEmpty()
+                ? writes.delete(Section.CONFIGS.key())
+                : put(
+                        Section.CONFIGS.key(),
+                        record().setConfigsSet(Records.ConfigsSet.newBuilder()
+                                .addAllConfigs(ValueCodec.encodeEntries(set.configs()))));
     }
 
     @Override

@@ -157,6 +157,15 @@ public final class StoredRecords {
                 .isPresent();
     }
 
+    /** Whether the group has configs of its own. Earlier releases stored an empty set too. */
+    public static boolean isConfigured(ShardStore store, String groupId) {
+        return store.get(Section.CONFIGS.of(groupId))
+                .map(value -> GroupRecordCodec.decode(Section.CONFIGS.key(), value))
+                .filter(record -> record instanceof CommonRecord.ConfigsSet set
+                        && !set.configs().isEmpty())
+                .isPresent();
+    }
+
     /** The group's history, oldest first. */
     public static List<HistoryEntry> history(ShardStore store, String groupId) {
         return new GroupScan(store, groupId).history();

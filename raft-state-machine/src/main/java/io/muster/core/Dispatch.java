@@ -167,6 +167,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
             draft.emit(new CommonRecord.ConfigsSet(next));
             Disconnects.onConfigsChanged(draft);
             LoadPlans.forgetIfOff(draft);
+            draft.forgetIfNothingIsLeft();
             return ifExists(logic -> logic.onConfigsChanged(draft));
         }
 

@@ -36,6 +36,7 @@ import io.muster.runtime.timer.GatewayLosses;
 import io.muster.runtime.timer.StuckThreadDetector;
 import io.muster.runtime.topic.ShardTopics;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -247,6 +248,17 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
                                 current -> groupIds.stream().map(current::peek).toList())
                         .orElse(List.of()),
                 inbox::put);
+    }
+
+    @Override
+    public List<String> absentGroupsWithConfigs(String idPrefix) {
+        List<String> groupIds = new ArrayList<>();
+        ports.groups().forEachRemnant(remnant -> {
+            if (remnant.configured() && remnant.groupId().startsWith(idPrefix)) {
+                groupIds.add(remnant.groupId());
+            }
+        });
+        return groupIds;
     }
 
     @Override

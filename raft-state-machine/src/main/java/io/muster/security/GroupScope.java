@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -112,6 +113,13 @@ public final class GroupScope {
 
     public boolean covers(String groupId) {
         return names.contains(groupId) || prefixes.stream().anyMatch(groupId::startsWith);
+    }
+
+    /** The shortest prefix that covers the group, unless it is covered by its name. */
+    public Optional<String> prefixOf(String groupId) {
+        return prefixes.stream()
+                .filter(prefix -> !names.contains(groupId) && groupId.startsWith(prefix))
+                .findFirst();
     }
 
     public List<String> names() {

@@ -62,6 +62,7 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
 
     final Map<String, Integer> epochs = new ConcurrentSkipListMap<>();
     final List<Runnable> watchers = new CopyOnWriteArrayList<>();
+    final List<String> absentWithConfigs = new CopyOnWriteArrayList<>();
     final List<String> submitted = new CopyOnWriteArrayList<>();
     final List<List<TenantUsage>> tenants = List.of(new CopyOnWriteArrayList<>(), new CopyOnWriteArrayList<>());
     final AtomicLong backedUpMegabytes = new AtomicLong();
@@ -233,6 +234,13 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
 
         Queries(int shard) {
             this.shard = shard;
+        }
+
+        @Override
+        public List<String> absentGroupsWithConfigs(String idPrefix) {
+            return absentWithConfigs.stream()
+                    .filter(id -> id.startsWith(idPrefix))
+                    .toList();
         }
 
         @Override

@@ -13,6 +13,7 @@ import io.muster.rpc.proto.AdminWire.GroupRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ class GroupConfigCallsTest {
     private final StreamsStoryScript script = new StreamsStoryScript();
     private AdminNode a;
     private AdminNode b;
+    private String limitedPrefix = "";
 
     @BeforeEach
     void start() throws IOException {
@@ -123,10 +125,29 @@ class GroupConfigCallsTest {
         assertThatThrownBy(() -> alter(longest + "x")).hasMessageContaining("STRING_BYTES");
     }
 
+    @Test
+    void prefixWithTooManyAbsentGroups_configuresNoOtherGroup_butMayChangeAndDelete() {
+        String set = "streams.num.standby.replicas=1";
+        limitedPrefix = GroupStory.GROUP;
+        IntStream.range(1, GroupConfigCalls.MAX_ABSENT_GROUPS).forEach(n -> b.absentWithConfigs.add(limitedPrefix + n));
+        b.absentWithConfigs.add("of-another-team");
+        alter(set);
+
+        b.absentWithConfigs.add(limitedPrefix + 0);
+        alter("streams.num.standby.replicas=2");
+        alter("streams.num.standby.replicas");
+        assertThatThrownBy(() -> alter(set)).hasMessageContainingAll("RESOURCE_EXHAUSTED", "1000 groups");
+        assertThat(describe()).noneMatch(Config::getSetOnGroup);
+
+        limitedPrefix = "";
+        alter(set);
+    }
+
     /** Sets each {@code name=value}, and deletes each bare name. */
     private void alter(String... changes) {
-        AlterGroupConfigsRequest.Builder request =
-                AlterGroupConfigsRequest.newBuilder().setGroupId(GroupStory.GROUP);
+        AlterGroupConfigsRequest.Builder request = AlterGroupConfigsRequest.newBuilder()
+                .setGroupId(GroupStory.GROUP)
+                .setLimitedPrefix(limitedPrefix);
         for (String text : changes) {
             String[] parts = text.split("=", 2);
             var change = request.addChangesBuilder().setName(parts[0]);

@@ -13,7 +13,11 @@ import io.muster.core.message.Response.Refused;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.history.HistoryEntry;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +93,25 @@ final class GroupRemnantsTest {
         shard.joined(groupId, "m");
         shard.ask(beat(groupId, "m", ConsumerHeartbeat.LEAVE_EPOCH));
         assertThat(shard.ask(new GroupCommand.Delete(groupId))).isEqualTo(new Response.Done());
+    }
+
+    @Test
+    void configsOfAbsentGroups_areFoundByPrefix_andLeaveNothingOnceDeleted() {
+        ShardFixture fresh = new ShardFixture();
+        fresh.lead();
+        List.of("a-1", "a-2", "b-1").forEach(id -> fresh.ask(standbys(id, Optional.of("1"))));
+
+        fresh.ask(standbys("a-2", Optional.empty()));
+
+        assertThat(fresh.leader().absentGroupsWithConfigs("a-")).containsExactly("a-1");
+        List<String> stored = new ArrayList<>();
+        fresh.forEachRemnant(remnant -> stored.add(remnant.groupId()));
+        assertThat(stored).containsExactly("a-1", "b-1");
+    }
+
+    private static GroupCommand.AlterConfigs standbys(String groupId, Optional<String> value) {
+        return new GroupCommand.AlterConfigs(
+                groupId, new TreeMap<>(Map.of("streams.num.standby.replicas", value)), false);
     }
 
     private static HistoryEntry.Reason lastReason(Response response) {

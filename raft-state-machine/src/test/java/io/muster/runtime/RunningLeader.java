@@ -28,6 +28,11 @@ final class RunningLeader implements GroupQueries {
     }
 
     @Override
+    public List<String> absentGroupsWithConfigs(String idPrefix) {
+        throw new AssertionError("would walk the store");
+    }
+
+    @Override
     public List<TenantUsage> tenants() {
         throw new AssertionError("is not sampled");
     }

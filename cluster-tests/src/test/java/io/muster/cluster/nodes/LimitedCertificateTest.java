@@ -3,6 +3,7 @@ package io.muster.cluster.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.util.concurrent.Futures;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -15,6 +16,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.ClientCalls;
 import io.muster.cli.Main;
+import io.muster.cluster.ShardRouter;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
@@ -35,6 +37,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -273,6 +276,28 @@ class LimitedCertificateTest {
             assertThat(node.run(turnOff).exit()).isZero();
             assertThat(succeed(team, List.of(), command + "--delete " + name)).doesNotContain("FALSE", "Note:");
         }
+    }
+
+    @Test
+    void prefix_configuresAThousandAbsentGroupsOfAShard_andNoMore() throws Exception {
+        var stub = AdminServiceGrpc.newFutureStub(
+                channel(Team.issue(layout, "--operator", "absent", List.of("--group-prefix=absent-"))));
+        var request = AdminWire.AlterGroupConfigsRequest.newBuilder();
+        request.addChangesBuilder().setName("consumer.stuck.after.ms").setValue("600000");
+        List<AdminWire.AlterGroupConfigsRequest> requests = IntStream.iterate(0, n -> n + 1)
+                .mapToObj(n -> request.setGroupId("absent-" + n).build())
+                .filter(each -> new ShardRouter(SHARDS).shardOf(each.getGroupId()) == 0)
+                .limit(1_020)
+                .toList();
+        requests.subList(0, 990).parallelStream().forEach(node.admin()::alterGroupConfigs);
+
+        var atOnce = requests.subList(990, 1_020).stream()
+                .map(stub::alterGroupConfigs)
+                .toList();
+
+        assertThat(Futures.successfulAsList(atOnce).get())
+                .filteredOn(Objects::nonNull)
+                .hasSize(10);
     }
 
     @Test

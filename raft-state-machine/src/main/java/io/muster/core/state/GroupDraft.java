@@ -270,6 +270,16 @@ public final class GroupDraft {
         }
     }
 
+    /** Lets the store drop the token of a group that had nothing but configs. */
+    public void forgetIfNothingIsLeft() {
+        if (!group.exists()
+                && group.claim() instanceof Claim.None
+                && group.history().last().isEmpty()
+                && group.configs().isEmpty()) {
+            emit(new CommonRecord.HistoryForgotten());
+        }
+    }
+
     /**
      * Finishes the draft.
      *

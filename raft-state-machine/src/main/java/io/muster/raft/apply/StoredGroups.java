@@ -88,6 +88,10 @@ public final class StoredGroups implements AppliedGroups {
         OptionalLong historyEnds = StoredRecords.lastHistory(store, groupId).stream()
                 .mapToLong(HistoryEntry::atMillis)
                 .findFirst();
-        return new Remnant(groupId, StoredRecords.isClaimed(store, groupId), historyEnds);
+        return new Remnant(
+                groupId,
+                StoredRecords.isClaimed(store, groupId),
+                StoredRecords.isConfigured(store, groupId),
+                historyEnds);
     }
 }

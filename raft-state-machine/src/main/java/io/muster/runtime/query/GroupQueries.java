@@ -40,6 +40,9 @@ public interface GroupQueries {
      */
     Runnable watch(String groupId, Runnable changed);
 
+    /** The ids that begin like this, of the groups that have configs and do not exist. Blocks: it walks the store on the caller's thread. */
+    List<String> absentGroupsWithConfigs(String idPrefix);
+
     /** All tenants, in no order; none if this node does not lead. Costs O(tenants) on the caller's thread. */
     List<TenantUsage> tenants();
 
