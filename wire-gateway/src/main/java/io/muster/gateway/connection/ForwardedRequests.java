@@ -127,7 +127,7 @@ final class ForwardedRequests {
 
     /** A connection to upstream ended, or could not be made. */
     void onUpstreamEnded() {
-        if (endsWithUpstream || withinRequest) {
+        if (endsWithUpstream || withinRequest || upstream.isClosed()) {
             closer.close(CloseReason.UPSTREAM_CLOSED);
         }
     }

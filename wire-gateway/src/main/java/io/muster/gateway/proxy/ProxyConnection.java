@@ -20,11 +20,13 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -32,8 +34,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The upstream connection of one client: opened when first needed, opened again when needed after it was lost. Requests get
- * correlation ids of its own, so that Muster's requests can go between the client's. Used on the client's event loop only.
+ * The upstream connection of one client: opened when first needed, and again after it was lost. If a request that may change something
+ * was lost with it, it stays closed, because a later one could overtake that request (ADR 8). Requests get correlation ids of its own, so
+ * that Muster's requests can go between the client's. Used on the client's event loop only.
  */
 public final class ProxyConnection {
 
@@ -44,6 +47,16 @@ public final class ProxyConnection {
 
     /** Of both SaslHandshake and SaslAuthenticate; Kafka has them since 2.2. */
     private static final short LOGIN_VERSION = 1;
+
+    /** Lookups, permission checks and logins. The client's connection outlives their loss, and it does no harm if they arrive late. */
+    private static final Set<ApiKeys> HARMLESS = EnumSet.of(
+            ApiKeys.API_VERSIONS,
+            ApiKeys.METADATA,
+            ApiKeys.FIND_COORDINATOR,
+            ApiKeys.HEARTBEAT,
+            ApiKeys.DESCRIBE_GROUPS,
+            ApiKeys.SASL_HANDSHAKE,
+            ApiKeys.SASL_AUTHENTICATE);
 
     /** Receives the outcome of a request. */
     public interface Reply {
@@ -90,7 +103,7 @@ public final class ProxyConnection {
         TOKENS
     }
 
-    private record InFlight(int correlationId, Reply reply, long sinceNanos) {}
+    private record InFlight(int correlationId, Reply reply, long sinceNanos, boolean harmless) {}
 
     /** A request of which some pieces are sent. Nothing else may be written before its last. */
     private record Unfinished(State.Open open, int correlationId, long sinceNanos) {}
@@ -161,7 +174,8 @@ public final class ProxyConnection {
         if (state != request.open()) {
             lose(List.of(new Outgoing(piece, reply, false, now)), new IOException("upstream closed the connection"));
         } else {
-            reply.ifPresent(each -> request.open().inFlight().add(new InFlight(request.correlationId(), each, now)));
+            reply.ifPresent(
+                    each -> request.open().inFlight().add(new InFlight(request.correlationId(), each, now, false)));
             write(request.open(), piece, reply);
             request.open().channel().flush();
             listener.onWaiting();
@@ -427,8 +441,11 @@ public final class ProxyConnection {
         ByteBuf frame = outgoing.frame();
         if (!outgoing.token()) {
             int correlationId = renumber(frame);
+            short key = frame.getShort(frame.readerIndex() + KafkaFrames.LENGTH_BYTES);
+            boolean harmless = ApiKeys.hasId(key) && HARMLESS.contains(ApiKeys.forId(key));
             outgoing.reply()
-                    .ifPresent(reply -> open.inFlight().add(new InFlight(correlationId, reply, outgoing.sinceNanos())));
+                    .ifPresent(reply ->
+                            open.inFlight().add(new InFlight(correlationId, reply, outgoing.sinceNanos(), harmless)));
         }
         write(open, frame, outgoing.reply());
     }
@@ -450,20 +467,18 @@ public final class ProxyConnection {
             return;
         }
         listener.onReceived();
-        InFlight first = open.inFlight().poll();
+        InFlight first = open.inFlight().peek();
         if (first == null && exchange == Exchange.TOKENS) {
             listener.onSaslToken(frame);
             return;
         }
         if (first != null && answers(frame, first)) {
-            first.reply().onResponse(frame);
+            open.inFlight().remove().reply().onResponse(frame);
             closeIfIdle();
             return;
         }
         frame.release();
-        if (first != null) {
-            first.reply().onLost(new IOException("upstream answered out of order"));
-        }
+        onDisconnected(channel, "upstream answered out of order");
         Sockets.reset(channel);
     }
 
@@ -482,12 +497,16 @@ public final class ProxyConnection {
                         == request.correlationId();
     }
 
-    private void onDisconnected(Channel channel) {
+    private void onDisconnected(Channel channel, String why) {
         if (state instanceof State.Open open && open.channel() == channel) {
-            state = new State.Idle();
-            IOException reason = new IOException("upstream closed the connection");
-            loseAll(open, reason);
-            abortExchange(reason);
+            IOException reason = new IOException(why);
+            if (open.inFlight().stream().allMatch(InFlight::harmless)) {
+                state = new State.Idle();
+                loseAll(open, reason);
+                abortExchange(reason);
+            } else {
+                abort(reason);
+            }
             listener.onDisconnected();
             closeIfIdle();
         }
@@ -570,7 +589,7 @@ public final class ProxyConnection {
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
-            onDisconnected(context.channel());
+            onDisconnected(context.channel(), "upstream closed the connection");
         }
 
         @Override
