@@ -148,6 +148,15 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
             return reply(new Response.Done());
         }
 
+        /** The leader renews the timers when the command arrives, at no cost per member. */
+        @Override
+        public Optional<GroupLogic<?, ?>> on(GroupCommand.RenewSessions renew) {
+            return reply(
+                    draft.group().typed().classicMembers() == 0
+                            ? new Response.Done()
+                            : new Refused(GroupError.INVALID_REQUEST, "Classic members time their own sessions."));
+        }
+
         @Override
         public Optional<GroupLogic<?, ?>> on(GroupCommand.AlterConfigs alter) {
             Optional<String> error = GroupConfigs.validate(

@@ -191,6 +191,8 @@ final class Leadership {
         if (!quietPath.answer(mailbox, pending)) {
             if (pending.command() instanceof MemberHeartbeat heartbeat) {
                 backlog.onReport(heartbeat.delivery().backlogMillis());
+            } else if (pending.command() instanceof GroupCommand.RenewSessions && !hasClassicMembers(mailbox)) {
+                timers.renewSessions(mailbox.groupId());
             }
             mailbox.keepUntil(pending.arrivedAtMillis() + config.retention().emptyGroupReleaseMillis());
             mailbox.add(RestoredMembers.translating(pending, restoredAtMillis, ports.clock()));
@@ -200,6 +202,10 @@ final class Leadership {
                 mailboxes.touch(mailbox);
             }
         }
+    }
+
+    private static boolean hasClassicMembers(GroupMailbox mailbox) {
+        return mailbox.isLoaded() && mailbox.group().typed().classicMembers() > 0;
     }
 
     /** Handles what has been accepted, and the timers that are due. */

@@ -239,7 +239,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
                 .flatMap(gateway -> warnings.getOrDefault(gateway, List.of()).stream())
                 .distinct()
                 .toList();
-        boolean all = lines.contains(LeaderlessOffsets.UNKNOWN) && allMissUpstream(1);
+        boolean all = allMissUpstream(1);
         List<LeaderlessOffsets> reports = lines.stream()
                 .flatMap(line -> LeaderlessOffsets.in(line).stream())
                 .toList();

@@ -69,6 +69,7 @@ public final class CommandCodec {
             case REMOVE_MEMBERS -> removeMembers(groupId, message.getRemoveMembers());
             case SHORTEN_SESSION -> new GroupCommand.ShortenSession(groupId, message.getShortenSession());
             case CONNECTION_CLOSED -> new GroupCommand.ConnectionClosed(groupId, message.getConnectionClosed());
+            case RENEW_SESSIONS -> new GroupCommand.RenewSessions(groupId);
             case ALTER_CONFIGS -> alterConfigs(groupId, message.getAlterConfigs());
             case DESCRIBE_CONFIGS -> new GroupCommand.DescribeConfigs(groupId);
             case UPDATE_TOPOLOGY_DESCRIPTION -> updateTopology(groupId, message.getUpdateTopologyDescription());

@@ -150,6 +150,11 @@ record CommandEncoder(Wire.Command.Builder message)
     }
 
     @Override
+    public Wire.Command.Builder on(GroupCommand.RenewSessions command) {
+        return message.setRenewSessions(Wire.Nothing.getDefaultInstance());
+    }
+
+    @Override
     public Wire.Command.Builder on(GroupCommand.AlterConfigs command) {
         return message.setAlterConfigs(encode(command));
     }

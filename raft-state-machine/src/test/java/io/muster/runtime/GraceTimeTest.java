@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberRequest.Connection;
+import io.muster.core.message.Response;
 import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.HistoryMessages;
@@ -170,6 +171,18 @@ final class GraceTimeTest {
         assertThat(shard.members("g")).hasSizeGreaterThan(remaining.length);
         shard.run(200);
         assertThat(shard.members("g")).containsExactly(remaining);
+    }
+
+    @Test
+    void membersThatFindNoCoordinator_keepTheirSessions_forAsLongAsTheyAsk() {
+        for (int i = 0; i < 12; i++) {
+            assertThat(shard.ask(new GroupCommand.RenewSessions("g"))).isEqualTo(new Response.Done());
+            shard.run(10_000);
+        }
+        assertThat(shard.members("g")).containsExactly("a", "b");
+
+        shard.run(36_000);
+        assertThat(shard.members("g")).isEmpty();
     }
 
     private void setGrace(int millis) {

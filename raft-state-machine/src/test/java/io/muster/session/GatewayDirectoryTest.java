@@ -79,7 +79,7 @@ class GatewayDirectoryTest {
     }
 
     @Test
-    void sessions_areHeld_onlyInGroupsThatFindNoCoordinatorOnADirectListener() {
+    void sessions_areHeld_onlyInGroupsThatFindNoCoordinator() {
         List<String> held = new ArrayList<>();
         OneShard shard = new OneShard() {
             @Override
@@ -102,6 +102,9 @@ class GatewayDirectoryTest {
         assertThat(held).hasSize(3);
 
         gateways.remove(a);
+        assertThat(held).hasSize(3);
+
+        gateways.warnings(b, List.of());
         assertThat(held).isEmpty();
     }
 

@@ -32,6 +32,7 @@ import io.muster.gateway.frame.ClientMemory;
 import io.muster.gateway.frame.DecodedRequestMemory;
 import io.muster.gateway.frame.ReplyMemory;
 import io.muster.gateway.frame.RequestMemory;
+import io.muster.gateway.kafka.FailedCommits;
 import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.VirtualBrokers;
@@ -71,6 +72,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -142,22 +144,26 @@ public final class Gateway implements AutoCloseable {
         UpstreamVersions versions = new UpstreamVersions();
         ReplyMemory replies = new ReplyMemory(config.limits().replyMemoryBytes(), System::nanoTime);
         BrokerConnectors connectors = new BrokerConnectors(transport, names, UpstreamTls.of(upstream), replies);
-        BrokerHealthProbe health =
-                new BrokerHealthProbe(() -> connectors.on(ports.nextLoop()), brokers::upstreamOf, System::nanoTime);
+        this.watch = new BrokerWatch(client, brokers, versions, warnings);
+        // The leaders must learn of the last broker's death before a session ends.
+        BrokerHealthProbe health = new BrokerHealthProbe(
+                () -> connectors.on(ports.nextLoop()), brokers::upstreamOf, System::nanoTime, watch::refreshSoon);
         this.bootstrap = new BootstrapBrokerSelector(brokers, health::probe);
         this.sharedPort = new SharedPort(config.location().addresses(), brokers, bootstrap);
         this.quota = new ConnectionQuota(config.limits().connections());
         this.limits = new LimitWatch(coordinator.limits(), quota);
         this.advertisement = new Advertisement(config, ports::addresses, ports::bootstrapPort, brokers, coordinator);
         this.serving = new Serving(config, client, brokers, advertisement, warnings, unfinished);
+        // A broker that only this gateway misses is alive, and advertised at another.
+        IntPredicate onlyHere = id -> serving.shortfall().brokerIds().contains(id);
+        LiveBrokers live = new LiveBrokers(
+                brokers,
+                id -> health.isSilent(id) && !onlyHere.test(id),
+                id -> health.isDown(id) && !onlyHere.test(id));
         this.services = new GatewayServices(
                 ApiRegistry.all(
                         coordinator,
-                        // A broker that only this gateway misses is alive, and advertised at another.
-                        new LiveBrokers(
-                                brokers,
-                                id -> health.isSilent(id)
-                                        && !serving.shortfall().brokerIds().contains(id)),
+                        live,
                         versions,
                         topics,
                         new GroupOffsets(client),
@@ -175,10 +181,10 @@ public final class Gateway implements AutoCloseable {
                 EffectiveTimeouts.of(config.timeouts(), defaults),
                 new GatewayServices.Offsets(coordinator, new TopicNames()),
                 PermissionRefresh.every(config.permissionRefresh()),
+                new FailedCommits(brokers.lostGateways()),
                 new LongAdder());
 
-        this.watch = new BrokerWatch(client, brokers, versions, warnings);
-        this.direct = config.direct().map(listener -> new CoordinatorListeners(listener, coordinator));
+        this.direct = config.direct().map(listener -> new CoordinatorListeners(listener, coordinator, live));
         this.meters = meters.map(
                 target -> new GatewayMeters(target, services.timeouts().request()));
         meters.ifPresent(this::publishGauges);
@@ -401,13 +407,13 @@ public final class Gateway implements AutoCloseable {
         private final LayoutWatch layout;
         private final GatewayServices ofPorts;
 
-        CoordinatorListeners(DirectListener listener, Coordinator coordinator) {
+        CoordinatorListeners(DirectListener listener, Coordinator coordinator, LiveBrokers live) {
             ListenerProtocols protocols =
                     ListenerProtocols.of(client.config(), config.tls().isPresent());
             this.layout =
                     new LayoutWatch(new LayoutReader(client, listener, protocols), listener, this, warnings::onLayout);
             this.ofPorts = services.direct(
-                    ApiRegistry.direct(services.dispatcher(), coordinator, layout.coordinators()),
+                    ApiRegistry.direct(services.dispatcher(), coordinator, live, layout.coordinators()),
                     layout.coordinators());
         }
 

@@ -60,9 +60,10 @@ final class MadeUpAnswersTest {
     @CsvSource({
         "apache-kafka-java,      4.4.0,                     4, 3, other,   NONE",
         "kgo,                    1.19,                      4, 3, other,   NONE",
-        "confluent-kafka-dotnet, 2.14,                      3, 2, other,   NONE",
-        "karafka,                v2.5-librdkafka-v2.8,      3, 2, other,   NONE",
-        "renamed-library,        1,                         3, 2, other,   NONE",
+        "confluent-kafka-dotnet, 2.14,                      3, 2, other,   COORDINATOR_NOT_AVAILABLE",
+        "karafka,                v2.5-librdkafka-v2.8,      3, 2, other,   COORDINATOR_NOT_AVAILABLE",
+        "renamed-library,        1,                         3, 2, other,   COORDINATOR_NOT_AVAILABLE",
+        "confluent-kafka-dotnet, 2.14,                      3, 2, musters, NONE",
         "unknown,                1,                         3, 3, other,   COORDINATOR_NOT_AVAILABLE",
         "unknown,                1,                         4, 2, other,   COORDINATOR_NOT_AVAILABLE",
         "sarama,                 1.45,                      3, 2, other,   COORDINATOR_NOT_AVAILABLE",

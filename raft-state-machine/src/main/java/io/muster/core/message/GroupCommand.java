@@ -21,6 +21,8 @@ public sealed interface GroupCommand extends Command {
 
         T on(ConnectionClosed command);
 
+        T on(RenewSessions command);
+
         T on(AlterConfigs command);
 
         T on(DescribeConfigs command);
@@ -126,6 +128,17 @@ public sealed interface GroupCommand extends Command {
 
         @Override
         public <T> T accept(GroupCommand.Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * A gateway is about to tell a client that the group has no coordinator, so its members may send no heartbeat (ADR 11). All their sessions
+     * begin anew. Refused if the group has classic members, which time their sessions themselves.
+     */
+    record RenewSessions(String groupId) implements GroupCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
             return handler.on(this);
         }
     }

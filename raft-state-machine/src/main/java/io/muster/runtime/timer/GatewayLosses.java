@@ -21,7 +21,7 @@ public final class GatewayLosses {
 
     private record Loss(long earliestMillis, long noticedMillis) {}
 
-    /** Names the groups whose members cannot find any gateway now (ADR 32). Any thread may call this one. */
+    /** Names the groups whose members cannot find any gateway now (ADR 11 and 32). Any thread may call this one. */
     public void hold(Predicate<String> groupIds) {
         held = groupIds;
     }

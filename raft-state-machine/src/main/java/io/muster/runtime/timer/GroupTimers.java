@@ -50,6 +50,11 @@ public final class GroupTimers {
         timers.pauseSessions(paused);
     }
 
+    /** See {@link TimerQueue#renewSessions}. */
+    public void renewSessions(String groupId) {
+        timers.renewSessions(groupId, clock.monotonicMillis());
+    }
+
     /** Gives every timer its full delay again, after a time in which no heartbeat was accepted. */
     public void restartAll() {
         timers.restartAll(clock.monotonicMillis());

@@ -105,6 +105,9 @@ public final class TimerQueue {
     /** Due timers of busy groups, by group id. They stay out of the queue, which every heartbeat looks at. */
     private final Map<String, List<Armed>> held = new HashMap<>();
 
+    /** When all sessions of a group began anew, by group id. Only groups with timers have an entry. */
+    private final Map<String, Long> renewedMillis = new HashMap<>();
+
     private final GatewayLosses losses;
     private boolean sessionsPaused;
     private int sessions;
@@ -161,12 +164,13 @@ public final class TimerQueue {
             disarm(timer);
         }
         if (ofGroup != null && ofGroup.isEmpty()) {
-            armed.remove(id.groupId());
+            cancelAll(id.groupId());
         }
     }
 
     /** Cancels all timers of a group. */
     void cancelAll(String groupId) {
+        renewedMillis.remove(groupId);
         Map<TimerKey, Armed> ofGroup = armed.remove(groupId);
         if (ofGroup != null) {
             ofGroup.values().forEach(this::disarm);
@@ -187,6 +191,13 @@ public final class TimerQueue {
     /** While paused, a session that would need a decision gets its full delay again instead. */
     void pauseSessions(boolean paused) {
         sessionsPaused = paused;
+    }
+
+    /** Lets all sessions of a group begin now. Each learns of that when it would need a decision. */
+    void renewSessions(String groupId, long nowMillis) {
+        if (armed.containsKey(groupId)) {
+            renewedMillis.put(groupId, nowMillis);
+        }
     }
 
     /** Takes out up to {@link #MAX_AT_ONCE} due timers. Those of busy groups are held until {@link #resume}. */
@@ -219,6 +230,10 @@ public final class TimerQueue {
         if (timer.isSession() && timer.firstStopMillis() <= nowMillis) {
             if (sessionsPaused || losses.isHeld(timer.id.groupId())) {
                 timer.dueMillis = nowMillis + timer.delayMillis;
+            }
+            Long renewed = renewedMillis.get(timer.id.groupId());
+            if (renewed != null) {
+                timer.dueMillis = Math.max(timer.dueMillis, renewed + timer.delayMillis);
             }
             extendOnce(timer);
         }

@@ -48,6 +48,18 @@ final class GatewayLossesTest {
         assertThat(sessionsEndingBetween(630, 646)).isEqualTo(1 - endedMeanwhile);
     }
 
+    @ParameterizedTest
+    @CsvSource({"g, 65", "another, 45"})
+    void session_beginsAnew_whenThoseOfItsGroupAreRenewed(String renewed, int endSecond) {
+        timers.arm(TimerId.session("g", "m"), 0, 45_000, 1);
+        assertThat(sessionsEndingBetween(0, 20)).isZero();
+
+        timers.renewSessions(renewed, 20_000);
+
+        assertThat(sessionsEndingBetween(20, endSecond)).isZero();
+        assertThat(sessionsEndingBetween(endSecond, endSecond + 1)).isOne();
+    }
+
     private long sessionsEndingBetween(int firstSecond, int endSecond) {
         return IntStream.range(firstSecond, endSecond)
                 .boxed()

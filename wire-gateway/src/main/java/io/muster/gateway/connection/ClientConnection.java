@@ -14,6 +14,7 @@ import io.muster.gateway.kafka.ApiDispatcher;
 import io.muster.gateway.kafka.CachedCoordinators;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.kafka.ClientTrait;
 import io.muster.gateway.kafka.ConnectedMember;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.message.KafkaRequest;
@@ -212,6 +213,15 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     public void onSoftware(ClientSoftware named) {
         assert channel.eventLoop().inEventLoop();
         software = named;
+        if (named.has(ClientTrait.REPEATS_COMMITS)) {
+            forwarded.endWithUpstream();
+            offsets.avoidOverlap();
+        }
+    }
+
+    @Override
+    public boolean followsFailedCommits() {
+        return services.failedCommits().areRecent(System.nanoTime());
     }
 
     @Override
@@ -384,6 +394,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     @Override
     public void channelInactive(ChannelHandlerContext from) {
         boolean hungUp = CloseReason.of(channel).isByClient() && isIn(ConnectionPhase.SERVING) && freshness.hasKeptUp();
+        if (mayHaveFailedCommit()) {
+            services.failedCommits().add(System.nanoTime());
+        }
         orderer.close();
         silence.close();
         handshakes.close();
@@ -398,6 +411,14 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                     thread.schedule(staleAfter.plus(services.timeouts().finishWithin()), this::abandon);
             var unused = finished.thenRun(cancel);
         }
+    }
+
+    /** A pause drops requests unread. After an error, the client hangs up to find its coordinator. */
+    private boolean mayHaveFailedCommit() {
+        return software.has(ClientTrait.REPEATS_COMMITS)
+                && (CloseReason.of(channel).reason() == CloseReason.GATEWAY_PAUSED
+                        || connectedMember.hadCoordinatorError()
+                        || !order.isEmpty());
     }
 
     /** Completes when the client has disconnected and its requests are finished or abandoned. */
@@ -551,6 +572,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         public void onDisconnected() {
             onWritabilityChanged(true);
             forwarded.onUpstreamEnded();
+            if (software.has(ClientTrait.REPEATS_COMMITS)) {
+                services.upstream().health().onDisconnected(brokerId);
+            }
         }
     }
 

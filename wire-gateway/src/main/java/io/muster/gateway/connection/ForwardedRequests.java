@@ -57,6 +57,11 @@ final class ForwardedRequests {
         this.metrics = ConnectionMetrics.of(closer.channel());
     }
 
+    /** From now on the client's connection ends with the broker's, even if it has lost nothing. */
+    void endWithUpstream() {
+        endsWithUpstream = true;
+    }
+
     /** Forwards a SASL token. */
     void forwardToken(ByteBuf frame) {
         endsWithUpstream = true;
@@ -270,7 +275,10 @@ final class ForwardedRequests {
                 giveUp();
             } else if (stage == Stage.WAITING) {
                 finish(Outcome.FALLBACK);
-                send(own);
+                var unused = route.rewrite()
+                        .map(rewrite -> rewrite.review(own))
+                        .orElseGet(() -> CompletableFuture.completedFuture(own))
+                        .thenAcceptAsync(this::send, thread);
             }
         }
 

@@ -5,6 +5,7 @@ import static io.muster.gateway.kafka.ClientTrait.IGNORES_BROKERLESS_METADATA;
 import static io.muster.gateway.kafka.ClientTrait.IGNORES_EMPTY_METADATA;
 import static io.muster.gateway.kafka.ClientTrait.IGNORES_REMOVAL;
 import static io.muster.gateway.kafka.ClientTrait.LISTS_ONLY_CHANGED_TASKS;
+import static io.muster.gateway.kafka.ClientTrait.REPEATS_COMMITS;
 import static io.muster.gateway.kafka.ClientTrait.RETRIES_BY_PARTITION;
 import static io.muster.gateway.kafka.ClientTrait.RETRIES_FETCH_SESSION_ERROR;
 import static io.muster.gateway.kafka.ClientTrait.RETRIES_LEADERLESS_METADATA;
@@ -42,6 +43,7 @@ public enum ClientSoftware {
     FRANZ_GO(OLD_FRANZ_GO, TAKES_SHORT_INTERVALS),
     LIBRDKAFKA(
             TIMES_OUT_AFTER_INTERVAL,
+            REPEATS_COMMITS,
             IGNORES_REMOVAL,
             RETRIES_BY_PARTITION,
             STUCK_UNTIL_REFUSAL,

@@ -6,6 +6,8 @@ public enum ClientTrait {
     TAKES_SHORT_INTERVALS,
     /** It gives up a heartbeat after one interval, reconnects, and goes on as if no response had been lost. */
     TIMES_OUT_AFTER_INTERVAL,
+    /** It queues its commits in order while it has no coordinator, but repeats a failed one with its old offsets, also after newer ones. */
+    REPEATS_COMMITS,
     /** It keeps its partitions after GROUP_ID_NOT_FOUND and FENCED_INSTANCE_ID. */
     IGNORES_REMOVAL,
     /** It does not repeat an OffsetFetch after STALE_MEMBER_EPOCH once it has begun to rejoin, and then fails. */

@@ -15,6 +15,7 @@ public final class ConnectedMember {
     /** Empty if there is none. */
     private String memberId = "";
 
+    private boolean hadCoordinatorError;
     private int joins;
 
     /** A join is on its way to the coordinator. */
@@ -52,6 +53,11 @@ public final class ConnectedMember {
     /** The client was told to find its coordinator again. A live one may hang up for that, and then wait at a gateway that hangs. */
     public void onCoordinatorError() {
         memberId = "";
+        hadCoordinatorError = true;
+    }
+
+    public boolean hadCoordinatorError() {
+        return hadCoordinatorError;
     }
 
     /** The report for the coordinator, once. */

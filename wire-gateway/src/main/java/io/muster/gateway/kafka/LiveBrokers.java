@@ -7,8 +7,14 @@ import java.util.function.IntPredicate;
  * The brokers that are not known to be silent.
  *
  * @param isSilent whether a broker is known to be unresponsive
+ * @param isDown whether it is known to be that, or to refuse connections
  */
-public record LiveBrokers(VirtualBrokers brokers, IntPredicate isSilent) {
+public record LiveBrokers(VirtualBrokers brokers, IntPredicate isSilent, IntPredicate isDown) {
+    /** For brokers that refuse no connection. */
+    public LiveBrokers(VirtualBrokers brokers, IntPredicate isSilent) {
+        this(brokers, isSilent, isSilent);
+    }
+
     /** This broker or, if it is silent, a live one if there is any. */
     public int liveOrSame(int brokerId) {
         return isSilent.test(brokerId) ? otherThan(brokerId).orElse(brokerId) : brokerId;
@@ -25,5 +31,10 @@ public record LiveBrokers(VirtualBrokers brokers, IntPredicate isSilent) {
     /** Whether the broker is known to be unresponsive. */
     public boolean isKnownSilent(int brokerId) {
         return isSilent.test(brokerId);
+    }
+
+    /** Whether the broker is known to be unresponsive, or to refuse connections. */
+    public boolean isKnownDown(int brokerId) {
+        return isDown.test(brokerId);
     }
 }

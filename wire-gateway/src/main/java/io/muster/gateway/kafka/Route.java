@@ -72,7 +72,7 @@ public sealed interface Route {
          */
         Optional<ApiMessage> rewrite(ByteBuffer body);
 
-        /** Replaces or confirms what {@link #rewrite} has returned. It completes on any thread, within a bound, and never fails. */
+        /** Replaces or confirms what {@link #rewrite} has returned, or a fallback. It completes on any thread, within a bound, and never fails. */
         default CompletableFuture<ApiMessage> review(ApiMessage rewritten) {
             return CompletableFuture.completedFuture(rewritten);
         }

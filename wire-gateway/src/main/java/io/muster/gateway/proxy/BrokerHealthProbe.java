@@ -32,16 +32,33 @@ public final class BrokerHealthProbe {
     private static final long RETRY_NANOS = Duration.ofSeconds(5).toNanos();
     private static final long COARSE_NANOS = Duration.ofMillis(20).toNanos();
 
+    /** Below the time after which librdkafka repeats a lookup, so that the repetition gets a current answer. */
+    private static final Duration CURRENT = Duration.ofMillis(250);
+
     private final Supplier<BrokerConnector> connectors;
+    private final Runnable onRefusal;
     private final IntFunction<Optional<BrokerAddress>> addresses;
     private final LongSupplier nanoClock;
     private final Map<Integer, Health> healthByBroker = new ConcurrentHashMap<>();
 
-    /** @param connectors supplies the connection settings and event loop for each probe */
+    /** For a gateway that need not hear of refusals. */
     public BrokerHealthProbe(
             Supplier<BrokerConnector> connectors,
             IntFunction<Optional<BrokerAddress>> addresses,
             LongSupplier nanoClock) {
+        this(connectors, addresses, nanoClock, () -> {});
+    }
+
+    /**
+     * @param connectors supplies the connection settings and event loop for each probe
+     * @param onRefusal runs when a broker begins to refuse connections; must not block
+     */
+    public BrokerHealthProbe(
+            Supplier<BrokerConnector> connectors,
+            IntFunction<Optional<BrokerAddress>> addresses,
+            LongSupplier nanoClock,
+            Runnable onRefusal) {
+        this.onRefusal = onRefusal;
         this.connectors = connectors;
         this.addresses = addresses;
         this.nanoClock = nanoClock;
@@ -49,7 +66,18 @@ public final class BrokerHealthProbe {
 
     /** Records that bytes have arrived from the broker. */
     public void onReceived(int brokerId) {
-        of(brokerId).onReceived();
+        of(brokerId).onAnswer();
+    }
+
+    /** Records that a client's connection to the broker has ended, or could not be made. */
+    public void onDisconnected(int brokerId) {
+        probeIfQuiet(brokerId, CURRENT);
+    }
+
+    /** Whether the broker is silent, or has refused the last probe. It does not wait for the next one, which it starts if one is due. */
+    public boolean isDown(int brokerId) {
+        probeIfQuiet(brokerId, CURRENT);
+        return of(brokerId).refuses || isSilent(brokerId);
     }
 
     /**
@@ -107,6 +135,7 @@ public final class BrokerHealthProbe {
     private final class Health {
         private final int brokerId;
         private volatile long receivedNanos = nanoClock.getAsLong();
+        private volatile boolean refuses;
 
         @GuardedBy("this")
         private long firstProbeNanos = receivedNanos;
@@ -118,7 +147,22 @@ public final class BrokerHealthProbe {
             this.brokerId = brokerId;
         }
 
-        void onReceived() {
+        void onAnswer() {
+            if (refuses) {
+                refuses = false;
+            }
+            onReceived();
+        }
+
+        void onRefused() {
+            onReceived();
+            if (!refuses) {
+                refuses = true;
+                onRefusal.run();
+            }
+        }
+
+        private void onReceived() {
             long now = nanoClock.getAsLong();
             if (now - receivedNanos > COARSE_NANOS) {
                 receivedNanos = now;
@@ -166,7 +210,7 @@ public final class BrokerHealthProbe {
             @Override
             public void onResponse(ByteBuf frame) {
                 frame.release();
-                onReceived();
+                onAnswer();
                 answered.complete(true);
                 connection.close();
             }
@@ -176,7 +220,7 @@ public final class BrokerHealthProbe {
             public void onLost(IOException reason) {
                 answered.complete(false);
                 if (!(reason instanceof BrokerSilentException) && !connection.isClosed()) {
-                    onReceived();
+                    onRefused();
                 }
             }
         }

@@ -18,7 +18,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.Node;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +52,9 @@ public final class BrokerWatch implements AutoCloseable {
     private final ThreadOwner owner = new ThreadOwner();
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final Listener listener;
+    private final AtomicBoolean requested = new AtomicBoolean();
     private long answeredNanos = System.nanoTime();
+    private Future<?> next = CompletableFuture.completedFuture(null);
 
     private record Answer(Node from, ClusterView view) {}
 
@@ -92,6 +96,18 @@ public final class BrokerWatch implements AutoCloseable {
         return started;
     }
 
+    /** Brings the next refresh forward. Any thread. */
+    public void refreshSoon() {
+        if (requested.compareAndSet(false, true)) {
+            thread.after(RETRY_MILLIS, () -> {
+                requested.set(false);
+                if (next.cancel(false)) {
+                    refresh();
+                }
+            });
+        }
+    }
+
     @Override
     public void close() {
         thread.closeAndWait();
@@ -114,7 +130,7 @@ public final class BrokerWatch implements AutoCloseable {
         } catch (RuntimeException e) {
             LOG.error("a refresh of the brokers failed", e);
         }
-        thread.after(view.isPresent() ? periodMillis : RETRY_MILLIS, this::refresh);
+        next = thread.after(view.isPresent() ? periodMillis : RETRY_MILLIS, this::refresh);
     }
 
     private void completeStart() {

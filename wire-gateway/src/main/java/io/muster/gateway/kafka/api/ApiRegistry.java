@@ -44,9 +44,10 @@ public final class ApiRegistry {
     }
 
     /** The APIs of the direct listener's ports (ADR 32), which rewrite no address. */
-    public static ApiDispatcher direct(ApiDispatcher all, Coordinator coordinator, VirtualBrokers coordinatorBrokers) {
+    public static ApiDispatcher direct(
+            ApiDispatcher all, Coordinator coordinator, LiveBrokers live, VirtualBrokers coordinatorBrokers) {
         ApiDispatcher apis = new ApiDispatcher();
-        ProxyApis.registerDirect(apis);
+        ProxyApis.registerDirect(apis, coordinator, live);
         GroupApis.registerDirect(apis, coordinator, coordinatorBrokers);
         apis.inherit(all);
         return apis;

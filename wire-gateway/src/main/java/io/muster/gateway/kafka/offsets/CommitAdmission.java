@@ -12,6 +12,7 @@ import java.util.Optional;
 final class CommitAdmission {
     private final RetryingCoordinator coordinator;
     private final CommitCommand.Admit request;
+    private final boolean wasShared;
     private Optional<ClaimIdentity> identity = Optional.empty();
     private Optional<TransactionalProducer> producer = Optional.empty();
     private int commitsInFlight = 1;
@@ -23,6 +24,12 @@ final class CommitAdmission {
         this.coordinator = coordinator;
         this.request = request;
         this.shared = shared;
+        this.wasShared = shared;
+    }
+
+    /** Whether it was made for a member that commits often. */
+    boolean wasShared() {
+        return wasShared;
     }
 
     CommitCommand.Admit request() {

@@ -30,9 +30,16 @@ final class GroupCommits {
     private final RetryingCoordinator coordinator;
     private final ClientUpstream upstream;
     private final ConnectionAdmissions admissions;
+    private final boolean overlaps;
     private final List<PendingCommit> queue = new ArrayList<>(1);
 
-    GroupCommits(RetryingCoordinator coordinator, ClientUpstream upstream, ConnectionAdmissions admissions) {
+    /** @param overlaps see {@link OffsetRequests#avoidOverlap} */
+    GroupCommits(
+            RetryingCoordinator coordinator,
+            ClientUpstream upstream,
+            ConnectionAdmissions admissions,
+            boolean overlaps) {
+        this.overlaps = overlaps;
         this.coordinator = coordinator;
         this.upstream = upstream;
         this.admissions = admissions;
@@ -135,7 +142,7 @@ final class GroupCommits {
                 : Errors.COORDINATOR_NOT_AVAILABLE;
     }
 
-    /** Sends commits in order, until one waits for the coordinator or for commits under another identity. */
+    /** Sends commits in order, until one waits for the coordinator or for those before it. */
     private void sendWhatIsReady() {
         Optional<PendingCommit> next = nextToSend();
         while (next.isPresent()) {
@@ -154,15 +161,17 @@ final class GroupCommits {
                 return Optional.empty();
             }
             if (pending.stage == Stage.READY) {
-                return isAnotherIdentityInFlight(pending) ? Optional.empty() : Optional.of(pending);
+                return waitsForOneInFlight(pending) ? Optional.empty() : Optional.of(pending);
             }
         }
         return Optional.empty();
     }
 
-    private boolean isAnotherIdentityInFlight(PendingCommit next) {
+    private boolean waitsForOneInFlight(PendingCommit next) {
+        boolean goesAlone =
+                !overlaps && !next.admission.map(CommitAdmission::wasShared).orElse(false);
         for (PendingCommit other : queue) {
-            if (other.stage == Stage.SENT && !other.identity.equals(next.identity)) {
+            if (other.stage == Stage.SENT && (goesAlone || !other.identity.equals(next.identity))) {
                 return true;
             }
         }

@@ -32,6 +32,7 @@ public final class OffsetRequests {
     private final Map<String, GroupCommits> commits = new HashMap<>();
     private final ConnectionAdmissions admissions;
     private final CommitPace pace;
+    private boolean overlaps = true;
 
     public OffsetRequests(
             CommitCoordinator coordinator, ClientUpstream upstream, TopicNames names, ConnectionThread thread) {
@@ -45,6 +46,14 @@ public final class OffsetRequests {
         this.upstream = upstream;
         this.names = names;
         this.pace = new CommitPace(thread);
+    }
+
+    /**
+     * For a client that repeats all its unanswered commits. If the broker had stored two of them, the first repetition would take the offset
+     * back. So they go there one at a time, as a broker reads them, unless they are frequent enough to share an admission.
+     */
+    public void avoidOverlap() {
+        overlaps = false;
     }
 
     public ClientUpstream upstream() {
@@ -139,7 +148,7 @@ public final class OffsetRequests {
                 .thenApply(resolved -> new Commit(messages, resolved));
         String groupId = messages.request().groupId();
         GroupCommits queue =
-                commits.computeIfAbsent(groupId, id -> new GroupCommits(coordinator, upstream, admissions));
+                commits.computeIfAbsent(groupId, id -> new GroupCommits(coordinator, upstream, admissions, overlaps));
         CompletableFuture<OffsetCommitResponseData> answer = queue.submit(
                         named, deadlineNanos, needsAdmission, refusedEarly)
                 .whenComplete((response, failure) -> {

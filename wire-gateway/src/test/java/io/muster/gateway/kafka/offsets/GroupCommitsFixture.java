@@ -31,7 +31,8 @@ abstract class GroupCommitsFixture {
             retrying,
             upstream,
             new ConnectionAdmissions(
-                    retrying, thread, () -> "c" + ids++, MemberRequest.Connection.justOpened("connection")));
+                    retrying, thread, () -> "c" + ids++, MemberRequest.Connection.justOpened("connection")),
+            true);
 
     CompletableFuture<OffsetCommitResponseData> submit(Commit commit) {
         return commits.submit(CompletableFuture.completedFuture(commit), deadlineNanos(), true, () -> false);

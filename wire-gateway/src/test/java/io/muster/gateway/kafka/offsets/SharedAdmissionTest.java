@@ -142,6 +142,24 @@ class SharedAdmissionTest {
         assertThat(coordinator.settled).isEmpty();
     }
 
+    @Test
+    void commitsThatMayBeRepeated_overlapOnlyUnderASharedAdmission() {
+        requests.avoidOverlap();
+        commit(request(0, 1));
+        commit(request(0, 2));
+        assertThat(upstream.unanswered()).isEqualTo(2);
+        upstream.answerAll();
+
+        thread.advance(ConnectionAdmissions.PERIOD.multipliedBy(3));
+        commit(request(0, 3));
+        commit(request(0, 4));
+        coordinator.admitAll(OLD);
+        assertThat(upstream.unanswered()).isOne();
+
+        upstream.answerAll();
+        assertThat(upstream.stored).endsWith(1L, 2L, 3L, 4L);
+    }
+
     private void commitAndAnswer() {
         commit(request(0, 0));
         coordinator.admitOne(OLD);

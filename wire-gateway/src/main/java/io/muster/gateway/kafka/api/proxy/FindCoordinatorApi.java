@@ -100,7 +100,7 @@ final class FindCoordinatorApi implements Api {
     private void rewrite(Coordinator one, boolean takesSubstitute, ClientSession session) {
         if (one.errorCode() == Errors.NONE.code() && !one.host().isEmpty()) {
             brokers.learn(one.nodeId(), one.host(), one.port());
-            int shown = takesSubstitute && live.isKnownSilent(one.nodeId()) ? alive(session) : one.nodeId();
+            int shown = takesSubstitute && isOutOfReach(one.nodeId(), session) ? alive(session) : one.nodeId();
             one.setNodeId(shown);
             show(one, shown, session);
         }
@@ -108,6 +108,13 @@ final class FindCoordinatorApi implements Api {
             one.setErrorCode(Errors.NONE.code()).setErrorMessage("").setNodeId(alive(session));
             show(one, alive(session), session);
         }
+    }
+
+    /** The port of a broker that refuses connections answers heartbeats too, except to the clients of {@link ReturningCommitters}. */
+    private boolean isOutOfReach(int brokerId, ClientSession session) {
+        return session.software().has(ClientTrait.REPEATS_COMMITS)
+                ? live.isKnownDown(brokerId)
+                : live.isKnownSilent(brokerId);
     }
 
     /** Treats a coordinator without a gateway port as missing. */

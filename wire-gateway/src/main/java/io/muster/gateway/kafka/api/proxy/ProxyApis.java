@@ -18,9 +18,12 @@ public final class ProxyApis {
     public static void register(
             ApiDispatcher apis, Coordinator coordinator, LiveBrokers live, UpstreamVersions versions) {
         VirtualBrokers brokers = live.brokers();
-        apis.register(ApiKeys.API_VERSIONS, new ApiVersionsApi(versions));
+        apis.register(ApiKeys.API_VERSIONS, new ReturningCommitters(new ApiVersionsApi(versions)));
         apis.register(ApiKeys.SASL_AUTHENTICATE, new SaslAuthenticateApi());
-        apis.register(ApiKeys.FIND_COORDINATOR, new FindCoordinatorApi(live, groupId -> coordinator.owns(groupId)));
+        apis.register(
+                ApiKeys.FIND_COORDINATOR,
+                new UnusableCoordinators(
+                        new FindCoordinatorApi(live, groupId -> coordinator.owns(groupId)), coordinator, live));
         apis.register(ApiKeys.METADATA, SilentBrokerFallback.metadata(new MetadataApi(brokers), live));
         apis.register(ApiKeys.DESCRIBE_CLUSTER, AddressRewrites.describeCluster(brokers));
         apis.register(ApiKeys.PRODUCE, new ProduceApi(AddressRewrites.produce(brokers)));
@@ -35,10 +38,11 @@ public final class ProxyApis {
     }
 
     /** On the direct listener, the broker itself names the addresses that clients need. If it hangs, they must ask another. */
-    public static void registerDirect(ApiDispatcher apis) {
-        Route lookup = Route.Forward.UNREAD.orWhenSilent(Optional::empty);
-        List.of(ApiKeys.METADATA, ApiKeys.FIND_COORDINATOR, ApiKeys.DESCRIBE_CLUSTER)
-                .forEach(key -> apis.register(key, (request, session) -> lookup));
+    public static void registerDirect(ApiDispatcher apis, Coordinator coordinator, LiveBrokers live) {
+        Route unread = Route.Forward.UNREAD.orWhenSilent(Optional::empty);
+        Api lookup = (request, session) -> unread;
+        List.of(ApiKeys.METADATA, ApiKeys.DESCRIBE_CLUSTER).forEach(key -> apis.register(key, lookup));
+        apis.register(ApiKeys.FIND_COORDINATOR, new UnusableCoordinators(lookup, coordinator, live));
         List.of(ApiKeys.FETCH, ApiKeys.SHARE_FETCH, ApiKeys.SHARE_ACKNOWLEDGE)
                 .forEach(key -> apis.register(key, Api.UNREAD));
         apis.register(ApiKeys.PRODUCE, new ProduceApi(Api.UNREAD));
