@@ -51,6 +51,7 @@ import io.muster.gateway.tls.ClientTls;
 import io.muster.gateway.tls.ScramLogin;
 import io.muster.gateway.tls.UpstreamTls;
 import io.muster.security.Validity;
+import io.muster.support.DaemonThreads;
 import io.netty.channel.Channel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
@@ -58,6 +59,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +72,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
@@ -104,6 +107,9 @@ public final class Gateway implements AutoCloseable {
     private final Set<ClientConnection> unfinished = ConcurrentHashMap.newKeySet();
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final Optional<GatewayMeters> meters;
+    private final AtomicBoolean rehearses = new AtomicBoolean();
+    private final CompletableFuture<Void> rehearsed = new CompletableFuture<>();
+    private volatile boolean bootstraps;
 
     /**
      * Makes a gateway; it does nothing before {@link #start}.
@@ -191,23 +197,65 @@ public final class Gateway implements AutoCloseable {
         serving.start(coordinator);
     }
 
-    /** Starts; completes when the ports of the first brokers are open, exceptionally if none or a required one cannot be. */
+    /**
+     * Starts; completes when the ports of the first brokers are open, exceptionally if none or a required one cannot be. The bootstrap port
+     * opens last, because it has no broker to lead to before.
+     */
     public CompletableFuture<Void> start() {
         if (!ports.hasAddress()) {
             return CompletableFuture.failedFuture(
                     new IllegalStateException("there is no address " + config.bindHost()));
         }
         try {
-            config.location()
-                    .bootstrap()
-                    .ifPresent(port -> ports.openBootstrapPort(port, bootstrap).join());
-        } catch (CompletionException e) {
+            config.location().bootstrap().ifPresent(ports::checkBootstrapPort);
+        } catch (IllegalStateException e) {
             return CompletableFuture.failedFuture(e);
         }
         limits.start();
         advertisement.announce();
+        CompletableFuture<Void> known = watch.start();
         return CompletableFuture.allOf(
-                watch.start(), direct.map(own -> own.layout.start()).orElseGet(CompletableFuture::allOf));
+                known,
+                known.exceptionally(triedAgain -> null).thenCompose(done -> openBootstrapPort()),
+                direct.map(own -> own.layout.start()).orElseGet(CompletableFuture::allOf));
+    }
+
+    private CompletableFuture<Void> openBootstrapPort() {
+        return config.location()
+                .bootstrap()
+                .map(port -> ports.openBootstrapPort(port, bootstrap))
+                .orElseGet(CompletableFuture::allOf)
+                .thenRun(() -> {
+                    bootstraps = true;
+                    advertisement.announce();
+                });
+    }
+
+    /**
+     * Serves one connection of its own before any port opens. The first takes over a second on a busy machine, because its code must be
+     * loaded, and kafka-python does not wait that long (ADR 11).
+     */
+    private void rehearse(int brokerId) {
+        BrokerSelector choice = channel -> CompletableFuture.completedFuture(OptionalInt.of(brokerId));
+        try {
+            if (!needsCertificate()) {
+                Channel listener =
+                        ports.bindLoopback(channel -> accept(channel, choice)).join();
+                try {
+                    new WarmUpClient((InetSocketAddress) listener.localAddress(), config.tls(), false).runOnce();
+                } finally {
+                    listener.close().awaitUninterruptibly();
+                }
+            }
+        } catch (IOException | CompletionException e) {
+            LOG.debug("the gateway's first connection failed", e);
+        } finally {
+            rehearsed.complete(null);
+        }
+    }
+
+    private boolean needsCertificate() {
+        return config.tls().flatMap(TlsConfig::clients).isPresent();
     }
 
     private void publishGauges(Meters target) {
@@ -258,7 +306,8 @@ public final class Gateway implements AutoCloseable {
 
     /** Whether clients can connect for at least one broker. */
     public boolean isListening() {
-        return !services.upstream().addresses().ids().isEmpty()
+        return bootstraps
+                && !services.upstream().addresses().ids().isEmpty()
                 && direct.map(own -> own.layout.hasStarted()).orElse(true);
     }
 
@@ -270,8 +319,7 @@ public final class Gateway implements AutoCloseable {
      */
     public boolean warmUp() {
         SortedSet<Integer> brokerIds = services.upstream().addresses().ids();
-        boolean needsCertificate = config.tls().flatMap(TlsConfig::clients).isPresent();
-        if (brokerIds.isEmpty() || needsCertificate) {
+        if (brokerIds.isEmpty() || needsCertificate()) {
             return false;
         }
         try {
@@ -391,7 +439,10 @@ public final class Gateway implements AutoCloseable {
         @Override
         public CompletableFuture<Void> open(int brokerId) {
             meters.ifPresent(measuring -> measuring.onBroker(brokerId));
-            return ports.openPort(brokerId, sharedPort);
+            if (rehearses.compareAndSet(false, true)) {
+                DaemonThreads.start("warm-up", () -> rehearse(brokerId));
+            }
+            return rehearsed.thenCompose(done -> ports.openPort(brokerId, sharedPort));
         }
 
         @Override
@@ -420,15 +471,19 @@ public final class Gateway implements AutoCloseable {
         @Override
         public CompletableFuture<Void> open(int brokerId, int port) {
             BrokerSelector choice = channel -> CompletableFuture.completedFuture(OptionalInt.of(brokerId));
-            return ports.bind(port, Integer.toString(brokerId), channel -> accept(channel, choice, ofPorts))
+            return rehearsed
+                    .thenCompose(done ->
+                            ports.bind(port, Integer.toString(brokerId), channel -> accept(channel, choice, ofPorts)))
                     .thenAccept(listener -> byBroker.put(brokerId, listener));
         }
 
         @Override
-        public void close(int brokerId) {
+        public void close(int brokerId, boolean endsConnections) {
             Channel listener = byBroker.remove(brokerId);
             if (listener != null) {
                 var unused = listener.close();
+            }
+            if (endsConnections) {
                 endConnectionsOf(brokerId, ofPorts);
             }
         }

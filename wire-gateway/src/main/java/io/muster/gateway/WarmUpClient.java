@@ -55,7 +55,16 @@ public final class WarmUpClient {
 
     /** Opens one connection after the other. The first unexpected answer ends the heartbeats, so an authorizer denies only one. */
     void run() throws IOException {
-        for (int i = 0; i < connections; i++) {
+        run(connections);
+    }
+
+    /** Enough to load the code. */
+    void runOnce() throws IOException {
+        run(1);
+    }
+
+    private void run(int count) throws IOException {
+        for (int i = 0; i < count; i++) {
             try (Socket socket = sockets.createSocket()) {
                 socket.setTcpNoDelay(true);
                 socket.setSoTimeout(TIMEOUT_MILLIS);

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
@@ -42,6 +43,9 @@ public final class LayoutReader {
     private static final int TIMEOUT_MILLIS = 3_000;
     private static final short FIRST_METADATA_BY_ID = 12;
 
+    /** A busy broker misses one probe now and then. */
+    private static final int FAILED_PROBES_TO_CLOSE = 2;
+
     private final DirectListener listener;
     private final ListenerProtocols protocols;
     private final KnownBrokers known;
@@ -52,6 +56,9 @@ public final class LayoutReader {
 
     /** The brokers that have been listed ever since a good answer. Any other is asked again. */
     private final Set<Node> current = new HashSet<>();
+
+    /** How many probes in a row have not reached a broker's direct listener. The client's thread changes it during a read. */
+    private final Map<Integer, Integer> failedProbes = new ConcurrentHashMap<>();
 
     public LayoutReader(BrokerClient client, DirectListener listener, ListenerProtocols protocols) {
         this.listener = listener;
@@ -64,6 +71,11 @@ public final class LayoutReader {
     /** Makes the next read ask every broker, because a quick restart goes unnoticed. */
     public void markStale() {
         current.clear();
+    }
+
+    /** Whether the last probe did not reach the broker's direct listener. Connections that were made before may still work. */
+    boolean isUnreached(int brokerId) {
+        return failedProbes.containsKey(brokerId);
     }
 
     /** @throws UpstreamException if no broker answers */
@@ -90,6 +102,7 @@ public final class LayoutReader {
                 .keySet()
                 .removeIf(
                         id -> !live.containsKey(id) && known.brokers().stream().noneMatch(broker -> broker.id() == id));
+        failedProbes.keySet().retainAll(described.keySet());
         Map<Node, CompletableFuture<DescribedBroker>> answers = new LinkedHashMap<>();
         live.values().stream()
                 .filter(broker -> !current.contains(broker))
@@ -99,9 +112,11 @@ public final class LayoutReader {
         answers.forEach((broker, answer) -> {
             try {
                 DescribedBroker found = UpstreamException.await(answer);
-                described.put(broker.id(), found);
                 if (found.served() || found.fault().isEmpty()) {
                     current.add(broker);
+                }
+                if (!isExcused(broker.id(), found)) {
+                    described.put(broker.id(), found);
                 }
             } catch (UpstreamException e) {
                 if (!described.containsKey(broker.id()) || e.getCause() instanceof ClusterAuthorizationException) {
@@ -110,6 +125,15 @@ public final class LayoutReader {
             }
         });
         return unknown;
+    }
+
+    /** Whether a failed probe changes nothing yet. */
+    private boolean isExcused(int brokerId, DescribedBroker found) {
+        DescribedBroker before = described.get(brokerId);
+        return failedProbes.getOrDefault(brokerId, FAILED_PROBES_TO_CLOSE) < FAILED_PROBES_TO_CLOSE
+                && before != null
+                && before.served()
+                && before.settings().equals(found.settings());
     }
 
     private CompletableFuture<ListenerSettings> settingsOf(Node broker) {
@@ -139,6 +163,7 @@ public final class LayoutReader {
         boolean coordinator = settings.advertised().filter(listener::includes).isPresent();
         Optional<String> fault = faultIn(settings, coordinator);
         if (fault.isPresent() || !coordinator) {
+            failedProbes.remove(broker.id());
             return completedFuture(new DescribedBroker(settings, false, fault));
         }
         String unreachable = "is not reached on " + listener.name() + ": ";
@@ -150,6 +175,13 @@ public final class LayoutReader {
                                 settings.bound().orElseThrow().port()),
                         clusterId)
                 .thenApply(mismatch -> mismatch.map(unreachable::concat).or(() -> tooOld(broker.id())))
+                .whenComplete((found, failure) -> {
+                    if (failure == null || UpstreamException.isRefusedLogin(failure)) {
+                        failedProbes.remove(broker.id());
+                    } else {
+                        failedProbes.merge(broker.id(), 1, Integer::sum);
+                    }
+                })
                 // A closed port sends clients to another gateway. A refused login may concern only Muster.
                 .handle((found, failure) -> failure == null
                         ? new DescribedBroker(settings, found.isEmpty(), found)

@@ -39,7 +39,7 @@ public final class LayoutWatch implements AutoCloseable {
     public interface CoordinatorPorts {
         CompletableFuture<Void> open(int brokerId, int port);
 
-        void close(int brokerId);
+        void close(int brokerId, boolean endsConnections);
     }
 
     /** @param report receives all warnings whenever they change */
@@ -55,7 +55,7 @@ public final class LayoutWatch implements AutoCloseable {
 
             @Override
             public void close(int brokerId) {
-                sockets.close(brokerId);
+                sockets.close(brokerId, !reader.isUnreached(brokerId));
             }
         };
         this.coordinators =

@@ -30,6 +30,7 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -185,6 +186,25 @@ public final class GatewayPorts implements AutoCloseable {
         return table.addresses().sparePorts().containsKey(brokerId) ? stored : CompletableFuture.completedFuture(null);
     }
 
+    /** @throws IllegalStateException if the port is required and taken; it is not kept open */
+    public void checkBootstrapPort(BootstrapPort bootstrap) {
+        if (bootstrap.required()) {
+            try (ServerSocket socket = new ServerSocket()) {
+                socket.setReuseAddress(true);
+                socket.bind(new InetSocketAddress(bindAddress.getAddress(), bootstrap.port()));
+            } catch (IOException e) {
+                throw bootstrapFailure(bootstrap, e);
+            }
+        }
+    }
+
+    private IllegalStateException bootstrapFailure(BootstrapPort bootstrap, Throwable reason) {
+        return new IllegalStateException(
+                "cannot listen on " + config.bindHost() + ":" + bootstrap.port() + " as the bootstrap port: "
+                        + reason.getMessage(),
+                reason);
+    }
+
     /** Fails only if the port is required. The default one is not tried again: its owner might only be restarting. */
     public CompletableFuture<Void> openBootstrapPort(BootstrapPort bootstrap, BrokerSelector choice) {
         return listen(bootstrap.port(), "any", choice)
@@ -193,10 +213,7 @@ public final class GatewayPorts implements AutoCloseable {
                     Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
                     Throwable reason = Objects.requireNonNullElse(cause.getCause(), cause);
                     if (bootstrap.required()) {
-                        throw new IllegalStateException(
-                                "cannot listen on " + config.bindHost() + ":" + bootstrap.port()
-                                        + " as the bootstrap port: " + reason.getMessage(),
-                                reason);
+                        throw bootstrapFailure(bootstrap, reason);
                     }
                     LOG.atWarn()
                             .addKeyValue("port", bootstrap.port())
@@ -235,6 +252,28 @@ public final class GatewayPorts implements AutoCloseable {
 
     /** @param broker whose port it is, for people */
     public CompletableFuture<Channel> bind(int port, String broker, Consumer<SocketChannel> onClient) {
+        return bind(new InetSocketAddress(bindAddress.getAddress(), port), onClient)
+                .handle((listener, failure) -> {
+                    if (failure != null) {
+                        throw new IllegalStateException(
+                                "cannot listen on " + config.bindHost() + ":" + port + " for broker " + broker + ": "
+                                        + failure.getMessage(),
+                                failure);
+                    }
+                    LOG.atInfo()
+                            .addKeyValue("broker", broker)
+                            .addKeyValue("port", port)
+                            .log("listening");
+                    return listener;
+                });
+    }
+
+    /** Any free port, for a connection of the gateway's own. */
+    public CompletableFuture<Channel> bindLoopback(Consumer<SocketChannel> onClient) {
+        return bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), onClient);
+    }
+
+    private CompletableFuture<Channel> bind(InetSocketAddress address, Consumer<SocketChannel> onClient) {
         CompletableFuture<Channel> opened = new CompletableFuture<>();
         ChannelFuture bound = new ServerBootstrap()
                 .group(acceptors, workers)
@@ -249,21 +288,13 @@ public final class GatewayPorts implements AutoCloseable {
                         onClient.accept(channel);
                     }
                 })
-                .bind(new InetSocketAddress(bindAddress.getAddress(), port));
+                .bind(address);
         var unused = bound.addListener(done -> {
             if (bound.isSuccess()) {
                 channels.add(bound.channel());
-
-                LOG.atInfo()
-                        .addKeyValue("broker", broker)
-                        .addKeyValue("port", port)
-                        .log("listening");
                 opened.complete(bound.channel());
             } else {
-                opened.completeExceptionally(new IllegalStateException(
-                        "cannot listen on " + config.bindHost() + ":" + port + " for broker " + broker + ": "
-                                + bound.cause().getMessage(),
-                        bound.cause()));
+                opened.completeExceptionally(bound.cause());
             }
         });
         return opened;
