@@ -124,14 +124,15 @@ final class ClientLedger {
                     .values()
                     .forEach(flow -> IntStream.range(1, flow.size())
                             .filter(i -> flow.get(i).number() <= flow.get(i - 1).number())
-                            .filter(i -> !(fault.stopsCommits() && isRepeatedCommit(flow.get(i), flow.get(i - 1))))
+                            .filter(i ->
+                                    !(fault.losesCommitsInFlight() && isRepeatedCommit(flow.get(i), flow.get(i - 1))))
                             .forEach(i -> found.add(
                                     flow.get(i) + " follows " + flow.get(i - 1).number())));
         }
         return found;
     }
 
-    /** librdkafka repeats its failed commits after newer ones, also on Kafka. A commit that a gateway delivers late is never acknowledged. */
+    /** librdkafka repeats a lost commit after newer ones, also on Kafka. A commit that a gateway delivers late is never acknowledged. */
     private boolean isRepeatedCommit(ClientEvent older, ClientEvent newer) {
         return of(Kind.COMMIT_ACKNOWLEDGED).stream()
                 .anyMatch(commit -> commit.key().equals(older.key())

@@ -10,10 +10,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClientLedgerTest {
     @ParameterizedTest
     @CsvSource({
-        "NO_QUORUM, 61000, 18, 0",
-        "NO_QUORUM, 50000, 18, 1",
-        "NO_QUORUM, 61000, 29, 1",
-        "ONE_LINK,  61000, 18, 1"
+        "VANISH_BROKER, 61000, 18, 0",
+        "TWO_VANISH,    61000, 18, 0",
+        "TWO_VANISH,    50000, 18, 1",
+        "TWO_VANISH,    61000, 29, 1",
+        "NO_QUORUM,     61000, 18, 1",
+        "ONE_LINK,      61000, 18, 1"
     })
     void offsetThatGoesBack_isExcusedOnlyAsTheClientsRetryAfterAnOutage(
             HostFault fault, long acknowledgedAtMillis, String acknowledged, int violations) {

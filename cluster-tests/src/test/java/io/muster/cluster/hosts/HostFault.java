@@ -61,8 +61,9 @@ enum HostFault {
         return name().contains("CLIENTS");
     }
 
-    boolean stopsCommits() {
-        return promise == Promise.RECORDS_FLOW || this == VANISH_BROKER;
+    /** Whether coordinators vanish with commits under way, and none takes over at once. That happens to plain Kafka too. */
+    boolean losesCommitsInFlight() {
+        return this == TWO_VANISH || this == VANISH_BROKER;
     }
 
     boolean movesNode() {
