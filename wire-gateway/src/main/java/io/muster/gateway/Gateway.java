@@ -32,7 +32,6 @@ import io.muster.gateway.frame.ClientMemory;
 import io.muster.gateway.frame.DecodedRequestMemory;
 import io.muster.gateway.frame.ReplyMemory;
 import io.muster.gateway.frame.RequestMemory;
-import io.muster.gateway.kafka.FailedCommits;
 import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.VirtualBrokers;
@@ -165,7 +164,7 @@ public final class Gateway implements AutoCloseable {
         LiveBrokers live = new LiveBrokers(
                 brokers,
                 id -> health.isSilent(id) && !onlyHere.test(id),
-                id -> health.isDown(id) && !onlyHere.test(id));
+                id -> health.refuses(id) && !onlyHere.test(id));
         this.services = new GatewayServices(
                 ApiRegistry.all(
                         coordinator,
@@ -187,7 +186,6 @@ public final class Gateway implements AutoCloseable {
                 EffectiveTimeouts.of(config.timeouts(), defaults),
                 new GatewayServices.Offsets(coordinator, new TopicNames()),
                 PermissionRefresh.every(config.permissionRefresh()),
-                new FailedCommits(brokers.lostGateways()),
                 new LongAdder());
 
         this.direct = config.direct().map(listener -> new CoordinatorListeners(listener, coordinator, live));
@@ -239,12 +237,12 @@ public final class Gateway implements AutoCloseable {
         BrokerSelector choice = channel -> CompletableFuture.completedFuture(OptionalInt.of(brokerId));
         try {
             if (!needsCertificate()) {
-                Channel listener =
-                        ports.bindLoopback(channel -> accept(channel, choice)).join();
+                Channel listener = ports.bindLoopback(channel -> serve(channel, choice, services))
+                        .join();
                 try {
                     new WarmUpClient((InetSocketAddress) listener.localAddress(), config.tls(), false).runOnce();
                 } finally {
-                    listener.close().awaitUninterruptibly();
+                    var unused = listener.close().awaitUninterruptibly();
                 }
             }
         } catch (IOException | CompletionException e) {
@@ -404,9 +402,12 @@ public final class Gateway implements AutoCloseable {
         connectionLog.watch(channel);
         limits.watch(channel);
         meters.ifPresent(measuring -> measuring.watch(channel));
-        if (!quota.tryAccept(channel)) {
-            return;
+        if (quota.tryAccept(channel)) {
+            serve(channel, choice, ofPort);
         }
+    }
+
+    private void serve(SocketChannel channel, BrokerSelector choice, GatewayServices ofPort) {
         NettyTransport.sizeBuffers(channel.config());
         FreshnessGuard freshness = ports.freshnessOf(channel);
         Consumer<Optional<ScramLogin>> serve = login -> AwaitBrokerHandler.serve(

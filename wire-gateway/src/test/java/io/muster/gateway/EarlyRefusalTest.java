@@ -41,7 +41,7 @@ final class EarlyRefusalTest {
                     ConsumerHeartbeat.class, new Response.ConsumerHeartbeatResponse("a", 1, 1_000, null, List.of()));
             OffsetCommitResponseData refusal = (OffsetCommitResponseData) client.receive(ApiKeys.OFFSET_COMMIT, 9);
             assertThat(refusal.topics().get(0).partitions().get(0).errorCode())
-                    .isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE.code());
+                    .isEqualTo(Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
             assertThat(((ConsumerGroupHeartbeatResponseData) client.receive(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1))
                             .errorCode())
                     .isZero();

@@ -7,17 +7,14 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
-import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
-import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.awaitility.Awaitility;
@@ -33,7 +30,6 @@ final class LibrdkafkaWithoutCoordinatorTest {
 
     private final Queue<Command> commands = new ConcurrentLinkedQueue<>();
     private volatile Response ofLeader = new Response.Done();
-    private volatile boolean hasLeader = true;
     private final NoGroups groups = new NoGroups() {
         @Override
         public CompletableFuture<Response> submit(Command command) {
@@ -44,11 +40,6 @@ final class LibrdkafkaWithoutCoordinatorTest {
         @Override
         public boolean owns(String groupId) {
             return groupId.equals("musters");
-        }
-
-        @Override
-        public boolean hasLeader(String groupId) {
-            return hasLeader;
         }
     };
     private StandInBroker other;
@@ -112,12 +103,13 @@ final class LibrdkafkaWithoutCoordinatorTest {
     }
 
     @Test
-    void hungCoordinator_isRefused_untilItAnswers() {
+    void hungCoordinator_isStillNamed_andTheSessionsAreRenewed() {
         coordinator.silence();
-        assertRefusedSoon();
 
-        coordinator.speak();
-        Awaitility.await().until(() -> lookUp(LIBRDKAFKA, "musters") == 1);
+        Awaitility.await().untilAsserted(() -> {
+            assertThat(lookUp(LIBRDKAFKA, "musters")).isOne();
+            assertThat(commands).containsOnly(new GroupCommand.RenewSessions("musters"));
+        });
     }
 
     @Test
@@ -127,6 +119,7 @@ final class LibrdkafkaWithoutCoordinatorTest {
         assertThat(lookUp(JAVA, "musters")).isZero();
         assertThat(lookUp(LIBRDKAFKA, "of-the-brokers")).isEqualTo(NONE);
         assertThat(commands).isEmpty();
+        assertThat(lookUp("renamed-library", "musters")).isEqualTo(NONE);
         assertRefusedSoon();
     }
 
@@ -142,16 +135,6 @@ final class LibrdkafkaWithoutCoordinatorTest {
     }
 
     @Test
-    void shardWithoutALeader_hasNoCoordinator() throws IOException {
-        hasLeader = false;
-
-        assertThat(lookUp(LIBRDKAFKA, "musters")).isEqualTo(NONE);
-        assertThat(lookUp("renamed-library", "musters")).isEqualTo(NONE);
-        assertThat(lookUp(LIBRDKAFKA, "of-the-brokers")).isOne();
-        assertThat(lookUp(JAVA, "musters")).isOne();
-    }
-
-    @Test
     void lastBroker_thatDies_isReported_soThatTheLeadersHoldTheSessions() throws IOException {
         coordinator.close();
         other.close();
@@ -161,37 +144,6 @@ final class LibrdkafkaWithoutCoordinatorTest {
                 return client.isClosed() && !gateway.gateway().isUpstreamReachable();
             }
         });
-    }
-
-    /** It is never early, however busy the machine is. */
-    @Test
-    void reconnection_afterAFailedCommit_isReadyOnlyAfterTheBackOff() throws IOException {
-        // Given
-        hasLeader = false;
-        other.answers(ApiKeys.HEARTBEAT, request -> Optional.of(new HeartbeatResponseData()));
-        ofLeader = new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, "no leader");
-        try (RawClient client = connect(0, LIBRDKAFKA)) {
-            client.receive();
-            client.send(
-                            ApiKeys.CONSUMER_GROUP_HEARTBEAT,
-                            1,
-                            2,
-                            new ConsumerGroupHeartbeatRequestData()
-                                    .setGroupId("musters")
-                                    .setMemberId("m")
-                                    .setMemberEpoch(1))
-                    .receive();
-        }
-        Awaitility.await().until(() -> gateway.gateway().unfinishedConnections() == 0);
-
-        // When
-        long startNanos = System.nanoTime();
-        try (RawClient client = connect(0, LIBRDKAFKA, 3)) {
-            client.receive();
-        }
-
-        // Then
-        assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThan(Duration.ofMillis(240));
     }
 
     private void assertRefusedSoon() {
@@ -222,15 +174,11 @@ final class LibrdkafkaWithoutCoordinatorTest {
     }
 
     private RawClient connect(int brokerId, String software) throws IOException {
-        return connect(brokerId, software, 1);
-    }
-
-    private RawClient connect(int brokerId, String software, int correlationId) throws IOException {
         return new RawClient(gateway.port(brokerId))
                 .send(
                         ApiKeys.API_VERSIONS,
                         3,
-                        correlationId,
+                        1,
                         new ApiVersionsRequestData()
                                 .setClientSoftwareName(software)
                                 .setClientSoftwareVersion("1"));

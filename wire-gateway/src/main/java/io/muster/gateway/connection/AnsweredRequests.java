@@ -28,6 +28,11 @@ final class AnsweredRequests {
 
     private static final Duration MIN_HEARTBEAT_DELAY = Duration.ofMillis(800);
 
+    /** A heartbeat has all requests before it refused within the first time, and the next one follows within the second. */
+    private static final long SAME_REFUSAL_NANOS = Duration.ofMillis(500).toNanos();
+
+    private static final long NEXT_REFUSAL_NANOS = Duration.ofSeconds(15).toNanos();
+
     private final EventLoopThread thread;
     private final ConnectionCloser closer;
     private final ConnectionMetrics metrics;
@@ -35,6 +40,7 @@ final class AnsweredRequests {
     private final Supplier<ClientSoftware> software;
     private final Runnable onAnswered;
     private int unanswered;
+    private long firstRefusalNanos;
 
     /** @param onAnswered runs whenever a request is answered or abandoned */
     AnsweredRequests(
@@ -49,6 +55,7 @@ final class AnsweredRequests {
         this.closer = closer;
         this.metrics = ConnectionMetrics.of(closer.channel());
         this.onAnswered = onAnswered;
+        this.firstRefusalNanos = thread.nanoTime() - NEXT_REFUSAL_NANOS;
     }
 
     /** Whether some have no answer yet. */
@@ -66,10 +73,26 @@ final class AnsweredRequests {
             request.decodedBody()
                     .ifPresent(body -> slot.earlyRefusal(() -> {
                         request.markRefusedEarly();
-                        return responses.frame(
-                                request, ErrorResponses.of(request, body, Errors.COORDINATOR_NOT_AVAILABLE));
+                        return responses.frame(request, ErrorResponses.of(request, body, earlyError(request)));
                     }));
         }
+    }
+
+    /**
+     * librdkafka repeats its commits in order while it keeps its coordinator (ADR 11). It does so only twice, so if they are held up again, it is
+     * sent to look for another.
+     */
+    private Errors earlyError(KafkaRequest request) {
+        if (request.api() != ApiKeys.OFFSET_COMMIT || !software.get().has(ClientTrait.REPEATS_COMMITS)) {
+            return Errors.COORDINATOR_NOT_AVAILABLE;
+        }
+        long nowNanos = thread.nanoTime();
+        if (nowNanos - firstRefusalNanos >= NEXT_REFUSAL_NANOS) {
+            firstRefusalNanos = nowNanos;
+        }
+        return nowNanos - firstRefusalNanos < SAME_REFUSAL_NANOS
+                ? Errors.COORDINATOR_LOAD_IN_PROGRESS
+                : Errors.COORDINATOR_NOT_AVAILABLE;
     }
 
     /** Completes when the request has taken effect, or never will; the response goes to the slot. */

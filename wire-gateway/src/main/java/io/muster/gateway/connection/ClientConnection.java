@@ -17,6 +17,7 @@ import io.muster.gateway.kafka.ClientSoftware;
 import io.muster.gateway.kafka.ClientTrait;
 import io.muster.gateway.kafka.ConnectedMember;
 import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.message.ErrorResponses;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
@@ -48,6 +49,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -220,11 +222,6 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     @Override
-    public boolean followsFailedCommits() {
-        return services.failedCommits().areRecent(System.nanoTime());
-    }
-
-    @Override
     public boolean isAnonymous() {
         return services.upstream().anonymous();
     }
@@ -338,6 +335,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /** Half a request would hold up whatever an earlier one still has to send upstream. */
     private boolean mayStream() {
         return upstream.takesPieces()
+                && !freshness.readsStaleBytes()
                 && sasl.isIdle()
                 && handshakes.parked() == 0
                 && order.isEmpty()
@@ -363,6 +361,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     private void onRequest(ByteBuf frame, KafkaRequest request) {
         try {
+            if (freshness.readsStaleBytes()) {
+                refuseStale(request);
+                return;
+            }
             calls.clientId(request.clientId());
             sasl.onRequest(request.api());
             OrderingKey orderingKey = dispatcher.apiOf(request).orderingKey(request);
@@ -386,6 +388,17 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
     }
 
+    /** The request has waited through a pause, so it must not take effect (ADR 20). */
+    private void refuseStale(KafkaRequest request) throws MalformedRequestException {
+        if (request.api() != ApiKeys.OFFSET_COMMIT && request.api() != ApiKeys.CONSUMER_GROUP_HEARTBEAT) {
+            freshness.resetAfterPause();
+            return;
+        }
+        ApiMessage refusal =
+                ErrorResponses.of(request, request.body(ApiMessage.class), Errors.COORDINATOR_LOAD_IN_PROGRESS);
+        var unused = answered.answer(request, Route.Answer.of(refusal), reserveResponse(request));
+    }
+
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext from) {
         upstream.setReading(channel.isWritable());
@@ -394,9 +407,6 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     @Override
     public void channelInactive(ChannelHandlerContext from) {
         boolean hungUp = CloseReason.of(channel).isByClient() && isIn(ConnectionPhase.SERVING) && freshness.hasKeptUp();
-        if (mayHaveFailedCommit()) {
-            services.failedCommits().add(System.nanoTime());
-        }
         orderer.close();
         silence.close();
         handshakes.close();
@@ -411,14 +421,6 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                     thread.schedule(staleAfter.plus(services.timeouts().finishWithin()), this::abandon);
             var unused = finished.thenRun(cancel);
         }
-    }
-
-    /** A pause drops requests unread. After an error, the client hangs up to find its coordinator. */
-    private boolean mayHaveFailedCommit() {
-        return software.has(ClientTrait.REPEATS_COMMITS)
-                && (CloseReason.of(channel).reason() == CloseReason.GATEWAY_PAUSED
-                        || connectedMember.hadCoordinatorError()
-                        || !order.isEmpty());
     }
 
     /** Completes when the client has disconnected and its requests are finished or abandoned. */
@@ -582,6 +584,12 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         @Override
         public boolean holdsBytes() {
             return handshakes.parked() > 0 || upstream.hasUnsent();
+        }
+
+        /** A reset would make such a member give up its coordinator, and mix its commits. */
+        @Override
+        public boolean refusesStaleRequests() {
+            return software.has(ClientTrait.REPEATS_COMMITS) && connectedMember.isPresent() && orderer.inFlight() == 0;
         }
 
         @Override

@@ -4,6 +4,7 @@ import io.muster.gateway.channel.CloseReason;
 import io.muster.gateway.channel.LoopClock;
 import io.muster.gateway.channel.ReadGate;
 import io.muster.gateway.channel.Sockets;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -35,6 +36,10 @@ public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
     /** No request that is still to be read arrived before this time. */
     private long unreadSinceNanos;
 
+    private boolean readsStaleBytes;
+    /** Whether the last read was stale and filled its buffer, so that the socket may hold more of that age. */
+    private boolean hasStaleRest;
+
     private boolean clientGone;
     private boolean goneDuringPause;
     private volatile boolean reset;
@@ -43,6 +48,11 @@ public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
     interface Holder {
         /** Whether bytes wait in the gateway on their way to the broker. */
         boolean holdsBytes();
+
+        /** Whether it takes bytes that waited through a pause, and refuses their requests instead of a reset. */
+        default boolean refusesStaleRequests() {
+            return false;
+        }
 
         /** Drops all that waits, and resets the connection to the broker. */
         void drop();
@@ -131,15 +141,35 @@ public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object bytes) {
-        if (clock.isCatchingUp() || (acceptedLate && !clock.hasPolledAfter(firstPoll))) {
-            ReferenceCountUtil.release(bytes);
-            resetAfterPause();
+        if (hasStaleRest || clock.isCatchingUp() || (acceptedLate && !clock.hasPolledAfter(firstPoll))) {
+            readStale(context, bytes);
             return;
         }
         if (clock.hasPolledAfter(readingPoll) && gate.isOpen()) {
             unreadSinceNanos = clock.polledNanos();
         }
         context.fireChannelRead(bytes);
+    }
+
+    /** Frames that the decoder keeps back while reading is off would pass for fresh ones later. */
+    private void readStale(ChannelHandlerContext context, Object bytes) {
+        if (holder == null || !holder.refusesStaleRequests() || !gate.isOpen()) {
+            ReferenceCountUtil.release(bytes);
+            resetAfterPause();
+            return;
+        }
+        hasStaleRest = !((ByteBuf) bytes).isWritable();
+        readsStaleBytes = true;
+        context.fireChannelRead(bytes);
+        readsStaleBytes = false;
+        if (!gate.isOpen()) {
+            resetAfterPause();
+        }
+    }
+
+    /** Whether the request that is being read has waited through a pause. See {@link Holder#refusesStaleRequests}. */
+    boolean readsStaleBytes() {
+        return readsStaleBytes;
     }
 
     /** While reading is off, the channel stays open for the frames that the client has left behind. */
@@ -184,7 +214,7 @@ public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
         var unused = channel.eventLoop().schedule(task, LoopClock.TICK.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    private void resetAfterPause() {
+    void resetAfterPause() {
         CloseReason.GATEWAY_PAUSED.note(channel, null);
         reset();
     }

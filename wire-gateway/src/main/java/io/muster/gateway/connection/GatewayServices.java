@@ -10,7 +10,6 @@ import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.frame.ClientMemory;
 import io.muster.gateway.kafka.ApiDispatcher;
 import io.muster.gateway.kafka.ClientSession;
-import io.muster.gateway.kafka.FailedCommits;
 import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import io.muster.gateway.kafka.offsets.CommitCoordinator;
@@ -37,13 +36,12 @@ public record GatewayServices(
         EffectiveTimeouts timeouts,
         Offsets offsets,
         PermissionRefresh permissions,
-        FailedCommits failedCommits,
         LongAdder abandoned) {
     /** The same memory and limits, for ports that lead to the brokers' direct listener. */
     public GatewayServices direct(ApiDispatcher apis, VirtualBrokers addresses) {
         UpstreamBrokers brokers = new UpstreamBrokers(
                 addresses, upstream.versions(), upstream.health(), upstream.connectors(), upstream.anonymous(), true);
-        return new GatewayServices(apis, brokers, memory, timeouts, offsets, permissions, failedCommits, abandoned);
+        return new GatewayServices(apis, brokers, memory, timeouts, offsets, permissions, abandoned);
     }
 
     /** What the offset requests of all connections share. */

@@ -42,11 +42,6 @@ public interface ClientSession {
     /** Whether the client's requests may still take effect. Otherwise it may have repeated them elsewhere (ADR 20). Any thread. */
     boolean isFresh();
 
-    /** See {@link FailedCommits}. */
-    default boolean followsFailedCommits() {
-        return false;
-    }
-
     /** Reports the broker's answer to an authentication step. */
     void onSaslResponse(SaslAuthenticateResponseData answer);
 

@@ -15,7 +15,6 @@ public final class ConnectedMember {
     /** Empty if there is none. */
     private String memberId = "";
 
-    private boolean hadCoordinatorError;
     private int joins;
 
     /** A join is on its way to the coordinator. */
@@ -32,6 +31,10 @@ public final class ConnectedMember {
     public void onHeartbeat(String group, String member) {
         groupId = group;
         memberId = member;
+    }
+
+    public boolean isPresent() {
+        return !memberId.isEmpty();
     }
 
     /** What a Streams member has said about its tasks on this connection. */
@@ -53,11 +56,6 @@ public final class ConnectedMember {
     /** The client was told to find its coordinator again. A live one may hang up for that, and then wait at a gateway that hangs. */
     public void onCoordinatorError() {
         memberId = "";
-        hadCoordinatorError = true;
-    }
-
-    public boolean hadCoordinatorError() {
-        return hadCoordinatorError;
     }
 
     /** The report for the coordinator, once. */

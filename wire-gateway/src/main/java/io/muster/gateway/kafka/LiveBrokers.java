@@ -7,12 +7,12 @@ import java.util.function.IntPredicate;
  * The brokers that are not known to be silent.
  *
  * @param isSilent whether a broker is known to be unresponsive
- * @param isDown whether it is known to be that, or to refuse connections
+ * @param refuses whether it is known to refuse connections
  */
-public record LiveBrokers(VirtualBrokers brokers, IntPredicate isSilent, IntPredicate isDown) {
+public record LiveBrokers(VirtualBrokers brokers, IntPredicate isSilent, IntPredicate refuses) {
     /** For brokers that refuse no connection. */
     public LiveBrokers(VirtualBrokers brokers, IntPredicate isSilent) {
-        this(brokers, isSilent, isSilent);
+        this(brokers, isSilent, brokerId -> false);
     }
 
     /** This broker or, if it is silent, a live one if there is any. */
@@ -33,8 +33,8 @@ public record LiveBrokers(VirtualBrokers brokers, IntPredicate isSilent, IntPred
         return isSilent.test(brokerId);
     }
 
-    /** Whether the broker is known to be unresponsive, or to refuse connections. */
-    public boolean isKnownDown(int brokerId) {
-        return isDown.test(brokerId);
+    /** Whether the broker is known to refuse connections. */
+    public boolean isKnownDead(int brokerId) {
+        return refuses.test(brokerId);
     }
 }

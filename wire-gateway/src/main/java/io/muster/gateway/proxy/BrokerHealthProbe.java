@@ -74,10 +74,10 @@ public final class BrokerHealthProbe {
         probeIfQuiet(brokerId, CURRENT);
     }
 
-    /** Whether the broker is silent, or has refused the last probe. It does not wait for the next one, which it starts if one is due. */
-    public boolean isDown(int brokerId) {
+    /** Whether the broker has refused the last probe. It does not wait for the next one, which it starts if one is due. */
+    public boolean refuses(int brokerId) {
         probeIfQuiet(brokerId, CURRENT);
-        return of(brokerId).refuses || isSilent(brokerId);
+        return of(brokerId).refuses;
     }
 
     /**

@@ -21,7 +21,6 @@ import io.muster.gateway.frame.RequestMemory;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ApiDispatcher;
 import io.muster.gateway.kafka.ClientSession;
-import io.muster.gateway.kafka.FailedCommits;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.VirtualBrokers;
@@ -249,7 +248,6 @@ class FailedRequestsTest {
                 new EffectiveTimeouts(ALWAYS_LATE, TIMEOUT, TIMEOUT, TIMEOUT, TIMEOUT),
                 new GatewayServices.Offsets(new NoGroups(), new TopicNames()),
                 PermissionRefresh.every(Duration.ofMinutes(1)),
-                new FailedCommits(brokers.lostGateways()),
                 new LongAdder());
     }
 

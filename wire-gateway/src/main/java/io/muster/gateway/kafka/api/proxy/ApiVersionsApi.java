@@ -3,6 +3,7 @@ package io.muster.gateway.kafka.api.proxy;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.kafka.ClientTrait;
 import io.muster.gateway.kafka.CoordinatorAlias;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.UpstreamVersions;
@@ -15,6 +16,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
@@ -22,6 +24,7 @@ import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersionCollect
 import org.apache.kafka.common.message.ApiVersionsResponseData.FinalizedFeatureKey;
 import org.apache.kafka.common.message.ApiVersionsResponseData.SupportedFeatureKey;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -75,10 +78,15 @@ record ApiVersionsApi(UpstreamVersions versions) implements Api {
         }
         Route.Forward pass = Route.Forward.rewritten(
                 body -> rewrite(body, request.version(), session.brokerId()).map(ApiVersionsResponseData.class::cast));
-        return versions.isEmpty()
-                ? pass
-                : pass.orWhenUnreachable(
-                        () -> shown(versions.of(session.brokerId()).orElseGet(ApiVersionsResponseData::new)));
+        if (versions.isEmpty()) {
+            return pass;
+        }
+        Supplier<ApiMessage> known =
+                () -> shown(versions.of(session.brokerId()).orElseGet(ApiVersionsResponseData::new));
+        // Its commits would fail one by one at the port of a broker that refuses connections (ADR 11).
+        return session.software().has(ClientTrait.REPEATS_COMMITS)
+                ? pass.orWhenSilent(() -> Optional.of(known.get()))
+                : pass.orWhenUnreachable(known);
     }
 
     /** A broker that is asked for another id than its own makes the client bootstrap again (KIP-1242). */

@@ -110,10 +110,10 @@ final class FindCoordinatorApi implements Api {
         }
     }
 
-    /** The port of a broker that refuses connections answers heartbeats too, except to the clients of {@link ReturningCommitters}. */
+    /** librdkafka is not served at the port of a dead broker. At that of a hung one, its commits keep their order only if it stays. */
     private boolean isOutOfReach(int brokerId, ClientSession session) {
         return session.software().has(ClientTrait.REPEATS_COMMITS)
-                ? live.isKnownDown(brokerId)
+                ? live.isKnownDead(brokerId)
                 : live.isKnownSilent(brokerId);
     }
 

@@ -18,7 +18,7 @@ public final class ProxyApis {
     public static void register(
             ApiDispatcher apis, Coordinator coordinator, LiveBrokers live, UpstreamVersions versions) {
         VirtualBrokers brokers = live.brokers();
-        apis.register(ApiKeys.API_VERSIONS, new ReturningCommitters(new ApiVersionsApi(versions)));
+        apis.register(ApiKeys.API_VERSIONS, new ApiVersionsApi(versions));
         apis.register(ApiKeys.SASL_AUTHENTICATE, new SaslAuthenticateApi());
         apis.register(
                 ApiKeys.FIND_COORDINATOR,

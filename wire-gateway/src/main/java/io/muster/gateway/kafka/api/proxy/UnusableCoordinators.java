@@ -24,8 +24,9 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 
 /**
- * Gives librdkafka no coordinator while its group's commits would fail, because it keeps them in order only until it has sent them (ADR 11).
- * It sends no heartbeat then either, so the leader renews the group's sessions first. If the leader does not, the answer of {@code api} stands.
+ * Gives librdkafka no coordinator while the brokers have none or a dead one, because it keeps its commits in order only until it has sent
+ * them (ADR 11). It sends no heartbeat then either, so the leader renews the group's sessions first. If the leader does not, the answer of
+ * {@code api} stands. Sessions are also renewed while that broker hangs, because a client cannot log in there.
  */
 record UnusableCoordinators(Api api, Coordinator coordinator, LiveBrokers live) implements Api {
     /** librdkafka asks for one key, in the form of the earlier versions. */
@@ -69,10 +70,10 @@ record UnusableCoordinators(Api api, Coordinator coordinator, LiveBrokers live) 
         private final short version;
         private final Optional<Route.ResponseRewrite> usual;
 
-        /** Stays so if the client's broker does not answer. */
-        private boolean brokerIsMissing = true;
+        private boolean isMissing;
 
-        private boolean isDenied;
+        /** Stays so if the client's own broker does not answer. */
+        private boolean hangs = true;
 
         Lookup(String groupId, short version, Optional<Route.ResponseRewrite> usual) {
             this.groupId = groupId;
@@ -85,25 +86,27 @@ record UnusableCoordinators(Api api, Coordinator coordinator, LiveBrokers live) 
             var found = (FindCoordinatorResponseData)
                     KafkaFrames.readResponse(body.duplicate(), ApiKeys.FIND_COORDINATOR, version);
             Errors error = Errors.forCode(found.errorCode());
-            brokerIsMissing = error != Errors.NONE || live.isKnownDown(found.nodeId());
-            isDenied = error != Errors.NONE && error != Errors.COORDINATOR_NOT_AVAILABLE;
+            isMissing = error == Errors.COORDINATOR_NOT_AVAILABLE
+                    || (error == Errors.NONE && live.isKnownDead(found.nodeId()));
+            hangs = error == Errors.NONE && live.isKnownSilent(found.nodeId());
             return usual.flatMap(rewrite -> rewrite.rewrite(body)).or(() -> Optional.of(found));
         }
 
         @Override
         public CompletableFuture<ApiMessage> review(ApiMessage answer) {
-            boolean hasLeader = coordinator.hasLeader(groupId);
-            boolean commitsFail = brokerIsMissing || (!hasLeader && coordinator.owns(groupId));
-            if (isDenied || !commitsFail) {
+            if (!isMissing && !hangs) {
                 return CompletableFuture.completedFuture(answer);
             }
-            // The next leader starts the sessions anew, and so does the next coordinator of a group of the brokers.
-            if (!hasLeader || !Ownership.mayBeOwned(coordinator, groupId)) {
-                return CompletableFuture.completedFuture(refusal());
-            }
-            return coordinator
-                    .submit(new GroupCommand.RenewSessions(groupId), () -> true, RENEWAL_TIMEOUT)
-                    .thenApply(response -> response instanceof Response.Done ? refusal() : answer);
+            return keepSessions().thenApply(kept -> kept && isMissing ? refusal() : answer);
+        }
+
+        /** A new leader starts the sessions anew, and so does the next coordinator of a group of the brokers. */
+        private CompletableFuture<Boolean> keepSessions() {
+            return coordinator.hasLeader(groupId) && Ownership.mayBeOwned(coordinator, groupId)
+                    ? coordinator
+                            .submit(new GroupCommand.RenewSessions(groupId), () -> true, RENEWAL_TIMEOUT)
+                            .thenApply(Response.Done.class::isInstance)
+                    : CompletableFuture.completedFuture(true);
         }
     }
 }
