@@ -137,9 +137,7 @@ public final class ForeignClaimSearch {
         long now = clock.millis();
         return refusals.all(now).stream()
                 .filter(tally -> now - tally.lastAtMillis() < RECENT_REFUSAL_MILLIS)
-                .anyMatch(tally -> found.containsKey(tally.key().groupId())
-                        || tally.clients().stream()
-                                .anyMatch(client -> client.message().startsWith(ClaimMarks.WAITING)));
+                .anyMatch(tally -> found.containsKey(tally.key().groupId()));
     }
 
     /** Each group as the brokers see it: a classic one whose only member is the claim. Never fails. */

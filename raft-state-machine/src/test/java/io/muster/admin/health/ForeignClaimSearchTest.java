@@ -65,15 +65,15 @@ class ForeignClaimSearchTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"lost, '', true", "own, " + ClaimMarks.WAITING + ", true", "own, other, false"})
-    void claims_delayClients_onlyWhileSomeAreRefusedForThem(String refusedGroup, String message, boolean delays) {
+    @CsvSource({"lost, true", "taken-over, false"})
+    void claims_delayClients_onlyWhileSomeAreRefusedForThem(String refusedGroup, boolean delays) {
         live.put("lost", completedFuture(Optional.of(STRANGER)));
         assertThat(facts().getForeignClaimsDelayClients()).isFalse();
 
         refusals.put(RefusalTally.of(
                 new RefusalTally.Key(refusedGroup, "JoinGroup", "COORDINATOR_LOAD_IN_PROGRESS", "gateway"),
                 RefusalTally.Pool.TRANSIENT,
-                new RefusalTally.RefusedClient(new ClientInfo("app", "/10.0.0.1"), "", message, nowMillis)));
+                new RefusalTally.RefusedClient(new ClientInfo("app", "/10.0.0.1"), "", "", nowMillis)));
         assertThat(facts().getForeignClaimsDelayClients()).isEqualTo(delays);
 
         nowMillis += 120_000;
