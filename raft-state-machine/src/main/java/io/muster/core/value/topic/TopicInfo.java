@@ -1,6 +1,5 @@
 package io.muster.core.value.topic;
 
-import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
@@ -35,7 +34,12 @@ public record TopicInfo(String name, UUID id, int partitions, PartitionRacks rac
 
     /** The id of a topic on brokers that have no topic ids. Groups store these ids, so the derivation must never change. */
     public static UUID derivedId(String name) {
-        return UUID.nameUUIDFromBytes(("muster-topic:" + name).getBytes(StandardCharsets.UTF_8));
+        String text = "muster-topic:" + name;
+        byte[] ascii = new byte[text.length()];
+        for (int place = 0; place < ascii.length; place++) {
+            ascii[place] = (byte) text.charAt(place);
+        }
+        return UUID.nameUUIDFromBytes(ascii);
     }
 
     public boolean hasDerivedId() {
