@@ -27,6 +27,13 @@ final class GroupCommits {
     private static final Set<Errors> DEPENDS_ON_PARTITIONS =
             EnumSet.of(Errors.STALE_MEMBER_EPOCH, Errors.ILLEGAL_GENERATION);
 
+    /** The broker's errors after which a client sends the same commit again. */
+    private static final Set<Errors> REPEATED = EnumSet.of(
+            Errors.COORDINATOR_LOAD_IN_PROGRESS,
+            Errors.COORDINATOR_NOT_AVAILABLE,
+            Errors.NOT_COORDINATOR,
+            Errors.REQUEST_TIMED_OUT);
+
     private final RetryingCoordinator coordinator;
     private final ClientUpstream upstream;
     private final ConnectionAdmissions admissions;
@@ -146,7 +153,7 @@ final class GroupCommits {
     private void sendWhatIsReady() {
         Optional<PendingCommit> next = nextToSend();
         while (next.isPresent()) {
-            if (next.get().refusedEarly.getAsBoolean()) {
+            if (next.get().refusedEarly.getAsBoolean() || next.get().errorBefore.isPresent()) {
                 drop(next.get());
             } else {
                 send(next.get());
@@ -183,7 +190,7 @@ final class GroupCommits {
         if (pending.identity.isPresent()) {
             pending.admission().release(false);
         }
-        finish(pending, pending.commit().refusal(Errors.COORDINATOR_NOT_AVAILABLE));
+        finish(pending, pending.commit().refusal(pending.errorBefore.orElse(Errors.COORDINATOR_NOT_AVAILABLE)));
     }
 
     private void send(PendingCommit pending) {
@@ -243,6 +250,7 @@ final class GroupCommits {
             pending.admission().release(true);
             askAgain(pending);
         } else {
+            refuseLaterIfRepeated(response);
             pending.commit().acceptedProducer(response).ifPresent(pending.admission()::onAccepted);
             pending.admission().release(false);
             finish(pending, pending.commit().answer(response));
@@ -263,6 +271,18 @@ final class GroupCommits {
         } else {
             pending.wasOverdue = overdue;
             coordinator.pause(overdue ? 0 : pending.fences++, () -> ask(pending));
+        }
+    }
+
+    /** The client repeats its failed commits in order, so those behind a failed one must fail too. See {@link OffsetRequests#avoidOverlap}. */
+    private void refuseLaterIfRepeated(OffsetCommitResponseData response) {
+        if (!overlaps && queue.size() > 1) {
+            response.topics().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .map(partition -> Errors.forCode(partition.errorCode()))
+                    .filter(REPEATED::contains)
+                    .findFirst()
+                    .ifPresent(error -> queue.forEach(later -> later.errorBefore = Optional.of(error)));
         }
     }
 
@@ -295,6 +315,9 @@ final class GroupCommits {
         private Stage stage = Stage.RESOLVING_TOPICS;
         private Optional<CommitAdmission> admission = Optional.empty();
         private Optional<ClaimIdentity> identity = Optional.empty();
+        /** The error of an earlier commit, which this one gets instead of being sent. */
+        private Optional<Errors> errorBefore = Optional.empty();
+
         private int fences;
         /** Whether the coordinator was asked after the deadline. */
         private boolean wasOverdue;

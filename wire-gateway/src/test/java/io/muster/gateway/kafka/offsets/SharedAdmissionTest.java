@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
+import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,6 +160,22 @@ class SharedAdmissionTest {
 
         upstream.answerAll();
         assertThat(upstream.stored).endsWith(1L, 2L, 3L, 4L);
+    }
+
+    @Test
+    void commit_behindOneThatWillBeRepeated_isRefusedToo() {
+        requests.avoidOverlap();
+        thread.advance(ConnectionAdmissions.PERIOD.multipliedBy(3));
+        upstream.refuses(0, Errors.COORDINATOR_LOAD_IN_PROGRESS);
+        commit(request(0, 3));
+        var later = requests.commit(request(0, 4), (short) 9, Long.MAX_VALUE, true, () -> false);
+        coordinator.admitAll(OLD);
+
+        upstream.answerOne();
+
+        assertThat(upstream.unanswered()).isZero();
+        assertThat(GroupCommitsFixture.errorOf(later.thenApply(OffsetCommitResponseData.class::cast)))
+                .isEqualTo(Errors.COORDINATOR_LOAD_IN_PROGRESS);
     }
 
     private void commitAndAnswer() {
