@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
 import io.muster.gateway.config.ConnectionLimits;
 import java.io.IOException;
@@ -64,6 +65,28 @@ final class DelayedLibrdkafkaTest {
         commit();
         acceptedHeartbeat(3);
         assertThat(errorOfCommit()).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
+    }
+
+    @Test
+    void commit_behindAHeartbeatThatAnotherHoldsUp_isRefusedToo() throws IOException {
+        commit();
+        heartbeat(2);
+        commit();
+        accept(2);
+
+        assertThat(errorOfCommit()).isEqualTo(Errors.COORDINATOR_LOAD_IN_PROGRESS);
+        client.receive();
+        assertThat(errorOfCommit()).isEqualTo(Errors.COORDINATOR_LOAD_IN_PROGRESS);
+    }
+
+    @Test
+    void leave_thatWaitedThroughAPause_shortensTheSession() throws IOException {
+        try (HeldLoops paused = pause()) {
+            heartbeat(ConsumerHeartbeat.LEAVE_EPOCH);
+        }
+
+        groups.await(GroupCommand.ShortenSession.class);
+        assertThat(groups.received(ConsumerHeartbeat.class)).hasSize(1);
     }
 
     @Test
@@ -128,6 +151,10 @@ final class DelayedLibrdkafkaTest {
 
     private void acceptedHeartbeat(int epoch) throws IOException {
         heartbeat(epoch);
+        accept(epoch);
+    }
+
+    private void accept(int epoch) {
         groups.answer(
                 ConsumerHeartbeat.class,
                 heartbeat -> heartbeat.memberEpoch() == epoch,

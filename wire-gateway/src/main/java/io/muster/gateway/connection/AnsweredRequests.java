@@ -128,7 +128,11 @@ final class AnsweredRequests {
         long dueNanos = maxDelay(heartbeat.heartbeatIntervalMs()).toNanos();
         // When the heartbeat was slow itself, the requests before it are usually about to finish too.
         Duration rest = Duration.ofNanos(Math.max(dueNanos / 8, dueNanos - slot.ageNanos()));
-        var unused = thread.schedule(rest, () -> closer.guard(ApiKeys.CONSUMER_GROUP_HEARTBEAT, slot::refuseEarlier));
+        var unused = thread.schedule(
+                rest,
+                () -> closer.guard(
+                        ApiKeys.CONSUMER_GROUP_HEARTBEAT,
+                        () -> slot.refuseEarlier(software.get().has(ClientTrait.REPEATS_COMMITS))));
     }
 
     /** Other clients wait longer than their interval, so a short one need not cost them a commit. */

@@ -1,5 +1,7 @@
 package io.muster.gateway.connection;
 
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.value.member.ClientInfo;
 import io.muster.gateway.channel.CloseReason;
 import io.muster.gateway.channel.EventLoopThread;
@@ -46,6 +48,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -394,8 +397,15 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             freshness.resetAfterPause();
             return;
         }
-        ApiMessage refusal =
-                ErrorResponses.of(request, request.body(ApiMessage.class), Errors.COORDINATOR_LOAD_IN_PROGRESS);
+        ApiMessage body = request.body(ApiMessage.class);
+        if (body instanceof ConsumerGroupHeartbeatRequestData leave
+                && leave.memberEpoch() == MemberHeartbeat.LEAVE_EPOCH
+                && connectedMember.is(leave.groupId(), leave.memberId())) {
+            // No client repeats a leave, and a short session does no harm to a member that has come back.
+            var unused = offsets.ask(
+                    new GroupCommand.ShortenSession(leave.groupId(), leave.memberId()), request.deadlineNanos());
+        }
+        ApiMessage refusal = ErrorResponses.of(request, body, Errors.COORDINATOR_LOAD_IN_PROGRESS);
         var unused = answered.answer(request, Route.Answer.of(refusal), reserveResponse(request));
     }
 

@@ -112,8 +112,12 @@ public final class ResponseOrderer {
             earlyRefusal = refusal;
         }
 
-        /** Sends this waiting response now, if all unanswered requests before it can be refused early. Their real responses are dropped. */
-        public void refuseEarlier() {
+        /**
+         * Sends this waiting response now, if all unanswered requests before it can be refused early. Their real responses are dropped.
+         *
+         * @param alsoLater whether to refuse those behind it too, so that none takes effect before the repetition of an earlier one
+         */
+        public void refuseEarlier(boolean alsoLater) {
             if (!isWaiting()) {
                 return;
             }
@@ -122,7 +126,12 @@ public final class ResponseOrderer {
                     .filter(slot -> !slot.isWaiting())
                     .toList();
             if (unanswered.stream().allMatch(slot -> slot.earlyRefusal != null)) {
-                unanswered.forEach(Slot::refuse);
+                List<Slot> refused = alsoLater
+                        ? slots.stream()
+                                .filter(slot -> !slot.isWaiting() && slot.earlyRefusal != null)
+                                .toList()
+                        : unanswered;
+                refused.forEach(Slot::refuse);
             }
         }
 

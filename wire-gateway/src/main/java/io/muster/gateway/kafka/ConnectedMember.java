@@ -37,6 +37,10 @@ public final class ConnectedMember {
         return !memberId.isEmpty();
     }
 
+    public boolean is(String group, String member) {
+        return isPresent() && groupId.equals(group) && memberId.equals(member);
+    }
+
     /** What a Streams member has said about its tasks on this connection. */
     public ListedTasks listedTasks() {
         return listedTasks;

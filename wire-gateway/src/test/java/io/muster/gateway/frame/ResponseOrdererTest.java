@@ -118,7 +118,7 @@ class ResponseOrdererTest {
         heartbeat.complete(frame(2), Optional.empty());
 
         // When
-        heartbeat.refuseEarlier();
+        heartbeat.refuseEarlier(false);
 
         // Then
         assertThat(out).containsExactly((byte) 9, (byte) 2);
@@ -139,7 +139,7 @@ class ResponseOrdererTest {
         heartbeat.complete(frame(3), Optional.empty());
 
         // When
-        heartbeat.refuseEarlier();
+        heartbeat.refuseEarlier(false);
         longPoll.complete(frame(2), Optional.empty());
 
         // Then
