@@ -10,8 +10,8 @@ enum Cause {
         @Override
         boolean explains(Suspect harm) {
             return (harm.isRepeatedRead() && harm.spans(Kind.VANISHED))
-                    || (harm.isError("Unreleased.*|_FATAL.*UNRELEASED.*|_FATAL.*instance.*|ResetUnknownMemberId.*")
-                            && harm.follows(ReadPass.SESSION_MILLIS + Suspect.SOON_MILLIS, Kind.VANISHED));
+                    || (harm.isRefusedForASession()
+                            && harm.follows(ReadPass.SESSION_MILLIS + Verdict.CHANCE_MILLIS, Kind.VANISHED));
         }
     },
     /** The earlier harm is judged by itself. */
@@ -62,17 +62,38 @@ enum Cause {
     LOST_LEAVE {
         @Override
         boolean explains(Suspect harm) {
-            return harm.isWaitForLeaveLostIn(Kind.COORDINATOR_MOVES, Kind.BROKER_STOPS);
+            return harm.followsLeaveLostIn(Kind.COORDINATOR_MOVES, Kind.BROKER_STOPS);
         }
     },
-    /** A stall that outlasts Streams' transaction timeout is judged by itself, and the warning is true. */
-    TRANSACTION_TIMEOUT {
+    /** It stays in the group for its session. */
+    STOPPED_STATIC_MEMBER {
         @Override
         boolean explains(Suspect harm) {
-            return harm.is(Type.WARNING)
-                    && harm.harm().name().equals("TRANSACTION_FENCED")
-                    && Harm.allIn(harm.journal()).stream()
-                            .anyMatch(other -> other.type() == Type.STALL && other.amount() >= 10_000);
+            return harm.isError("ResetUnknownMemberId.*")
+                    && harm.client().isStatic()
+                    && harm.follows(ReadPass.SESSION_MILLIS + Verdict.CHANCE_MILLIS, Kind.STOPPED);
+        }
+    },
+    /** Java's commitSync repeats the deleted topic's id for up to a minute, because the client learns of the new one only when it polls. */
+    COMMIT_TO_DELETED_TOPIC {
+        @Override
+        boolean explains(Suspect harm) {
+            return harm.client() == ClientKind.JAVA_MANUAL
+                    && (harm.isStallOfAtMost(60_000 + Verdict.CHANCE_MILLIS)
+                            || harm.isError("(Timeout|UnknownTopicId)Exception.*"))
+                    && harm.follows(
+                            harm.is(Type.STALL) ? Verdict.CHANCE_MILLIS : 60_000 + Suspect.SOON_MILLIS, Kind.DELETED);
+        }
+    },
+    /** The twin was not healthy: a client got an error, or a stall outlasted Streams' transaction timeout. That harm is judged by itself. */
+    TRUE_WARNING {
+        @Override
+        boolean explains(Suspect harm) {
+            return (harm.isWarning("REFUSED:.*")
+                            && !harm.journal().of(Kind.ERROR).isEmpty())
+                    || (harm.isWarning("TRANSACTION_FENCED:.*")
+                            && Harm.allIn(harm.journal()).stream()
+                                    .anyMatch(other -> other.type() == Type.STALL && other.amount() >= 10_000));
         }
     };
 

@@ -8,16 +8,20 @@ enum Difference {
         @Override
         boolean explains(Suspect harm) {
             return (harm.isFailedCommitOfLibrdkafka() && harm.isNear(Kind.NODE_STOPS))
-                    || harm.isWaitForLeaveLostIn(Kind.NODE_STOPS)
+                    || harm.followsLeaveLostIn(Kind.NODE_STOPS)
                     || (harm.isStallOfAtMost(2 * Verdict.CHANCE_MILLIS) && harm.isNear(Kind.NODE_STOPS));
         }
     },
     LONGER_SESSION("A change of leader prolongs a dead member's session.") {
         @Override
         boolean explains(Suspect harm) {
-            return harm.isStallOfAtMost(15_000 + Verdict.CHANCE_MILLIS)
-                    && harm.spans(Kind.NODE_STOPS)
-                    && (harm.isNear(Kind.VANISHED) || harm.spans(Kind.VANISHED));
+            long longest = ReadPass.SESSION_MILLIS + 2 * 15_000 + Verdict.CHANCE_MILLIS; // a life has two such changes
+            return (harm.isRefusedForASession()
+                            && harm.follows(longest, Kind.VANISHED)
+                            && harm.follows(longest, Kind.NODE_STOPS))
+                    || (harm.isStallOfAtMost(longest - ReadPass.SESSION_MILLIS)
+                            && harm.spans(Kind.NODE_STOPS)
+                            && (harm.follows(ReadPass.SESSION_MILLIS, Kind.VANISHED) || harm.spans(Kind.VANISHED)));
         }
     };
 

@@ -24,7 +24,7 @@ record Fact(long millis, String member, Kind kind, String partition, long offset
         STARTED,
         /** A member begins or has finished an orderly stop. */
         STOPPED,
-        /** A member is gone without having left: it crashed or died, or it is static and will not return. */
+        /** A member is gone without having left: it crashed, or it is static and will not return. */
         VANISHED,
         RESTS,
         RESUMES,

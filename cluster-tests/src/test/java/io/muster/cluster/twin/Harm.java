@@ -46,15 +46,20 @@ record Harm(Type type, String partition, long fromMillis, long toMillis, long am
         return new Harm(type, fact.partition(), fact.millis(), fact.millis(), 0, detail);
     }
 
+    /** An offset that was stored until soon after its topic's deletion may be the old topic's, and is not compared. */
     static List<Harm> offsetsBack(TwinJournal journal) {
         List<Harm> found = new ArrayList<>();
-        Map<String, Long> committed = new HashMap<>();
+        Map<String, Fact> committed = new HashMap<>();
         List<Fact> log = new ArrayList<>(journal.of(Kind.COMMITTED));
         log.sort(Comparator.comparingLong(commit -> Long.parseLong(commit.detail())));
         for (Fact commit : log) {
-            Long before = committed.put(commit.partition(), commit.offset());
-            if (before != null && 0 <= commit.offset() && commit.offset() < before) {
-                found.add(of(Type.OFFSET_BACK, commit, "from " + before + " to " + commit.offset()));
+            Fact before = committed.put(commit.partition(), commit);
+            if (before != null
+                    && 0 <= commit.offset()
+                    && commit.offset() < before.offset()
+                    && !journal.has(
+                            commit.partition(), before.millis() - Suspect.SOON_MILLIS, commit.millis(), Kind.DELETED)) {
+                found.add(of(Type.OFFSET_BACK, commit, "from " + before.offset() + " to " + commit.offset()));
             }
         }
         return found;

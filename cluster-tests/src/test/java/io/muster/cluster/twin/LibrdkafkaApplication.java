@@ -1,7 +1,6 @@
 package io.muster.cluster.twin;
 
 import io.muster.cluster.clients.Librdkafka;
-import io.muster.cluster.twin.Fact.Kind;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -39,8 +38,9 @@ final class LibrdkafkaApplication {
         }
         try {
             output.orTimeout(2, TimeUnit.MINUTES).join();
-            if (process.onExit().join().exitValue() != 0 && !member.crashes()) {
-                member.note(Kind.VANISHED);
+            int exit = process.onExit().join().exitValue();
+            if (exit != 0 && !member.crashes()) {
+                throw new IOException("the process ended with " + exit);
             }
         } finally {
             process.destroyForcibly();

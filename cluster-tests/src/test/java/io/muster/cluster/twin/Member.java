@@ -39,7 +39,6 @@ final class Member {
                 note(crashes ? Kind.VANISHED : Kind.STOPPED);
             } catch (Exception e) {
                 note(e);
-                note(Kind.VANISHED);
             }
         } while (runsAfter(RESTART_DELAY));
     }

@@ -31,15 +31,25 @@ record Suspect(Harm harm, TwinJournal journal, ClientKind client) {
         return is(Type.STALL) && harm.amount() <= millis;
     }
 
-    /** Whether it is a stall that ends with the session of a member that stopped during such an event. */
-    boolean isWaitForLeaveLostIn(Kind... kinds) {
-        return is(Type.STALL)
-                && journal.of(Kind.STOPPED).stream()
-                        .mapToLong(Fact::millis)
-                        .filter(stop ->
-                                Math.abs(stop + ReadPass.SESSION_MILLIS - harm.toMillis()) <= Verdict.CHANCE_MILLIS)
-                        .anyMatch(stop -> journal.has(Fact.NONE, stop - SOON_MILLIS, stop + SOON_MILLIS / 2, kinds))
-                && harm.amount() <= ReadPass.SESSION_MILLIS + Verdict.CHANCE_MILLIS;
+    /** Whether an offset reset or a static member was refused because of an earlier member. */
+    boolean isRefusedForASession() {
+        return isError("ResetUnknownMemberId.*|UnreleasedInstanceId.*|_FATAL.*instance ID is still used.*");
+    }
+
+    /** Whether the session of a member that stopped during such an event explains this stall, or this refusal. */
+    boolean followsLeaveLostIn(Kind... kinds) {
+        return journal.of(Kind.STOPPED).stream()
+                .mapToLong(Fact::millis)
+                .filter(stop -> journal.has(Fact.NONE, stop - SOON_MILLIS, stop + SOON_MILLIS / 2, kinds))
+                .map(stop -> harm.toMillis() - stop - ReadPass.SESSION_MILLIS)
+                .anyMatch(afterSession -> isRefusedForASession()
+                        ? -ReadPass.SESSION_MILLIS < afterSession && afterSession <= Verdict.CHANCE_MILLIS
+                        : isStallOfAtMost(ReadPass.SESSION_MILLIS + Verdict.CHANCE_MILLIS)
+                                && Math.abs(afterSession) <= Verdict.CHANCE_MILLIS);
+    }
+
+    boolean isWarning(String pattern) {
+        return is(Type.WARNING) && harm.detail().matches(pattern);
     }
 
     /** Whether such a fact falls between the harm's beginning and its end. */
