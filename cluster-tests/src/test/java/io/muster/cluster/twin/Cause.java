@@ -40,8 +40,7 @@ enum Cause {
         boolean explains(Suspect harm) {
             return harm.is(Type.MISSED)
                     ? harm.isWithinDeletedOffsets()
-                    : (harm.isRepeatedRead() || harm.is(Type.OFFSET_BACK) || harm.is(Type.TWO_OWNERS))
-                            && harm.isNear(Kind.DELETED);
+                    : (harm.is(Type.OFFSET_BACK) || harm.is(Type.TWO_OWNERS)) && harm.isNear(Kind.DELETED);
         }
     },
     /** The Java client commits no position that it has yet to validate with the partition's new leader. */

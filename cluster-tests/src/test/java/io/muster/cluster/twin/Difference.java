@@ -23,6 +23,12 @@ enum Difference {
                             && harm.spans(Kind.NODE_STOPS)
                             && (harm.follows(ReadPass.SESSION_MILLIS, Kind.VANISHED) || harm.spans(Kind.VANISHED)));
         }
+    },
+    RECREATED_TOPIC("A topic that is created again is read from its beginning.") {
+        @Override
+        boolean explains(Suspect harm) {
+            return harm.isRepeatedRead() && harm.isNear(Kind.DELETED);
+        }
     };
 
     final String title;

@@ -52,6 +52,8 @@ final class RefusalFindings {
 
     private static final String NO_COORDINATOR =
             "Clients retry these. They come while a shard has no leader or the brokers do not answer; see muster cluster status.";
+    private static final String DELETED =
+            "The topic does not exist. If it was deleted, clients go on once they have given up its partitions.";
     private static final String REMOVED =
             "The member had been removed or had missed an epoch, and joins again. muster groups history says why.";
 
@@ -60,6 +62,8 @@ final class RefusalFindings {
             entry("NOT_COORDINATOR", NO_COORDINATOR),
             entry("COORDINATOR_NOT_AVAILABLE", NO_COORDINATOR),
             entry("COORDINATOR_LOAD_IN_PROGRESS", NO_COORDINATOR),
+            entry("UNKNOWN_TOPIC_OR_PARTITION", DELETED),
+            entry("UNKNOWN_TOPIC_ID", DELETED),
             entry("STALE_MEMBER_EPOCH", "The request crossed a rebalance, and clients retry it with the new epoch."),
             entry(
                     "UNSTABLE_OFFSET_COMMIT",

@@ -172,6 +172,14 @@ final class ExplanationsTest {
     }
 
     @Test
+    void refusal_ofACommitToADeletedTopic_isNoFinding() {
+        List<AdminWire.Refusal> refusals =
+                List.of(refusal("UNKNOWN_TOPIC_OR_PARTITION", 2_000), refusal("UNKNOWN_TOPIC_ID", 2_000));
+
+        assertThat(kinds(Explanations.withRefusals(PLAIN, refusals))).isEmpty();
+    }
+
+    @Test
     void refusal_forMemoryOrATenantsLimit_isReportedAtOnce_andDoesNotBlameTheBrokers() {
         Map.of("COORDINATOR_NOT_AVAILABLE", "(SHARD_STATE_BYTES)", "GROUP_MAX_SIZE_REACHED", "(TENANT_LIMIT)")
                 .forEach((error, limit) -> {
