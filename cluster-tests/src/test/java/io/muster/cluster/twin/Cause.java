@@ -1,7 +1,6 @@
 package io.muster.cluster.twin;
 
 import io.muster.cluster.twin.Fact.Kind;
-import io.muster.cluster.twin.Harm.Type;
 
 /** What the events do to an application on Kafka too. Chance decides which twin it hits, so the other need not show it. */
 enum Cause {
@@ -24,7 +23,7 @@ enum Cause {
     RESET {
         @Override
         boolean explains(Suspect harm) {
-            return harm.is(Type.OFFSET_BACK) && harm.harm().detail().endsWith(" to 0") && harm.isNear(Kind.RESET);
+            return harm.is(Harm.Type.OFFSET_BACK) && harm.harm().detail().endsWith(" to 0") && harm.isNear(Kind.RESET);
         }
     },
     MISSING_TOPIC {
@@ -38,9 +37,9 @@ enum Cause {
     RECREATED_TOPIC {
         @Override
         boolean explains(Suspect harm) {
-            return harm.is(Type.MISSED)
+            return harm.is(Harm.Type.MISSED)
                     ? harm.isWithinDeletedOffsets()
-                    : (harm.is(Type.OFFSET_BACK) || harm.is(Type.TWO_OWNERS)) && harm.isNear(Kind.DELETED);
+                    : (harm.is(Harm.Type.OFFSET_BACK) || harm.is(Harm.Type.TWO_OWNERS)) && harm.isNear(Kind.DELETED);
         }
     },
     /** The Java client commits no position that it has yet to validate with the partition's new leader. */
@@ -81,7 +80,8 @@ enum Cause {
                     && (harm.isStallOfAtMost(60_000 + Verdict.CHANCE_MILLIS)
                             || harm.isError("(Timeout|UnknownTopicId)Exception.*"))
                     && harm.follows(
-                            harm.is(Type.STALL) ? Verdict.CHANCE_MILLIS : 60_000 + Suspect.SOON_MILLIS, Kind.DELETED);
+                            harm.is(Harm.Type.STALL) ? Verdict.CHANCE_MILLIS : 60_000 + Suspect.SOON_MILLIS,
+                            Kind.DELETED);
         }
     },
     /** The twin was not healthy: a client got an error, or a stall outlasted Streams' transaction timeout. That harm is judged by itself. */
@@ -92,7 +92,7 @@ enum Cause {
                             && !harm.journal().of(Kind.ERROR).isEmpty())
                     || (harm.isWarning("TRANSACTION_FENCED:.*")
                             && Harm.allIn(harm.journal()).stream()
-                                    .anyMatch(other -> other.type() == Type.STALL && other.amount() >= 10_000));
+                                    .anyMatch(other -> other.type() == Harm.Type.STALL && other.amount() >= 10_000));
         }
     };
 

@@ -1,7 +1,6 @@
 package io.muster.cluster.twin;
 
 import io.muster.cluster.twin.Fact.Kind;
-import io.muster.cluster.twin.Harm.Type;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -83,7 +82,7 @@ record ReadPass(
                 .filter(record -> !seen.contains(record.offset()))
                 .flatMap(record -> reached(record).stream()
                         .map(later -> new Harm(
-                                Type.MISSED,
+                                Harm.Type.MISSED,
                                 partition,
                                 record.millis(),
                                 later.millis(),
@@ -98,7 +97,7 @@ record ReadPass(
             Fact first = seen.put(again.offset(), again);
             if (first != null) {
                 String detail = "offset " + again.offset() + " by " + first.member() + " and " + again.member();
-                found.add(new Harm(Type.REPEATED, partition, first.millis(), again.millis(), 0, detail));
+                found.add(new Harm(Harm.Type.REPEATED, partition, first.millis(), again.millis(), 0, detail));
             }
         }
         return found.stream();
@@ -118,7 +117,7 @@ record ReadPass(
                             .filter(time -> isDue(time, pauses))
                             .count();
                     return new Harm(
-                            Type.STALL,
+                            Harm.Type.STALL,
                             partition,
                             from,
                             to,

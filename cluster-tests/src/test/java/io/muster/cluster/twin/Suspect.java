@@ -1,34 +1,33 @@
 package io.muster.cluster.twin;
 
 import io.muster.cluster.twin.Fact.Kind;
-import io.muster.cluster.twin.Harm.Type;
 
 /** A harm with its twin's journal, and the questions that a {@link Cause} or a {@link Difference} asks about it. */
 record Suspect(Harm harm, TwinJournal journal, ClientKind client) {
     /** An event's effects begin within this time. It covers an interval of automatic commits, and a slow machine. */
     static final long SOON_MILLIS = 10_000;
 
-    boolean is(Type type) {
+    boolean is(Harm.Type type) {
         return harm.type() == type;
     }
 
     boolean isError(String pattern) {
-        return is(Type.ERROR) && harm.detail().matches(pattern);
+        return is(Harm.Type.ERROR) && harm.detail().matches(pattern);
     }
 
     /** Nothing excuses a repeated result of exactly-once Streams. */
     boolean isRepeatedRead() {
-        return is(Type.REPEATED) && client.isConsumer();
+        return is(Harm.Type.REPEATED) && client.isConsumer();
     }
 
     boolean isFailedCommitOfLibrdkafka() {
         return client.isLibrdkafka()
                 && (isError("(NOT_COORDINATOR|COORDINATOR_\\w+|_WAIT_COORD|_TRANSPORT|_TIMED_OUT\\w*):.*")
-                        || (is(Type.OFFSET_BACK) && !client.commitsManually()));
+                        || (is(Harm.Type.OFFSET_BACK) && !client.commitsManually()));
     }
 
     boolean isStallOfAtMost(long millis) {
-        return is(Type.STALL) && harm.amount() <= millis;
+        return is(Harm.Type.STALL) && harm.amount() <= millis;
     }
 
     /** Whether an offset reset or a static member was refused because of an earlier member. */
@@ -49,7 +48,7 @@ record Suspect(Harm harm, TwinJournal journal, ClientKind client) {
     }
 
     boolean isWarning(String pattern) {
-        return is(Type.WARNING) && harm.detail().matches(pattern);
+        return is(Harm.Type.WARNING) && harm.detail().matches(pattern);
     }
 
     /** Whether such a fact falls between the harm's beginning and its end. */

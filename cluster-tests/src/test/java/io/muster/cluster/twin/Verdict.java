@@ -1,7 +1,6 @@
 package io.muster.cluster.twin;
 
 import io.muster.cluster.twin.Fact.Kind;
-import io.muster.cluster.twin.Harm.Type;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -45,7 +44,7 @@ final class Verdict {
     }
 
     private boolean matters(Harm harm) {
-        return harm.type() != Type.STALL || harm.amount() > CHANCE_MILLIS;
+        return harm.type() != Harm.Type.STALL || harm.amount() > CHANCE_MILLIS;
     }
 
     private String reason(Harm harm) {
@@ -72,7 +71,7 @@ final class Verdict {
         if (harm.type() != other.type() || !harm.name().equals(other.name())) {
             return false;
         }
-        return harm.type() == Type.STALL
+        return harm.type() == Harm.Type.STALL
                 ? harm.amount() <= other.amount() + CHANCE_MILLIS
                 : Math.abs(harm.toMillis() - other.toMillis()) <= CHANCE_MILLIS
                         && cause(other, kafka).isEmpty();
@@ -88,7 +87,7 @@ final class Verdict {
 
     private String report(String side, TwinJournal journal, List<Harm> harms, Function<Harm, String> reason) {
         long stall = harms.stream()
-                .filter(harm -> harm.type() == Type.STALL)
+                .filter(harm -> harm.type() == Harm.Type.STALL)
                 .mapToLong(Harm::amount)
                 .max()
                 .orElse(0);

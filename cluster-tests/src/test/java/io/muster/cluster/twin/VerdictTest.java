@@ -2,7 +2,6 @@ package io.muster.cluster.twin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.cluster.twin.Harm.Type;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +42,7 @@ class VerdictTest {
             STALL          | 4 - WRITTEN t-0 2 0
             STALL          | 4 a VANISHED - 0; 4 - WRITTEN t-0 2 0; 90 a READ t-0 2 0
             """)
-    void harm_isFound_unlessKafkasTwinHasItToo(Type type, String facts) {
+    void harm_isFound_unlessKafkasTwinHasItToo(Harm.Type type, String facts) {
         assertThat(unexplained(ClientKind.JAVA_AUTO, "", facts)).containsExactly(type);
         assertThat(unexplained(ClientKind.JAVA_AUTO, facts, facts)).isEmpty();
     }
@@ -64,13 +63,13 @@ class VerdictTest {
     @Test
     void repeatedResultOfStreams_hasNoExcuse() {
         assertThat(unexplained(ClientKind.STREAMS, "", "4 a VANISHED - 0; " + REPEAT))
-                .containsExactly(Type.REPEATED);
+                .containsExactly(Harm.Type.REPEATED);
     }
 
     @Test
     void warningOfAHealthyTwin_isFound() {
         assertThat(unexplained(ClientKind.JAVA_AUTO, "", "199 - WARNING - 0 STUCK: no commits"))
-                .containsExactly(Type.WARNING);
+                .containsExactly(Harm.Type.WARNING);
     }
 
     @Test
@@ -94,7 +93,7 @@ class VerdictTest {
                 .doesNotHaveToString(Life.draw(8).toString());
     }
 
-    private static List<Type> unexplained(ClientKind client, String onKafka, String onMuster) {
+    private static List<Harm.Type> unexplained(ClientKind client, String onKafka, String onMuster) {
         return new Verdict("group", client, journal(onKafka), journal(onMuster))
                 .unexplained().stream().map(Harm::type).toList();
     }
