@@ -134,6 +134,11 @@ record ConsumerMembers(
                 .isPresent();
     }
 
+    /** The member that has the partition, or has not given it up yet. */
+    Optional<ConsumerMember> holder(UUID topicId, int partition) {
+        return holders.find(new HeldPartition(topicId, partition)).flatMap(this::find);
+    }
+
     ConsumerMembers with(MemberSet set) {
         return withProfile(index.withProfile(set), set, holders);
     }

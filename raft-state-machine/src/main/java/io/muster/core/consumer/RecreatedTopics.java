@@ -31,8 +31,8 @@ final class RecreatedTopics {
                 .flatMap(old -> ifDeleted(old, topics.find(old.name())).stream())
                 .distinct()
                 .filter(old -> IntStream.range(0, old.topic().partitions())
-                        .anyMatch(
-                                partition -> members.isHeldByOthers(old.topic().id(), partition, "")))
+                        .anyMatch(partition ->
+                                members.holder(old.topic().id(), partition).isPresent()))
                 .collect(Collectors.groupingBy(
                         old -> old.topic().name(), TreeMap::new, Collectors.toUnmodifiableList()));
         draft.remember(draft.memory().withDeletedTopics(new DeletedTopics(held)));
@@ -45,13 +45,16 @@ final class RecreatedTopics {
         return isSame ? Optional.empty() : Optional.of(new Deleted(old, now.isPresent()));
     }
 
-    /** Tests, by topic id and number, whether another member has a partition, or that of a deleted topic of the same name. */
+    /** Tests, by topic id and number, whether another member has a partition, or may read that of a deleted topic of the same name. */
     static BiPredicate<UUID, Integer> heldByOthers(GroupDraft draft, String memberId) {
         ConsumerMembers members = ConsumerGroup.of(draft).members();
         DeletedTopics deleted = draft.memory().deletedTopics();
         Map<UUID, String> names = NamedPartitions.topicNames(draft);
         return (id, partition) -> members.isHeldByOthers(id, partition, memberId)
                 || deleted.hasReplaced(
-                        names.getOrDefault(id, ""), old -> members.isHeldByOthers(old, partition, memberId));
+                        names.getOrDefault(id, ""),
+                        old -> members.holder(old, partition)
+                                .filter(other -> !other.id().equals(memberId) && other.mayBeReading())
+                                .isPresent());
     }
 }

@@ -66,7 +66,7 @@ public final class CommitValidation {
         if (deleted.byName().isEmpty() || commit.kind() != Kind.PLAIN) {
             return Set.of();
         }
-        return group.typed().find(commit.memberId()).stream()
+        return group.typed().find(commit.memberId()).filter(GroupMember::mayBeReading).stream()
                 .flatMap(member -> commit.partitions().stream()
                         .filter(partition ->
                                 deleted.hasReplaced(partition.topic(), id -> member.holds(id, partition.partition()))))
