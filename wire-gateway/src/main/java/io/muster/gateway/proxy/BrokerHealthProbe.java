@@ -32,6 +32,9 @@ public final class BrokerHealthProbe {
     private static final long RETRY_NANOS = Duration.ofSeconds(5).toNanos();
     private static final long COARSE_NANOS = Duration.ofMillis(20).toNanos();
 
+    /** Nobody probes a broker that no client asks about, so it may be back after this time. librdkafka asks every second. */
+    private static final long REFUSAL_NANOS = Duration.ofSeconds(3).toNanos();
+
     /** Below the time after which librdkafka repeats a lookup, so that the repetition gets a current answer. */
     private static final Duration CURRENT = Duration.ofMillis(250);
 
@@ -74,10 +77,11 @@ public final class BrokerHealthProbe {
         probeIfQuiet(brokerId, CURRENT);
     }
 
-    /** Whether the broker has refused the last probe. It does not wait for the next one, which it starts if one is due. */
+    /** Whether the broker has refused a probe just now. It does not wait for the next one, which it starts if one is due. */
     public boolean refuses(int brokerId) {
         probeIfQuiet(brokerId, CURRENT);
-        return of(brokerId).refuses;
+        Health health = of(brokerId);
+        return health.refuses && nanoClock.getAsLong() - health.receivedNanos < REFUSAL_NANOS;
     }
 
     /**

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.muster.gateway.StandInBroker;
 import io.muster.gateway.channel.HostNames;
 import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.testing.TestPorts;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -13,6 +14,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,15 +36,7 @@ class BrokerHealthProbeTest {
                             ? Optional.empty()
                             : Optional.of(new ApiVersionsResponseData()));
             AtomicLong nowNanos = new AtomicLong();
-            BrokerHealthProbe probe = new BrokerHealthProbe(
-                    () -> new BrokerConnector(
-                            loops.next(),
-                            NioSocketChannel.class,
-                            names,
-                            Optional.empty(),
-                            socket -> new LengthFieldBasedFrameDecoder(1_024, 0, Integer.BYTES)),
-                    id -> Optional.of(new BrokerAddress("127.0.0.1", broker.port())),
-                    nowNanos::incrementAndGet);
+            BrokerHealthProbe probe = probe(loops, names, broker.port(), nowNanos);
             probe.probeIfQuiet(0, Duration.ZERO);
             await().until(() -> probes.get() == 1);
 
@@ -55,5 +49,41 @@ class BrokerHealthProbeTest {
         } finally {
             var unused = loops.shutdownGracefully(0, 0, TimeUnit.SECONDS);
         }
+    }
+
+    @Test
+    void refusal_countsOnlyWhileItIsRecent() throws Exception {
+        EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+        try (HostNames names = new HostNames()) {
+            // Given
+            AtomicLong nowNanos = new AtomicLong();
+            BrokerHealthProbe probe = probe(loops, names, TestPorts.findOne(), nowNanos);
+            probe.probeIfQuiet(0, Duration.ZERO);
+            await().until(() -> probe.refuses(0));
+
+            // When, with the next probe still to come
+            CompletableFuture<Void> held = new CompletableFuture<>();
+            loops.execute(held::join);
+            nowNanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
+            boolean refuses = probe.refuses(0);
+            held.complete(null);
+
+            // Then
+            assertThat(refuses).isFalse();
+        } finally {
+            var unused = loops.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+        }
+    }
+
+    private static BrokerHealthProbe probe(EventLoopGroup loops, HostNames names, int port, AtomicLong nowNanos) {
+        return new BrokerHealthProbe(
+                () -> new BrokerConnector(
+                        loops.next(),
+                        NioSocketChannel.class,
+                        names,
+                        Optional.empty(),
+                        socket -> new LengthFieldBasedFrameDecoder(1_024, 0, Integer.BYTES)),
+                id -> Optional.of(new BrokerAddress("127.0.0.1", port)),
+                nowNanos::incrementAndGet);
     }
 }
