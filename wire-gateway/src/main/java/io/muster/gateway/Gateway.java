@@ -1,5 +1,6 @@
 package io.muster.gateway;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.advertisement.Advertisement;
 import io.muster.gateway.broker.BrokerClient;
@@ -437,13 +438,26 @@ public final class Gateway implements AutoCloseable {
     }
 
     private final class BrokerListeners implements VirtualBrokers.Listeners {
+        /** Ports are reserved in the order of the calls, or a broker with a large id could take another's. */
+        @GuardedBy("this")
+        private CompletableFuture<Void> lastReserved = rehearsed;
+
         @Override
-        public CompletableFuture<Void> open(int brokerId) {
+        public synchronized CompletableFuture<Void> open(int brokerId) {
             meters.ifPresent(measuring -> measuring.onBroker(brokerId));
             if (rehearses.compareAndSet(false, true)) {
                 DaemonThreads.start("warm-up", () -> rehearse(brokerId));
             }
-            return rehearsed.thenCompose(done -> ports.openPort(brokerId, sharedPort));
+            CompletableFuture<Void> turn = lastReserved;
+            CompletableFuture<Void> reserved = new CompletableFuture<>();
+            lastReserved = reserved;
+            return turn.thenCompose(done -> {
+                try {
+                    return ports.openPort(brokerId, sharedPort);
+                } finally {
+                    reserved.complete(null);
+                }
+            });
         }
 
         @Override
