@@ -288,7 +288,7 @@ final class GroupCommits {
 
     private void finish(PendingCommit pending, OffsetCommitResponseData answer) {
         queue.remove(pending);
-        answer.topics().addAll(pending.ignored);
+        pending.ignored.forEach(answer.topics()::add);
         pending.answer.complete(answer);
     }
 
