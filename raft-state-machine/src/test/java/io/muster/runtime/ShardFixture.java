@@ -328,6 +328,10 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
     /** Takes over another shard's store as it is. */
     public void copyStoreOf(ShardFixture other) {
         StoreBatch batch = new StoreBatch();
+        store.scan(new byte[0], (key, value) -> {
+            batch.delete(key);
+            return true;
+        });
         other.store.scan(new byte[0], (key, value) -> {
             batch.put(key, value);
             return true;
