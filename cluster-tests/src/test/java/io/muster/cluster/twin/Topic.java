@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -26,7 +27,7 @@ final class Topic {
     private final Admin admin;
     private final KafkaProducer<String, String> producer;
     private final Consumer<Fact> journals;
-    private volatile int partitions = 2;
+    private final AtomicInteger partitions = new AtomicInteger(2);
     private int incarnation;
     private boolean exists;
 
@@ -42,13 +43,13 @@ final class Topic {
     }
 
     List<TopicPartition> partitions() {
-        return IntStream.range(0, partitions)
+        return IntStream.range(0, partitions.get())
                 .mapToObj(index -> new TopicPartition(name, index))
                 .toList();
     }
 
     void create() {
-        NewTopic topic = new NewTopic(name, Optional.of(partitions), Optional.empty());
+        NewTopic topic = new NewTopic(name, Optional.of(partitions.get()), Optional.empty());
         change(() -> admin.createTopics(List.of(topic)).all(), TopicExistsException.class);
         journals.accept(Fact.now(Kind.CREATED, name, ""));
         exists = true;
@@ -56,10 +57,10 @@ final class Topic {
 
     void grow() {
         if (exists) {
-            var request = Map.of(name, NewPartitions.increaseTo(partitions + 1));
+            var request = Map.of(name, NewPartitions.increaseTo(partitions.get() + 1));
             change(() -> admin.createPartitions(request).all(), InvalidPartitionsException.class);
         }
-        partitions++;
+        partitions.incrementAndGet();
     }
 
     void delete() {
