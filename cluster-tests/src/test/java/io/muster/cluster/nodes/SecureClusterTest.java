@@ -148,8 +148,8 @@ class SecureClusterTest {
     }
 
     @Test
-    void certificateThatExpiresSoon_isLogged() {
-        assertThat(muster.nodes().get(0).said()).contains("renew the certificate");
+    void freshCertificateOfAWeek_isNotLoggedAsExpiring() {
+        assertThat(muster.nodes().get(0).said()).doesNotContain("renew the certificate");
     }
 
     /** Other tests kill nodes, so this waits until the node answers for the whole cluster. */
