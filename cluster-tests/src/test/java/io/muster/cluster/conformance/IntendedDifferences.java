@@ -44,6 +44,8 @@ final class IntendedDifferences {
     private static final String CLOSED_CONNECTION =
             "a static member whose client has closed its connection can be replaced; Kafka waits for its session to end";
 
+    private static final String REPEATED_JOIN =
+            "a static member may repeat its own join, whose response may have been lost; Kafka's error ends the client";
     private static final String REPLACED_THREAD =
             "a static thread that is away is removed when its process has a new one; Kafka keeps its tasks for a session";
 
@@ -91,6 +93,9 @@ final class IntendedDifferences {
             Map.entry("streams-shutdown-on-join", QUIRK),
             Map.entry("streams-shutdown-two-members", SHUTDOWN),
             Map.entry("streams-static-connection-closed", CLOSED_CONNECTION),
+            Map.entry("consumer-static-swap", REPEATED_JOIN),
+            Map.entry("streams-static", REPEATED_JOIN),
+            Map.entry("streams-static-unreleased", REPEATED_JOIN),
             Map.entry("streams-static-standby", LOST_ANSWER),
             Map.entry("streams-static-thread-replaced", REPLACED_THREAD),
             Map.entry("streams-task-offsets-founding", FOUNDING),

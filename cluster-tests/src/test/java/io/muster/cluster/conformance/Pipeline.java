@@ -65,12 +65,15 @@ record Pipeline(int number, Begin begin, List<Item> items, End end) {
         while (items.size() < length) {
             PipelinedAction action = WEIGHTED.get(random.nextInt(WEIGHTED.size()));
             int member = random.nextInt(4) > 0 ? usual : random.nextInt(RandomMembers.MEMBERS);
+            if (action == PipelinedAction.JOIN && member >= RandomMembers.STATIC_FROM) {
+                items.add(new Item(PipelinedAction.LEAVE, member)); // only Muster lets it repeat its join
+            }
             if (!disconnects || action != PipelinedAction.COMMIT_IN_TRANSACTION) {
                 items.add(new Item(action, member));
             }
         }
         Begin begin = new Begin(random.nextInt(3) == 0, random.nextInt(4) == 0, random.nextInt(3) == 0);
-        return new Pipeline(number, begin, items, end);
+        return new Pipeline(number, begin, items.subList(0, length), end);
     }
 
     /** A lower bound of all offsets that it commits, and above those of the pipelines before it. */

@@ -232,7 +232,22 @@ abstract class RandomMembers<M extends RandomMember> implements RandomGroup {
         if (!settling) {
             last = sent;
         }
+        if (sent.path("memberEpoch").asInt() == 0 && ownsItsInstanceId(sent)) {
+            // Only Muster lets a static member repeat its join, which the scripted cases show.
+            target.call(
+                    heartbeat,
+                    version,
+                    sent.deepCopy().retain("groupId", "memberId", "instanceId").put("memberEpoch", -2));
+        }
         return target.call(heartbeat, version, sent);
+    }
+
+    private boolean ownsItsInstanceId(JsonNode sender) throws IOException {
+        return sender.hasNonNull("instanceId")
+                && describe()
+                        .path("members")
+                        .findValuesAsText("memberId")
+                        .contains(sender.path("memberId").asText());
     }
 
     @Override

@@ -22,10 +22,12 @@ public final class InstanceIds {
                 || MemberConnections.disconnectedAtMillis(draft, member.id()).isPresent();
     }
 
+    /** The owner itself joins again if the response to its join was lost, as in a change of leader. */
     static Optional<Refused> refusal(GroupDraft draft, MemberHeartbeat join) {
         return draft.group()
                 .typed()
                 .findStatic(join.instanceId())
+                .filter(owner -> !owner.id().equals(join.memberId()))
                 .filter(owner -> owner.epoch() != MemberHeartbeat.TEMPORARY_LEAVE_EPOCH && !owner.isClassic())
                 .flatMap(owner -> refusal(draft, join, owner));
     }
