@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.GroupCommand.ConnectionClosed;
+import io.muster.core.message.GroupCommand.ShortenSession;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.config.ConnectionLimits;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which ends of a member's connection the gateway reports to the coordinator. */
@@ -107,6 +110,59 @@ final class ClosedConnectionsTest {
 
         // Then
         assertThat(reportsInTheEnd()).hasSize(recovers ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"librdkafka, false, 1", "librdkafka, true, 0", "apache-kafka-java, false, 0"})
+    void close_afterNothingButAJoin_shortensLibrdkafkasSession(String name, boolean goesOn, int shortened)
+            throws IOException {
+        // Given
+        joinAs(name);
+        answer(ConsumerHeartbeat.JOIN_EPOCH);
+        client.receive();
+        if (goesOn) {
+            send(EPOCH + 1);
+            answer(EPOCH + 1);
+            client.receive();
+        }
+
+        // When
+        client.close();
+
+        // Then
+        reportsInTheEnd();
+        assertThat(groups.received(ShortenSession.class)).hasSize(shortened);
+    }
+
+    @Test
+    void close_longBeforeTheJoinIsAnswered_shortensLibrdkafkasSession() throws IOException {
+        // Given
+        joinAs("librdkafka");
+        client.close();
+        Awaitility.await().atMost(LIMIT).until(() -> {
+            gateway.advance(Duration.ofMillis(500));
+            return gateway.gateway().abandonedConnections() > 0;
+        });
+
+        // When
+        answer(ConsumerHeartbeat.JOIN_EPOCH);
+
+        // Then
+        groups.await(ShortenSession.class);
+        assertThat(groups.received(ShortenSession.class))
+                .extracting(ShortenSession::memberId)
+                .containsExactly("m");
+    }
+
+    private void joinAs(String name) throws IOException {
+        client.send(
+                        ApiKeys.API_VERSIONS,
+                        3,
+                        1,
+                        new ApiVersionsRequestData().setClientSoftwareName(name).setClientSoftwareVersion("2"))
+                .receive();
+        send(ConsumerHeartbeat.JOIN_EPOCH);
+        groups.await(ConsumerHeartbeat.class, ConsumerHeartbeat::joins);
     }
 
     @Test

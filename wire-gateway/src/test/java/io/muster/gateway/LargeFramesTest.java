@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
@@ -24,6 +25,7 @@ import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Frames that arrive in many pieces pass a real gateway unchanged, except for brokers' addresses. */
@@ -81,16 +83,26 @@ class LargeFramesTest {
         }
     }
 
-    @Test
-    void smallFetch_namesTheNewLeaderAtTheGateway() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"unknown, true", "librdkafka, true", "apache-kafka-java, false"})
+    void smallFetch_namesTheNewLeaderAtTheGateway_exceptToJava(String software, boolean named) throws Exception {
         try (StandInBroker broker = new StandInBroker();
                 OpenGateway gateway = OpenGateway.before(broker, new NoGroups(), config -> config);
                 RawClient client = new RawClient(gateway.port(0))) {
             broker.answers(ApiKeys.FETCH, request -> Optional.of(moved(fetched(0), broker.port())));
+            client.send(
+                            ApiKeys.API_VERSIONS,
+                            3,
+                            1,
+                            new ApiVersionsRequestData()
+                                    .setClientSoftwareName(software)
+                                    .setClientSoftwareVersion("4.4.0"))
+                    .receive();
 
             client.send(ApiKeys.FETCH, FETCH_VERSION, 7, new FetchRequestData());
 
-            assertThat(client.receive(ApiKeys.FETCH, FETCH_VERSION)).isEqualTo(moved(fetched(0), gateway.port(0)));
+            assertThat(client.receive(ApiKeys.FETCH, FETCH_VERSION))
+                    .isEqualTo(named ? moved(fetched(0), gateway.port(0)) : fetched(0));
         }
     }
 

@@ -451,6 +451,12 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     /** Follows the connection's last request, and is sent once: if it is lost, the member's session ends as usual. */
     private void reportHangUp() {
+        if (CloseReason.of(channel).isByClient()) {
+            // However late it is: the join has waited as long, and a member that has come back has a newer connection.
+            connectedMember.takeUnconfirmedJoin().ifPresent(report -> {
+                var unused = services.offsets().coordinator().submit(offsets.onThisConnection(report), () -> true);
+            });
+        }
         if (isIn(ConnectionPhase.HUNG_UP)) {
             connectedMember.takeReport().ifPresent(report -> {
                 var unused = services.offsets().coordinator().submit(offsets.onThisConnection(report), this::isFresh);

@@ -1,6 +1,8 @@
 package io.muster.gateway.kafka;
 
+import static io.muster.gateway.kafka.ClientTrait.ABANDONS_JOINS;
 import static io.muster.gateway.kafka.ClientTrait.FAILS_ON_STALE_EPOCH;
+import static io.muster.gateway.kafka.ClientTrait.FETCHES_BY_ADDRESS;
 import static io.muster.gateway.kafka.ClientTrait.IGNORES_BROKERLESS_METADATA;
 import static io.muster.gateway.kafka.ClientTrait.IGNORES_EMPTY_METADATA;
 import static io.muster.gateway.kafka.ClientTrait.IGNORES_REMOVAL;
@@ -32,6 +34,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 public enum ClientSoftware {
     /** Before 4.1. If it leaves while a heartbeat is in flight, its next poll may throw (KAFKA-19335). Short intervals make that common. */
     OLD_JAVA(
+            FETCHES_BY_ADDRESS,
             FAILS_ON_STALE_EPOCH,
             LISTS_ONLY_CHANGED_TASKS,
             TAKES_ANY_COORDINATOR,
@@ -44,6 +47,7 @@ public enum ClientSoftware {
     LIBRDKAFKA(
             TIMES_OUT_AFTER_INTERVAL,
             REPEATS_COMMITS,
+            ABANDONS_JOINS,
             IGNORES_REMOVAL,
             RETRIES_BY_PARTITION,
             STUCK_UNTIL_REFUSAL,

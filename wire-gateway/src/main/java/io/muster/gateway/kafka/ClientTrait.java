@@ -8,6 +8,13 @@ public enum ClientTrait {
     TIMES_OUT_AFTER_INTERVAL,
     /** It queues its commits in order while it has no coordinator, but repeats a failed one with its old offsets, also after newer ones. */
     REPEATS_COMMITS,
+    /**
+     * It applies a broker's address from a Fetch response only to the partitions that have moved. With two addresses for one broker, its
+     * fetches spoil each other's session, and partitions stall until its next Metadata.
+     */
+    FETCHES_BY_ADDRESS,
+    /** It sends no leave if it begins to close before its join is answered. */
+    ABANDONS_JOINS,
     /** It keeps its partitions after GROUP_ID_NOT_FOUND and FENCED_INSTANCE_ID. */
     IGNORES_REMOVAL,
     /** It does not repeat an OffsetFetch after STALE_MEMBER_EPOCH once it has begun to rejoin, and then fails. */

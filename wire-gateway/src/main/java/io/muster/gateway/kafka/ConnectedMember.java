@@ -1,6 +1,7 @@
 package io.muster.gateway.kafka;
 
 import io.muster.core.message.GroupCommand;
+import io.muster.core.message.MemberHeartbeat;
 import java.util.Optional;
 
 /**
@@ -16,6 +17,7 @@ public final class ConnectedMember {
     private String memberId = "";
 
     private int joins;
+    private Optional<GroupCommand.ShortenSession> unconfirmedJoin = Optional.empty();
 
     /** A join is on its way to the coordinator. */
     public void onJoin() {
@@ -25,6 +27,21 @@ public final class ConnectedMember {
     /** How many joins this connection has begun. */
     public int joins() {
         return joins;
+    }
+
+    /** A heartbeat goes to the coordinator. A static member that closes is meant to keep its session. */
+    public void onSubmitted(MemberHeartbeat heartbeat, ClientSoftware software) {
+        unconfirmedJoin =
+                heartbeat.joins() && heartbeat.instanceId() == null && software.has(ClientTrait.ABANDONS_JOINS)
+                        ? Optional.of(new GroupCommand.ShortenSession(heartbeat.groupId(), heartbeat.memberId()))
+                        : Optional.empty();
+    }
+
+    /** What stands in for the leave of a client that has closed the connection after nothing but its join, once. */
+    public Optional<GroupCommand.ShortenSession> takeUnconfirmedJoin() {
+        Optional<GroupCommand.ShortenSession> taken = unconfirmedJoin;
+        unconfirmedJoin = Optional.empty();
+        return taken;
     }
 
     /** The coordinator has accepted a heartbeat of a member that stays in the group. */
@@ -59,6 +76,7 @@ public final class ConnectedMember {
 
     /** The client was told to find its coordinator again. A live one may hang up for that, and then wait at a gateway that hangs. */
     public void onCoordinatorError() {
+        unconfirmedJoin = Optional.empty();
         memberId = "";
     }
 

@@ -27,10 +27,7 @@ public final class MemberRequests {
 
     private MemberRequests() {}
 
-    /**
-     * Delays the refusal of a join that may have to be repeated for many minutes. The Java client does not back off while it is joining,
-     * whatever the error.
-     */
+    /** Delays the refusal of a join, because the Java client does not back off while it is joining, whatever the error. */
     public static <T> CompletableFuture<T> delayed(T refusal, ClientSession session) {
         Duration delay =
                 session.software().has(ClientTrait.TIMES_OUT_AFTER_INTERVAL) ? SHORT_REFUSAL_DELAY : REFUSAL_DELAY;

@@ -7,7 +7,6 @@ import io.muster.core.limit.ServiceLimit;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
-import io.muster.core.value.claim.ClaimMarks;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
@@ -71,18 +70,19 @@ final class HeartbeatPipeline {
         if (heartbeat.command().joins()) {
             session.member().onJoin();
             // The join's turn is over by now, so the delay holds up no other group.
-            answer = answer.thenCompose(message -> waitsForForeignClaim(message)
+            answer = answer.thenCompose(message -> isRepeatedAtOnce(message)
                     ? MemberRequests.delayed(message, session)
                     : CompletableFuture.completedFuture(message));
         }
         return new Route.Answer(answer, Optional.of(() -> heartbeat.refusal(Errors.COORDINATOR_NOT_AVAILABLE)));
     }
 
-    private static boolean waitsForForeignClaim(ApiMessage answer) {
-        String message = answer instanceof ConsumerGroupHeartbeatResponseData consumer
-                ? consumer.errorMessage()
-                : ((StreamsGroupHeartbeatResponseData) answer).errorMessage();
-        return message != null && message.startsWith(ClaimMarks.WAITING);
+    /** After the other retriable errors, a client first looks for its coordinator. */
+    private static boolean isRepeatedAtOnce(ApiMessage answer) {
+        short error = answer instanceof ConsumerGroupHeartbeatResponseData consumer
+                ? consumer.errorCode()
+                : ((StreamsGroupHeartbeatResponseData) answer).errorCode();
+        return error == Errors.COORDINATOR_LOAD_IN_PROGRESS.code();
     }
 
     private CompletableFuture<ApiMessage> inItsTurn(GroupHeartbeat join, ClientSession session, long deadlineNanos) {
@@ -149,6 +149,7 @@ final class HeartbeatPipeline {
     }
 
     private CompletableFuture<ApiMessage> decide(GroupHeartbeat heartbeat, ClientSession session, long deadlineNanos) {
+        session.member().onSubmitted(heartbeat.command(), session.software());
         return submit(heartbeat, session, deadlineNanos)
                 .thenCompose(answer ->
                         onResponse(heartbeat, answer, session).thenApply(last -> heartbeat.answer(shortened(last))));

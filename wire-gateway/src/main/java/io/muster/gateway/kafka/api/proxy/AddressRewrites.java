@@ -3,6 +3,7 @@ package io.muster.gateway.kafka.api.proxy;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.kafka.ClientTrait;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.message.KafkaFrames;
@@ -105,11 +106,19 @@ final class AddressRewrites {
         });
     }
 
+    /** A broker's address changes whenever a gateway comes or goes. A client that cannot take that from a Fetch keeps the one that it has. */
     static Api fetch(VirtualBrokers brokers) {
-        return new EndpointRewritingApi(
+        Api moving = new EndpointRewritingApi(
                 ApiKeys.FETCH,
                 FIRST_FETCH_WITH_ENDPOINTS,
                 response -> FETCH.move(brokers, ((FetchResponseData) response).nodeEndpoints()));
+        Api removing = new EndpointRewritingApi(
+                ApiKeys.FETCH,
+                FIRST_FETCH_WITH_ENDPOINTS,
+                response ->
+                        FETCH.move(brokers, ((FetchResponseData) response).nodeEndpoints(), id -> Optional.empty()));
+        return (request, session) ->
+                (session.software().has(ClientTrait.FETCHES_BY_ADDRESS) ? removing : moving).route(request, session);
     }
 
     static Api shareFetch(VirtualBrokers brokers) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
-import io.muster.core.value.claim.ClaimMarks;
 import io.muster.gateway.kafka.ClientSoftware;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.OpenSession;
@@ -72,11 +71,11 @@ class LostClusterMembersTest {
 
     @ParameterizedTest
     @CsvSource({"JAVA, 700", "LIBRDKAFKA, 250"})
-    void join_thatWaitsForAForeignClaim_isRefusedAfterADelay(ClientSoftware client, long delayMillis)
+    void join_thatMustBeRepeated_isRefusedAfterADelay(ClientSoftware client, long delayMillis)
             throws MalformedRequestException {
         // Given
-        FixedAnswer coordinator = new FixedAnswer(
-                new Response.Refused(GroupError.COORDINATOR_LOAD_IN_PROGRESS, ClaimMarks.WAITING + ": the reason"));
+        FixedAnswer coordinator =
+                new FixedAnswer(new Response.Refused(GroupError.COORDINATOR_LOAD_IN_PROGRESS, "any reason"));
         OpenSession session = coordinator.sessionOf(client);
 
         // When
