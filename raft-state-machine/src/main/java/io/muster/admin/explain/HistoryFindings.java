@@ -119,7 +119,7 @@ record HistoryFindings(GroupFacts facts, KnownMembers members, List<HistoryEntry
         return episodes(Restarts.in(recent), Episode.OFTEN).map(this::restarts);
     }
 
-    /** In a rolling restart of clients with one name, the new members stay. */
+    /** If several clients with one name are each killed once, the new members stay. */
     private Finding.Builder restarts(Episode joins) {
         Finding.Builder finding = joins.finding(
                         FindingKind.RESTARTING,

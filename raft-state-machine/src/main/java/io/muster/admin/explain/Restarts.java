@@ -14,7 +14,7 @@ import java.util.Map;
 
 /**
  * Finds the joins of clients that came back under a new member id. Several clients may share a client id and a host, so joins that follow
- * each other count as one. Restarts in a freeze are planned, and so is a job's next run. A job that gets nowhere is left to
+ * each other count as one, and a roll in which each of them restarts once is a single round. Restarts in a freeze are planned, and so is a job's next run. A job that gets nowhere is left to
  * {@link StallFindings}.
  */
 final class Restarts {
@@ -23,10 +23,11 @@ final class Restarts {
 
     private Restarts() {}
 
-    /** A list for each client. The history and the lists are oldest first. */
+    /** A list for each client, which is empty unless it has had several rounds. The history and the lists are oldest first. */
     static Collection<List<HistoryEntry>> in(List<HistoryEntry> history) {
         Map<Who, List<HistoryEntry>> gone = new HashMap<>();
         Map<Who, List<HistoryEntry>> restarts = new LinkedHashMap<>();
+        Map<String, Round> rounds = new HashMap<>();
         boolean frozen = false;
         long runSinceMillis = history.isEmpty() ? 0 : history.get(0).atMillis();
         long emptySinceMillis = -1;
@@ -46,15 +47,47 @@ final class Restarts {
                 List<HistoryEntry> before = gone.remove(client);
                 if (before != null
                         && before.stream().noneMatch(old -> old.memberId().equals(entry.memberId()))) {
-                    restarts.computeIfAbsent(client, unused -> new ArrayList<>())
-                            .add(entry);
+                    List<HistoryEntry> joins = restarts.computeIfAbsent(client, unused -> new ArrayList<>());
+                    // A killed process is removed long after its successor has joined, so it does not show who follows
+                    // whom.
+                    List<HistoryEntry> predecessors = before.stream().allMatch(Restarts::isOrderly) ? before : joins;
+                    rounds.put(entry.memberId(), Round.after(predecessors, rounds, entry.atMillis()));
+                    joins.add(entry);
                 }
             }
             if (emptySinceMillis < 0 && entry.ending().kind() == Ending.Kind.EMPTY) {
                 emptySinceMillis = entry.ending().atMillis();
             }
         }
-        return restarts.values();
+        return restarts.values().stream()
+                .map(joins -> untilLastRepetition(joins, rounds))
+                .toList();
+    }
+
+    private static List<HistoryEntry> untilLastRepetition(List<HistoryEntry> joins, Map<String, Round> rounds) {
+        int end = joins.size();
+        while (end > 0
+                && rounds.getOrDefault(joins.get(end - 1).memberId(), Round.NONE)
+                                .number()
+                        < Episode.OFTEN) {
+            end--;
+        }
+        return joins.subList(0, end);
+    }
+
+    /** How many restarts, each within an hour of the last, have led to a member, and when it joined. */
+    private record Round(int number, long atMillis) {
+        static final Round NONE = new Round(0, 0);
+
+        static Round after(List<HistoryEntry> predecessors, Map<String, Round> byMemberId, long atMillis) {
+            int last = predecessors.stream()
+                    .map(old -> byMemberId.getOrDefault(old.memberId(), NONE))
+                    .filter(round -> atMillis - round.atMillis() <= Episode.HOUR_MILLIS)
+                    .mapToInt(Round::number)
+                    .max()
+                    .orElse(0);
+            return new Round(last + 1, atMillis);
+        }
     }
 
     /** Whether the group was empty for too long to have waited only for a process to start again. */
