@@ -89,7 +89,7 @@ public final class MusterServer {
         checkSkippedEntries();
         checkMemory();
         if (config.cluster().credentials() instanceof ClusterTls tls) {
-            remindOfRenewal(tls.validity());
+            remindOfRenewal(tls.validity(), expiryTimer);
         }
         boolean oldFormat = config.needsMigration();
         PidFile lock = PidFile.lock(config.node().dataDirectory());
@@ -111,10 +111,10 @@ public final class MusterServer {
     }
 
     /** Reminds operators daily to renew the process's certificate. */
-    private void remindOfRenewal(Validity validity) {
+    static void remindOfRenewal(Validity validity, Scheduler timer) {
         long delayMillis =
                 Duration.between(Instant.now(), validity.renewalDue()).toMillis();
-        expiryTimer.every(
+        timer.every(
                 delayMillis,
                 Duration.ofDays(1).toMillis(),
                 () -> LOG.atError()
