@@ -1,5 +1,6 @@
 package io.muster.core;
 
+import io.muster.core.consumer.LeftoverOffsets;
 import io.muster.core.group.CommitValidation;
 import io.muster.core.group.Disconnects;
 import io.muster.core.group.Freezes;
@@ -375,6 +376,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
         @Override
         public Optional<GroupLogic<?, ?>> on(InternalCommand.BrokersAnswered reported) {
             ifExists(logic -> seeks(logic).onReport(reported));
+            new LeftoverOffsets(claims, draft).onReport(reported);
             if (claims.onReport(draft, reported, arrival.arrivedAtMillis())) {
                 ifExists(logic -> logic.removeAll(draft, AFTER_GAP));
             }

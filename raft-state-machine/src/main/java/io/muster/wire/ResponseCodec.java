@@ -35,7 +35,8 @@ public final class ResponseCodec {
         } else if (response instanceof Response.CommitAdmitted admitted) {
             message.setCommitAdmitted(Wire.CommitAdmitted.newBuilder()
                     .setIdentity(ValueCodec.encode(admitted.identity()))
-                    .setRecreated(CommandEncoder.encode(admitted.recreated())));
+                    .setRecreated(CommandEncoder.encode(admitted.recreated()))
+                    .setObsolete(ValueCodec.encodeIds(admitted.obsolete())));
         } else if (response instanceof Response.CommitRefused refused) {
             message.setCommitRefused(Wire.CommitRefused.newBuilder()
                     .setError(refused.error().name())
@@ -88,7 +89,8 @@ public final class ResponseCodec {
             case COMMIT_ADMITTED ->
                 new Response.CommitAdmitted(
                         ValueCodec.decode(message.getCommitAdmitted().getIdentity()),
-                        CommandCodec.decode(message.getCommitAdmitted().getRecreated()));
+                        CommandCodec.decode(message.getCommitAdmitted().getRecreated()),
+                        ValueCodec.decodeIds(message.getCommitAdmitted().getObsolete()));
             case TOPICS_ALLOWED ->
                 new Response.TopicsAllowed(
                         new TreeSet<>(message.getTopicsAllowed().getValuesList()));

@@ -8,14 +8,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the brokers tell a seek in a story. Every partition has the offsets 5 to 100, and the group is at 10 unless the topic is "fresh". */
+/** What the brokers tell a seek in a story. Every partition has the offsets 5 to 100, and the group is at 10 unless the topic is "fresh" or "short". */
 final class StoryOffsets {
     private final Map<String, Long> committed = new HashMap<>();
 
     BrokerOutcome read(BrokerOperation.ReadOffsets read) {
         List<PartitionOffsets> all = new ArrayList<>();
         read.scope().partitions().forEach((topic, number) -> {
-            long offset = committed.getOrDefault(topic + number, topic.equals("fresh") ? PartitionOffsets.NONE : 10);
+            long offset = committed.getOrDefault(
+                    topic + number, topic.equals("fresh") ? PartitionOffsets.NONE : topic.equals("short") ? 200 : 10);
             all.add(new PartitionOffsets(topic, number, offset, 5, 100, PartitionOffsets.NONE));
         });
         return new BrokerOutcome.OffsetsRead(all);

@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.SubscriptionPattern;
@@ -115,6 +116,42 @@ abstract class NewProtocolsContract {
         assertThat(configOf(group, "streams.num.standby.replicas")).isEqualTo("0");
         assertThat(muster.nodes().get(0).run("groups config configured -o json").output())
                 .contains("\"members\" : 0", "\"value\" : \"zone,rack\"", "\"setOnGroup\" : true");
+    }
+
+    @Test
+    void commitSync_afterItsTopicWasCreatedAgain_succeeds_andTheNewTopicIsRead() throws Exception {
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers", muster.bootstrap(),
+                "group.id", "recreated",
+                "group.protocol", "consumer",
+                "auto.offset.reset", "earliest",
+                "allow.auto.create.topics", "false",
+                "enable.auto.commit", "false");
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            // Given
+            createWithRecords("recreated", RECORDS);
+            consumer.subscribe(List.of("recreated"));
+            await().pollInSameThread()
+                    .until(() -> !consumer.poll(Duration.ofMillis(100)).isEmpty());
+
+            // When
+            admin.deleteTopics(List.of("recreated")).all().get();
+            await().ignoreExceptions().untilAsserted(() -> createWithRecords("recreated", 1));
+            consumer.commitSync();
+
+            // Then
+            await().pollInSameThread()
+                    .untilAsserted(() -> assertThat(consumer.poll(Duration.ofMillis(100)))
+                            .extracting(ConsumerRecord::offset)
+                            .containsExactly(0L));
+        }
+    }
+
+    private void createWithRecords(String name, int records) throws Exception {
+        try (NumberedTopic numbers =
+                new NumberedTopic(muster.bootstrap(), name, 1, brokers().count())) {
+            numbers.write(records);
+        }
     }
 
     @Test

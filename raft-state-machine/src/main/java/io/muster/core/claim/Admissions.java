@@ -1,5 +1,6 @@
 package io.muster.core.claim;
 
+import io.muster.core.collection.Partitions;
 import io.muster.core.group.CommitValidation;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
@@ -8,6 +9,7 @@ import io.muster.core.state.CommitLedger;
 import io.muster.core.state.CommitLedger.Admission;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.state.GroupMember;
 import io.muster.core.state.LeaderMemory;
 import io.muster.core.state.MemberConnections;
 import io.muster.core.value.claim.Claim;
@@ -38,7 +40,9 @@ final class Admissions {
     /** The group's claim must be held. */
     static Response response(Group group, LeaderMemory memory, CommitCommand.Admit commit) {
         return new Response.CommitAdmitted(
-                ((Claim.Held) group.claim()).identity(), CommitValidation.recreated(group, memory, commit));
+                ((Claim.Held) group.claim()).identity(),
+                CommitValidation.recreated(group, memory, commit),
+                group.typed().find(commit.memberId()).map(GroupMember::obsolete).orElseGet(Partitions::none));
     }
 
     static void add(GroupDraft draft, String admissionId, Admission admission) {

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Lets a seek commit under the claim. Its commit stands in the ledger like one without a member, so one whose outcome is unknown is fenced
+ * Lets Muster itself commit under the claim, as for a seek. That commit stands in the ledger like one without a member, so one whose outcome is unknown is fenced
  * before its partitions get an owner.
  */
 final class OwnCommits {

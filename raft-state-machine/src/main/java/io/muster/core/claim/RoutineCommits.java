@@ -71,6 +71,7 @@ public final class RoutineCommits {
                 && memory.claim().wanted() == Wanted.NOTHING
                 && memory.claim().deletion().isEmpty()
                 && !group.isSeeking()
+                && memory.deletedTopics().unchecked().isEmpty()
                 && !group.typed().migration().isUnderWay();
     }
 }

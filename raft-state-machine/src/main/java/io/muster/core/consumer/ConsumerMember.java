@@ -78,8 +78,8 @@ record ConsumerMember(MemberSet profile, CurrentSet current, Partitions<UUID> ta
     }
 
     @Override
-    public boolean mustCommitToAdvance() {
-        return current.isRevoking() || !target.containsAll(current.assigned());
+    public Partitions<UUID> obsolete() {
+        return current.pendingRevocation();
     }
 
     @Override

@@ -31,7 +31,10 @@ record ConsumerReconciler(ClaimRules claims) {
             return;
         }
         ConsumerMember before = UnstoredSteps.catchUp(draft, found.get(), heartbeat.memberEpoch());
-        PartitionReconciliation.Step step = next(draft, before, heartbeat.ownedPartitions());
+        // A further step would forget the epoch that the member still has, and this response may be lost too.
+        PartitionReconciliation.Step step = heartbeat.repeated() && heartbeat.memberEpoch() < before.epoch()
+                ? new PartitionReconciliation.Step(before.current(), false)
+                : next(draft, before, heartbeat.ownedPartitions());
         boolean waits = step.withheld()
                 && arrival.mayWait()
                 && !Disconnects.shortensHeartbeatInterval(draft)
@@ -88,7 +91,9 @@ record ConsumerReconciler(ClaimRules claims) {
         Map<UUID, String> names = NamedPartitions.topicNames(draft);
         return (topicId, partition) -> {
             String name = names.get(topicId);
-            return name == null || claims.mayHandOver(draft, new TopicPartition(name, partition), memberId);
+            return name == null
+                    || (!draft.memory().deletedTopics().unchecked().contains(name, partition)
+                            && claims.mayHandOver(draft, new TopicPartition(name, partition), memberId));
         };
     }
 

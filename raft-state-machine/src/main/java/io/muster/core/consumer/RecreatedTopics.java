@@ -1,13 +1,16 @@
 package io.muster.core.consumer;
 
+import io.muster.core.collection.Partitions;
 import io.muster.core.state.DeletedTopics;
 import io.muster.core.state.DeletedTopics.Deleted;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.KnownTopics;
 import io.muster.core.value.topic.TopicInfo;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -23,19 +26,40 @@ final class RecreatedTopics {
     /** Must come before the group's basis forgets the topics that are deleted. */
     static void noteDeletions(GroupDraft draft) {
         KnownTopics topics = KnownTopics.of(draft);
-        ConsumerMembers members = ConsumerGroup.of(draft).members();
-        Stream<TopicInfo> noted = draft.memory().deletedTopics().byName().values().stream()
+        DeletedTopics before = draft.memory().deletedTopics();
+        Set<Deleted> noted = before.byName().values().stream()
                 .flatMap(List::stream)
-                .map(Deleted::topic);
-        SortedMap<String, List<Deleted>> held = Stream.concat(noted, draft.group().topicBasis().values().stream())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        List<Deleted> deleted = Stream.concat(
+                        noted.stream().map(Deleted::topic), draft.group().topicBasis().values().stream())
                 .flatMap(old -> ifDeleted(old, topics.find(old.name())).stream())
                 .distinct()
-                .filter(old -> IntStream.range(0, old.topic().partitions())
-                        .anyMatch(partition ->
-                                members.holder(old.topic().id(), partition).isPresent()))
+                .toList();
+        Map<String, List<Integer>> replaced = new TreeMap<>();
+        deleted.stream()
+                .filter(old -> !noted.contains(old))
+                .flatMap(old -> topics.find(old.topic().name()).stream())
+                .forEach(topic -> replaced.put(
+                        topic.name(),
+                        IntStream.range(0, topic.partitions()).boxed().toList()));
+        SortedMap<String, List<Deleted>> byName = deleted.stream()
+                .filter(old -> stillMatters(ConsumerGroup.of(draft), old))
                 .collect(Collectors.groupingBy(
                         old -> old.topic().name(), TreeMap::new, Collectors.toUnmodifiableList()));
-        draft.remember(draft.memory().withDeletedTopics(new DeletedTopics(held)));
+        long sinceMillis = replaced.isEmpty()
+                ? before.uncheckedSinceMillis()
+                : draft.clock().nowMillis();
+        Partitions<String> unchecked = before.unchecked().plus(Partitions.copyOf(replaced));
+        draft.remember(
+                draft.memory().withDeletedTopics(new DeletedTopics(byName, unchecked, sinceMillis, before.check())));
+    }
+
+    private static boolean stillMatters(ConsumerGroup group, Deleted old) {
+        return (!old.replaced() && group.consumes(old.topic().name()))
+                || IntStream.range(0, old.topic().partitions())
+                        .anyMatch(partition -> group.members()
+                                .holder(old.topic().id(), partition)
+                                .isPresent());
     }
 
     /** When brokers gain topic ids, the topics stay the same. */

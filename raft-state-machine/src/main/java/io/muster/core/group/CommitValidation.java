@@ -46,6 +46,10 @@ public final class CommitValidation {
         if (!member.isClassic() && commit.kind() == Kind.PLAIN && commit.apiVersion() < MEMBER_EPOCH_VERSION) {
             return Optional.of(new CommitRefused(GroupError.UNSUPPORTED_VERSION, true));
         }
+        if (commit.kind() == Kind.TRANSACTIONAL
+                && !recreated(group, memory, commit).isEmpty()) {
+            return Optional.of(new CommitRefused(outdated(group, commit), true));
+        }
         if (isAt(typed, member, commit.memberEpoch())) {
             return commit.memberEpoch() == typed.assignmentEpoch()
                     ? Optional.empty()
@@ -59,11 +63,11 @@ public final class CommitValidation {
 
     /**
      * The partitions whose offsets must be stored as 0, because the member holds them of a deleted topic. Nothing tells whether it has
-     * counted in that topic or in the new one. Outputs would be written twice, so this is never done in a transaction.
+     * counted in that topic or in the new one. A transaction is refused instead, because its outputs would be written twice.
      */
     public static Set<TopicPartition> recreated(Group group, LeaderMemory memory, Admit commit) {
         DeletedTopics deleted = memory.deletedTopics();
-        if (deleted.byName().isEmpty() || commit.kind() != Kind.PLAIN) {
+        if (deleted.byName().isEmpty()) {
             return Set.of();
         }
         return group.typed().find(commit.memberId()).filter(GroupMember::mayBeReading).stream()
@@ -83,19 +87,23 @@ public final class CommitValidation {
 
     /**
      * This is stricter than Kafka: a reconciling member may have revoked partitions without changing its epoch, and a late commit for them
-     * would overwrite the next owner's offset. Clients repeat an automatic commit until their epoch is right, and revoke nothing
-     * meanwhile. So if the epoch depends on that, the commit goes on without those partitions.
+     * would overwrite the next owner's offset. A plain commit goes on without them. An error would end an application that commits all
+     * offsets that it has ever had, and clients repeat an automatic commit instead of revoking.
      */
     private static Optional<CommitRefused> validateReconciling(
             Group group, LeaderMemory memory, GroupMember member, Admit commit) {
-        Predicate<TopicPartition> isOwn = member.heldOrUnread(group).or(recreated(group, memory, commit)::contains);
-        Set<TopicPartition> foreign =
-                commit.partitions().stream().filter(isOwn.negate()).collect(Collectors.toSet());
+        Set<TopicPartition> foreign = foreign(group, memory, member, commit);
         if (foreign.isEmpty()) {
             return Optional.empty();
         }
-        boolean goesOn = commit.kind() == Kind.PLAIN && member.mustCommitToAdvance();
+        boolean goesOn = commit.kind() == Kind.PLAIN;
         return Optional.of(new CommitRefused(outdated(group, commit), true, goesOn ? foreign : Set.of()));
+    }
+
+    /** The partitions of a member's commit that it does not hold, and that others may read. */
+    public static Set<TopicPartition> foreign(Group group, LeaderMemory memory, GroupMember member, Admit commit) {
+        Predicate<TopicPartition> isOwn = member.heldOrUnread(group).or(recreated(group, memory, commit)::contains);
+        return commit.partitions().stream().filter(isOwn.negate()).collect(Collectors.toSet());
     }
 
     /** A member may be ahead of what a new leader has loaded, until its next heartbeat. */

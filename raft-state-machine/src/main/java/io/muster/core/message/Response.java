@@ -240,14 +240,16 @@ public sealed interface Response
     /**
      * @param identity what the commit must carry to the broker
      * @param recreated the partitions whose offset it must give as 0, because their topic was created again
+     * @param obsolete what the member has yet to give up; its client gets no error if those topics are deleted
      */
-    record CommitAdmitted(ClaimIdentity identity, Set<TopicPartition> recreated) implements Response {
+    record CommitAdmitted(ClaimIdentity identity, Set<TopicPartition> recreated, Partitions<UUID> obsolete)
+            implements Response {
         public CommitAdmitted {
             recreated = SafeCopies.setOf(recreated);
         }
 
         public CommitAdmitted(ClaimIdentity identity) {
-            this(identity, Set.of());
+            this(identity, Set.of(), Partitions.none());
         }
     }
 

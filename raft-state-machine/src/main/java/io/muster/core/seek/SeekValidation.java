@@ -99,7 +99,10 @@ public final class SeekValidation {
                 sought.filter(partition -> mayBeUnread(draft, seek, partition)).toList();
         return member.isPresent()
                 && !guarded.isEmpty()
-                && !guarded.stream().allMatch(member.get().heldOrUnread(draft.group()));
+                && guarded.stream()
+                        .anyMatch(
+                                CommitValidation.foreign(draft.group(), draft.memory(), member.get(), commit)
+                                        ::contains);
     }
 
     private static boolean mayBeUnread(GroupDraft draft, Seek seek, TopicPartition partition) {

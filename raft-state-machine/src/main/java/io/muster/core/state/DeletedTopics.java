@@ -1,19 +1,31 @@
 package io.muster.core.state;
 
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.value.topic.TopicInfo;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
- * The deleted topics of which consumers have yet to give up partitions. Clients read and commit by name, so such a member also uses the
+ * The deleted topics that consumers still hold, or still wait for. Clients read and commit by name, so a holder also uses the
  * topic that is created in its place.
+ *
+ * @param unchecked the partitions of such new topics whose committed offset may be the deleted topic's
+ * @param uncheckedSinceMillis on the leader's monotonic clock
+ * @param check the operation that reads or corrects those offsets
  */
-public record DeletedTopics(SortedMap<String, List<Deleted>> byName) {
-    public static final DeletedTopics NONE = new DeletedTopics(Collections.emptySortedMap());
+public record DeletedTopics(
+        SortedMap<String, List<Deleted>> byName,
+        Partitions<String> unchecked,
+        long uncheckedSinceMillis,
+        Optional<BrokerOperation> check) {
+    public static final DeletedTopics NONE =
+            new DeletedTopics(Collections.emptySortedMap(), Partitions.none(), 0, Optional.empty());
 
     public DeletedTopics {
         byName = Collections.unmodifiableSortedMap(new TreeMap<>(byName));

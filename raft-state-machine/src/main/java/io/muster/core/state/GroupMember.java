@@ -1,5 +1,6 @@
 package io.muster.core.state;
 
+import io.muster.core.collection.Partitions;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.CurrentAssignment;
 import io.muster.core.message.GroupDescription;
@@ -73,9 +74,9 @@ public interface GroupMember {
         return false;
     }
 
-    /** Whether it is a consumer that reaches the next epoch only by giving something up, which its client does after a commit. */
-    default boolean mustCommitToAdvance() {
-        return false;
+    /** The partitions that a consumer has yet to give up. */
+    default Partitions<UUID> obsolete() {
+        return Partitions.none();
     }
 
     /** Tests whether it has held a partition without a break since this member epoch. */

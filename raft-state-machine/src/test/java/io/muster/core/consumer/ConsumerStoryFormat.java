@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /** How what only consumer groups have is written in stories. */
 final class ConsumerStoryFormat implements StoryText.TypeFormat {
-    private static final List<String> TOPICS = List.of("foo", "foo'", "bar", "baz");
+    private static final List<String> TOPICS = List.of("foo", "foo'", "bar", "baz", "short", "short'");
 
     @Override
     public Optional<String> record(GroupRecord record) {

@@ -102,7 +102,7 @@ public final class ConsumerStoryScript extends StoryScript {
         String memberId = words.get(1);
         String topics = options.get("topics");
         boolean ownsNothing = words.get(0).equals("join") && !options.containsKey("owns");
-        return new ConsumerHeartbeat(
+        ConsumerHeartbeat heartbeat = new ConsumerHeartbeat(
                 new Sender(
                         GroupStory.GROUP,
                         memberId.equals("-") ? "" : memberId,
@@ -116,6 +116,7 @@ public final class ConsumerStoryScript extends StoryScript {
                 options.get("regex"),
                 options.get("assignor"),
                 ownsNothing ? Partitions.none() : partitions(options.get("owns")));
+        return options.containsKey("repeated") ? heartbeat.asRepeatedKeepAlive() : heartbeat;
     }
 
     private static @Nullable Partitions<UUID> partitions(@Nullable String words) {

@@ -36,7 +36,7 @@ public final class HeartbeatDeliveries {
     /** How to deliver the connection's next heartbeat. */
     public Delivery next(ClientSoftware software, int memberEpoch, long deadlineNanos) {
         boolean timesOut = software.has(ClientTrait.TIMES_OUT_AFTER_INTERVAL);
-        boolean mayHaveTimedOut = timesOut && isFirst && memberEpoch > 0;
+        boolean mayHaveTimedOut = timesOut && intervalMillis == 0 && memberEpoch > 0;
         boolean joins = memberEpoch == MemberHeartbeat.JOIN_EPOCH;
         if (!isFirst) {
             // A join comes when it likes, and may wait for the brokers.

@@ -75,6 +75,8 @@ final class HeartbeatDeliveriesTest {
         software = ClientSoftware.LIBRDKAFKA;
 
         assertThat(after(0, 7).repeated()).isTrue();
+        assertThat(after(1_000, 7).repeated()).as("after an error").isTrue();
+        deliveries.onInterval(5_000);
         assertThat(after(5_000, 7).repeated()).isFalse();
     }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
@@ -206,6 +207,26 @@ final class Commit {
                 recreated.contains(partition)
                         ? offset.duplicate().setCommittedOffset(0).setCommittedLeaderEpoch(-1)
                         : offset));
+    }
+
+    /**
+     * Lets a member's plain commit succeed for topics that it must give up and that the brokers do not know, as if it had come just
+     * before their deletion. Java's {@code commitSync} would repeat the deleted id for a minute, and the member revokes nothing meanwhile.
+     */
+    void excuseDeleted(Set<UUID> obsolete, OffsetCommitResponseData answer) {
+        if (obsolete.isEmpty() || !isPlainCommitOfMember()) {
+            return;
+        }
+        Predicate<Uuid> isObsolete =
+                id -> obsolete.contains(new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()));
+        request.topics().stream()
+                .filter(topic -> !isKnown(topic) && isObsolete.test(topic.topicId()))
+                .forEach(topic -> answer.topics().add(refused(topic, Errors.NONE)));
+        answer.topics().stream()
+                .filter(topic -> isObsolete.test(topic.topicId()))
+                .flatMap(topic -> topic.partitions().stream())
+                .filter(partition -> partition.errorCode() == Errors.UNKNOWN_TOPIC_ID.code())
+                .forEach(partition -> partition.setErrorCode(Errors.NONE.code()));
     }
 
     /** The commit of only the partitions that pass the test. */

@@ -9,9 +9,11 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponseTopic;
 import org.apache.kafka.common.protocol.Errors;
@@ -111,6 +113,7 @@ final class GroupCommits {
                 pending.admission().end();
                 pending.commit = Optional.of(pending.commit().fromTheStart(admitted.recreated()));
             }
+            pending.obsolete = admitted.obsolete().byKey().keySet();
             pending.identity = Optional.of(admitted.identity());
             pending.stage = Stage.READY;
         } else {
@@ -229,7 +232,9 @@ final class GroupCommits {
             if (fewer.isPresent()) {
                 pending.commit = fewer;
                 ask(pending);
-            } else if (!refused.ignorable().isEmpty() && Commit.refusesClaim(response)) {
+            } else if (!refused.ignorable().isEmpty()
+                    && (Commit.refusesClaim(response)
+                            || errorsIn(response).allMatch(Errors.UNKNOWN_TOPIC_ID::equals))) {
                 pending.ignore(refused.ignorable());
                 ask(pending);
             } else {
@@ -249,8 +254,10 @@ final class GroupCommits {
         } else if (Commit.refusesClaim(response)) {
             pending.admission().release(true);
             askAgain(pending);
+        } else if (waitsForLoading(response)) {
+            pending.admission().release(false);
+            askAgain(pending);
         } else {
-            refuseLaterIfRepeated(response);
             pending.commit().acceptedProducer(response).ifPresent(pending.admission()::onAccepted);
             pending.admission().release(false);
             finish(pending, pending.commit().answer(response));
@@ -274,12 +281,28 @@ final class GroupCommits {
         }
     }
 
+    /**
+     * librdkafka gives up on a commit after two quick retries. Unlike on Kafka, its heartbeats go on while a broker loads the offsets, so it
+     * would revoke partitions without having committed. No later commit may be on its way, or this one would overwrite it.
+     */
+    private boolean waitsForLoading(OffsetCommitResponseData response) {
+        return !overlaps
+                && errorsIn(response).anyMatch(Errors.COORDINATOR_LOAD_IN_PROGRESS::equals)
+                && queue.stream().filter(other -> other.stage == Stage.SENT).count() == 1;
+    }
+
+    private static Stream<Errors> errorsIn(OffsetCommitResponseData response) {
+        return response.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .map(partition -> Errors.forCode(partition.errorCode()));
+    }
+
     /** The client repeats its failed commits in order, so those behind a failed one must fail too. See {@link OffsetRequests#avoidOverlap}. */
-    private void refuseLaterIfRepeated(OffsetCommitResponseData response) {
-        if (!overlaps && queue.size() > 1) {
-            response.topics().stream()
-                    .flatMap(topic -> topic.partitions().stream())
-                    .map(partition -> Errors.forCode(partition.errorCode()))
+    private void refuseLaterIfRepeated(PendingCommit failed, OffsetCommitResponseData response) {
+        // Behind one that was refused earlier may be its own repetition.
+        boolean isNew = failed.errorBefore.isEmpty() && !failed.refusedEarly.getAsBoolean();
+        if (!overlaps && isNew && queue.size() > 1) {
+            errorsIn(response)
                     .filter(REPEATED::contains)
                     .findFirst()
                     .ifPresent(error -> queue.forEach(later -> later.errorBefore = Optional.of(error)));
@@ -287,7 +310,9 @@ final class GroupCommits {
     }
 
     private void finish(PendingCommit pending, OffsetCommitResponseData answer) {
+        refuseLaterIfRepeated(pending, answer);
         queue.remove(pending);
+        pending.commit().excuseDeleted(pending.obsolete, answer);
         pending.ignored.forEach(answer.topics()::add);
         pending.answer.complete(answer);
     }
@@ -315,6 +340,7 @@ final class GroupCommits {
         private Stage stage = Stage.RESOLVING_TOPICS;
         private Optional<CommitAdmission> admission = Optional.empty();
         private Optional<ClaimIdentity> identity = Optional.empty();
+        private Set<UUID> obsolete = Set.of();
         /** The error of an earlier commit, which this one gets instead of being sent. */
         private Optional<Errors> errorBefore = Optional.empty();
 

@@ -3,6 +3,7 @@ package io.muster.gateway.kafka.offsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.muster.core.collection.Partitions;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
@@ -208,13 +209,33 @@ class GroupCommitsTest extends GroupCommitsFixture {
     }
 
     @Test
+    void commit_ofADeletedTopicThatMayBeLeftOut_isNotRefused() {
+        // Given
+        upstream.claimedAs(OLD);
+        upstream.refuses(0, Errors.UNKNOWN_TOPIC_ID);
+        CompletableFuture<OffsetCommitResponseData> answer = commit(200);
+
+        // When
+        coordinator.answerOne(new Response.CommitRefused(
+                GroupError.STALE_MEMBER_EPOCH, true, Set.of(new CommitCommand.TopicPartition("t", 0))));
+        upstream.answerAll();
+        coordinator.admitAll(OLD);
+        upstream.answerAll();
+
+        // Then
+        assertThat(errorOf(answer)).isEqualTo(Errors.NONE);
+        assertThat(upstream.stored).isEmpty();
+    }
+
+    @Test
     void commit_ofARecreatedTopic_storesOffsetZero() {
         // Given
         upstream.claimedAs(OLD);
         CompletableFuture<OffsetCommitResponseData> answer = commit(200);
 
         // When
-        coordinator.answerOne(new Response.CommitAdmitted(OLD, Set.of(new CommitCommand.TopicPartition("t", 0))));
+        coordinator.answerOne(
+                new Response.CommitAdmitted(OLD, Set.of(new CommitCommand.TopicPartition("t", 0)), Partitions.none()));
         upstream.answerAll();
 
         // Then

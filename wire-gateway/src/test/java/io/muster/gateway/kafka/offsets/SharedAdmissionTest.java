@@ -163,10 +163,30 @@ class SharedAdmissionTest {
     }
 
     @Test
-    void commit_behindOneThatWillBeRepeated_isRefusedToo() {
+    void commitsThatMayBeRepeated_waitInOrderForABrokerThatLoads() {
         requests.avoidOverlap();
         thread.advance(ConnectionAdmissions.PERIOD.multipliedBy(3));
         upstream.refuses(0, Errors.COORDINATOR_LOAD_IN_PROGRESS);
+        var first = requests.commit(request(0, 3), (short) 9, Long.MAX_VALUE, true, () -> false);
+        commit(request(0, 4));
+        coordinator.admitAll(OLD);
+        upstream.answerAll();
+        assertThat(first).isNotDone();
+
+        upstream.refuses(0, Errors.NONE);
+        coordinator.admitAll(OLD);
+        upstream.answerAll();
+
+        assertThat(GroupCommitsFixture.errorOf(first.thenApply(OffsetCommitResponseData.class::cast)))
+                .isEqualTo(Errors.NONE);
+        assertThat(upstream.stored).endsWith(3L, 4L);
+    }
+
+    @Test
+    void commit_behindOneThatWillBeRepeated_isRefusedToo() {
+        requests.avoidOverlap();
+        thread.advance(ConnectionAdmissions.PERIOD.multipliedBy(3));
+        upstream.refuses(0, Errors.NOT_COORDINATOR);
         commit(request(0, 3));
         var later = requests.commit(request(0, 4), (short) 9, Long.MAX_VALUE, true, () -> false);
         coordinator.admitAll(OLD);
@@ -175,7 +195,7 @@ class SharedAdmissionTest {
 
         assertThat(upstream.unanswered()).isZero();
         assertThat(GroupCommitsFixture.errorOf(later.thenApply(OffsetCommitResponseData.class::cast)))
-                .isEqualTo(Errors.COORDINATOR_LOAD_IN_PROGRESS);
+                .isEqualTo(Errors.NOT_COORDINATOR);
     }
 
     private void commitAndAnswer() {

@@ -53,7 +53,7 @@ final class UpstreamGroup implements ClientUpstream {
                         && current.generation() == request.generationIdOrMemberEpoch()
                         && request.groupInstanceId() == null)
                 .orElse(request.memberId().isEmpty());
-        if (known) {
+        if (known && !request.topics().isEmpty()) {
             stored.add(request.topics().get(0).partitions().get(0).committedOffset());
         }
         versions.add(next.version());
