@@ -50,7 +50,11 @@ threading.Thread(target=read_input, daemon=True).start()
 consumer = Consumer(settings)
 commit_due = 0
 while topics := subscriptions.get():
-    consumer.subscribe(topics, on_assign=note_each("ASSIGNED"), on_revoke=on_revoke, on_lost=note_each("LOST"))
+    try:
+        consumer.subscribe(topics, on_assign=note_each("ASSIGNED"), on_revoke=on_revoke, on_lost=note_each("LOST"))
+    except KafkaException as e:
+        if e.args[0].code() != KafkaError._FATAL:  # the next poll says which
+            raise
     while subscriptions.empty():
         record = consumer.poll(0.25)
         if record is not None and record.error():

@@ -46,14 +46,14 @@ enum Cause {
     NEW_PARTITION_LEADER {
         @Override
         boolean explains(Suspect harm) {
-            return harm.isRepeatedRead() && harm.isNear(Kind.BROKER_STOPS);
+            return !harm.client().isLibrdkafka() && harm.followsRevocationNear(Kind.BROKER_STOPS);
         }
     },
     /** librdkafka gives up on a commit after two retries, and a retry can overtake a newer commit. */
     NEW_COORDINATOR {
         @Override
         boolean explains(Suspect harm) {
-            return harm.isFailedCommitOfLibrdkafka() && harm.isNear(Kind.COORDINATOR_MOVES, Kind.BROKER_STOPS);
+            return harm.isFailedCommitOfLibrdkafkaNear(Kind.COORDINATOR_MOVES, Kind.BROKER_STOPS);
         }
     },
     /** A client that closes does not look for its coordinator again, so its partitions wait for the end of its session. */
@@ -72,25 +72,15 @@ enum Cause {
                     && harm.follows(ReadPass.SESSION_MILLIS + Verdict.CHANCE_MILLIS, Kind.STOPPED);
         }
     },
-    /** Java's commitSync repeats the deleted topic's id for up to a minute, because the client learns of the new one only when it polls. */
-    COMMIT_TO_DELETED_TOPIC {
-        @Override
-        boolean explains(Suspect harm) {
-            return harm.client() == ClientKind.JAVA_MANUAL
-                    && (harm.isStallOfAtMost(60_000 + Verdict.CHANCE_MILLIS)
-                            || harm.isError("(Timeout|UnknownTopicId)Exception.*"))
-                    && harm.follows(
-                            harm.is(Harm.Type.STALL) ? Verdict.CHANCE_MILLIS : 60_000 + Suspect.SOON_MILLIS,
-                            Kind.DELETED);
-        }
-    },
-    /** The twin was not healthy: a client got an error, or a stall outlasted Streams' transaction timeout. That harm is judged by itself. */
+    /** The twin was not healthy: a client got an error or kept restarting, or a stall outlasted Streams' transaction timeout. */
     TRUE_WARNING {
         @Override
         boolean explains(Suspect harm) {
             return (harm.isWarning("REFUSED:.*")
                             && !harm.journal().of(Kind.ERROR).isEmpty())
-                    || (harm.isWarning("TRANSACTION_FENCED:.*")
+                    || (harm.isWarning("RESTARTING:.*") && harm.hasRestartedRepeatedly())
+                    || (harm.isWarning(
+                                    "TRANSACTION_FENCED:.*|REFUSED:.* got (INVALID_PRODUCER_EPOCH|PRODUCER_FENCED) .*")
                             && Harm.allIn(harm.journal()).stream()
                                     .anyMatch(other -> other.type() == Harm.Type.STALL && other.amount() >= 10_000));
         }

@@ -7,7 +7,9 @@ enum Difference {
     NODE_RESTART("A node's restart is one more restart for clients.") {
         @Override
         boolean explains(Suspect harm) {
-            return (harm.isFailedCommitOfLibrdkafka() && harm.isNear(Kind.NODE_STOPS))
+            return harm.isFailedCommitOfLibrdkafkaNear(Kind.NODE_STOPS)
+                    || (!harm.client().isLibrdkafka()
+                            && harm.followsRevocationNear(Kind.NODE_STOPS, Kind.SUBSCRIBED, Kind.UNSUBSCRIBED))
                     || harm.followsLeaveLostIn(Kind.NODE_STOPS)
                     || (harm.isStallOfAtMost(2 * Verdict.CHANCE_MILLIS) && harm.isNear(Kind.NODE_STOPS));
         }
@@ -27,7 +29,7 @@ enum Difference {
     RECREATED_TOPIC("A topic that is created again is read from its beginning.") {
         @Override
         boolean explains(Suspect harm) {
-            return harm.isRepeatedRead() && harm.isNear(Kind.DELETED);
+            return harm.wasReadAsOfDeletedTopic();
         }
     };
 

@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * All that a seed does to the groups and the servers, in the order of time. Each restart has a busy moment of its own. In every other
- * moment the coordinator moves too, and most events of the groups fall into one.
+ * All that a seed does to the groups and the servers, in the order of time. Each restart of a broker or leader has a busy moment of its
+ * own. In every other moment the coordinator moves too, and most events of the groups fall into one.
  *
  * @param groups by their names
  */
@@ -49,6 +49,9 @@ record Life(long seed, Map<String, ClientKind> groups, List<Step> steps) {
                         .forEach(event -> event.draw(draw));
             }
         }
+        if (random.nextBoolean()) {
+            steps.add(step(random.nextInt(MILLIS), ServerEvent.FOLLOWER_RESTARTS));
+        }
         steps.sort(Comparator.comparingInt(Step::millis));
         return new Life(seed, groups, steps);
     }
@@ -67,10 +70,7 @@ record Life(long seed, Map<String, ClientKind> groups, List<Step> steps) {
             int moment = FIRST_MOMENT_MILLIS + moments.size() * MILLIS / events.size();
             moments.add(moment);
             steps.add(new Step(moment, "(waits until the servers are up)", Run::awaitServers));
-            steps.add(new Step(
-                    moment + random.nextInt(MOMENT_MILLIS / 2, MOMENT_MILLIS),
-                    event.name(),
-                    run -> run.onServers(event)));
+            steps.add(step(moment + random.nextInt(MOMENT_MILLIS / 2, MOMENT_MILLIS), event));
             if (moves.remove(0)) {
                 steps.add(new Step(
                         moment + random.nextInt(MOMENT_MILLIS / 2, MOMENT_MILLIS),
@@ -79,6 +79,10 @@ record Life(long seed, Map<String, ClientKind> groups, List<Step> steps) {
             }
         }
         return moments;
+    }
+
+    private static Step step(int millis, ServerEvent event) {
+        return new Step(millis, event.name(), run -> run.onServers(event));
     }
 
     /** What an event of one group is drawn with. */

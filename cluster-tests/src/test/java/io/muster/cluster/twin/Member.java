@@ -1,6 +1,9 @@
 package io.muster.cluster.twin;
 
 import io.muster.cluster.twin.Fact.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -32,6 +35,9 @@ final class Member {
     }
 
     private void supervise() {
+        if (!twin.client().isLibrdkafka()) {
+            yieldToServers();
+        }
         do {
             note(Kind.STARTED);
             try {
@@ -41,6 +47,22 @@ final class Member {
                 note(e);
             }
         } while (runsAfter(RESTART_DELAY));
+    }
+
+    /**
+     * The Java client spins while its join waits. On its own host that would not slow down the server that it waits for. So this thread
+     * gets a low priority, which on Linux the client's threads inherit.
+     */
+    private static void yieldToServers() {
+        try {
+            Path thread = Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName();
+            new ProcessBuilder("renice", "10", thread.toString())
+                    .start()
+                    .onExit()
+                    .join();
+        } catch (IOException e) {
+            LOG.warn("the client keeps its priority, and may starve the servers", e);
+        }
     }
 
     Twin twin() {

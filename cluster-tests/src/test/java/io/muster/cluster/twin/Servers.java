@@ -76,9 +76,15 @@ final class Servers implements AutoCloseable {
                         kafka.admin().listConsumerGroupOffsets("none").all().get() != null);
     }
 
-    /** A follower's restart does to clients a part of what this does. */
     void restartLeader(Consumer<Fact> journals) {
-        MusterNode node = nodes.awaitLeader(nodes.nodes());
+        restart(nodes.awaitLeader(nodes.nodes()), journals);
+    }
+
+    void restartFollower(Consumer<Fact> journals) {
+        restart(nodes.follower(), journals);
+    }
+
+    private void restart(MusterNode node, Consumer<Fact> journals) {
         journals.accept(Fact.now(Kind.NODE_STOPS, Fact.NONE, node.id()));
         node.stop();
         journals.accept(Fact.now(Kind.NODE_STOPS, Fact.NONE, node.id() + " has stopped"));

@@ -1,6 +1,7 @@
 package io.muster.cluster.twin;
 
 import io.muster.cluster.twin.Fact.Kind;
+import java.util.stream.Collectors;
 
 /** A harm with its twin's journal, and the questions that a {@link Cause} or a {@link Difference} asks about it. */
 record Suspect(Harm harm, TwinJournal journal, ClientKind client) {
@@ -20,10 +21,40 @@ record Suspect(Harm harm, TwinJournal journal, ClientKind client) {
         return is(Harm.Type.REPEATED) && client.isConsumer();
     }
 
-    boolean isFailedCommitOfLibrdkafka() {
-        return client.isLibrdkafka()
-                && (isError("(NOT_COORDINATOR|COORDINATOR_\\w+|_WAIT_COORD|_TRANSPORT|_TIMED_OUT\\w*):.*")
-                        || (is(Harm.Type.OFFSET_BACK) && !client.commitsManually()));
+    /** An application does not see an automatic commit fail, but the next owner reads those records again. */
+    boolean isFailedCommitOfLibrdkafkaNear(Kind... kinds) {
+        boolean fails = isError("(NOT_COORDINATOR|COORDINATOR_\\w+|_WAIT_COORD|_TRANSPORT|_TIMED_OUT\\w*):.*");
+        boolean isUnseen = (is(Harm.Type.OFFSET_BACK) && isNear(kinds)) || followsRevocationNear(kinds);
+        return client.isLibrdkafka() && ((fails && isNear(kinds)) || (isUnseen && !client.commitsManually()));
+    }
+
+    /** Whether a record is read again whose partition was given up near such an event, of whatever topic. */
+    boolean followsRevocationNear(Kind... kinds) {
+        return isRepeatedRead()
+                && journal.of(Kind.REVOKED).stream()
+                        .filter(revoked -> revoked.concerns(harm.partition()))
+                        .mapToLong(Fact::millis)
+                        .filter(millis -> harm.fromMillis() <= millis && millis <= harm.toMillis())
+                        .anyMatch(millis ->
+                                journal.has(Fact.NONE, millis - SOON_MILLIS, millis + SOON_MILLIS / 2, kinds));
+    }
+
+    /** Whether a record is read again that was first read under an assignment of the deleted topic, or of before its end was known. */
+    boolean wasReadAsOfDeletedTopic() {
+        return isRepeatedRead()
+                && journal.of(Kind.DELETED).stream()
+                        .filter(deleted -> deleted.concerns(harm.partition()) && deleted.millis() <= harm.fromMillis())
+                        .anyMatch(deleted -> harm.fromMillis() <= deleted.millis() + SOON_MILLIS
+                                || !journal.has(harm.partition(), deleted.millis(), harm.fromMillis(), Kind.REVOKED));
+    }
+
+    /** Whether one instance was started again at least twice. Another's stop and start can make that three for their common name. */
+    boolean hasRestartedRepeatedly() {
+        return journal.of(Kind.STARTED).stream()
+                .collect(Collectors.groupingBy(start -> start.member().split("\\.")[0], Collectors.counting()))
+                .values()
+                .stream()
+                .anyMatch(starts -> starts > 2);
     }
 
     boolean isStallOfAtMost(long millis) {
