@@ -72,14 +72,18 @@ public final class GroupErrors {
         this.sink = sink;
     }
 
-    /** Does nothing for APIs that are not about groups. A heartbeat without an error costs two comparisons. */
+    /** Does nothing for APIs that are not about groups. A heartbeat without an error costs a few comparisons. */
     public void find(ApiMessage request, ApiMessage response) {
         if (request instanceof ConsumerGroupHeartbeatRequestData asked
                 && response instanceof ConsumerGroupHeartbeatResponseData answer) {
-            add(asked.groupId(), asked.memberId(), answer.errorCode(), answer.errorMessage());
+            if (!isNeedlessLeave(asked.memberEpoch(), answer.errorCode())) {
+                add(asked.groupId(), asked.memberId(), answer.errorCode(), answer.errorMessage());
+            }
         } else if (request instanceof StreamsGroupHeartbeatRequestData asked
                 && response instanceof StreamsGroupHeartbeatResponseData answer) {
-            addOfStreamsHeartbeat(asked, answer);
+            if (!isNeedlessLeave(asked.memberEpoch(), answer.errorCode())) {
+                addOfStreamsHeartbeat(asked, answer);
+            }
         } else {
             findInOffsets(request, response);
             findInMembership(request, response);
@@ -112,6 +116,11 @@ public final class GroupErrors {
                 return ifRefusal(asked, KafkaFrames.readResponse(body, api, version));
             }
         });
+    }
+
+    /** The Java client also leaves if it closes before it has joined. */
+    private static boolean isNeedlessLeave(int memberEpoch, short code) {
+        return memberEpoch < 0 && (code == Errors.UNKNOWN_MEMBER_ID.code() || code == Errors.GROUP_ID_NOT_FOUND.code());
     }
 
     private static boolean isRefusal(short code) {

@@ -25,6 +25,15 @@ final class GroupErrorsTest {
     private final GroupErrors errors = new GroupErrors(found::add);
 
     @Test
+    void leave_ofAClientThatNeverJoined_isNoRefusal() {
+        var heartbeat = new ConsumerGroupHeartbeatRequestData().setGroupId("g").setMemberId("m");
+        var unknown = new ConsumerGroupHeartbeatResponseData().setErrorCode(Errors.UNKNOWN_MEMBER_ID.code());
+
+        assertThat(GroupErrors.ifRefusal(heartbeat.setMemberEpoch(-1), unknown)).isEmpty();
+        assertThat(GroupErrors.ifRefusal(heartbeat.setMemberEpoch(3), unknown)).isPresent();
+    }
+
+    @Test
     void commit_refusedForManyPartitions_countsOnce() {
         OffsetCommitResponseData.OffsetCommitResponseTopic topic =
                 new OffsetCommitResponseData.OffsetCommitResponseTopic().setName("t");
