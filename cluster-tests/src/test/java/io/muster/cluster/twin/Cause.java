@@ -42,6 +42,20 @@ enum Cause {
                     : (harm.is(Harm.Type.OFFSET_BACK) || harm.is(Harm.Type.TWO_OWNERS)) && harm.isNear(Kind.DELETED);
         }
     },
+    /** librdkafka may never fetch a partition of a topic that was created again after a broker's restart, although it has been given it. */
+    UNFETCHED_NEW_TOPIC {
+        @Override
+        boolean explains(Suspect harm) {
+            return harm.client().isLibrdkafka() && harm.isStallOfAssignedNewTopic();
+        }
+    },
+    /** A rebalance pauses all of librdkafka's partitions. One that is looking up its first offset just then can go there twice. */
+    REPEATED_RESET {
+        @Override
+        boolean explains(Suspect harm) {
+            return harm.client().isLibrdkafka() && harm.isRepeatedWithinNewAssignment();
+        }
+    },
     /** The Java client commits no position that it has yet to validate with the partition's new leader. */
     NEW_PARTITION_LEADER {
         @Override
@@ -72,7 +86,7 @@ enum Cause {
                     && harm.follows(ReadPass.SESSION_MILLIS + Verdict.CHANCE_MILLIS, Kind.STOPPED);
         }
     },
-    /** The twin was not healthy: a client got an error or kept restarting, or a stall outlasted Streams' transaction timeout. */
+    /** The twin was not healthy: a client got an error, kept restarting or stalled. Errors and stalls are judged by themselves. */
     TRUE_WARNING {
         @Override
         boolean explains(Suspect harm) {
@@ -81,8 +95,8 @@ enum Cause {
                     || (harm.isWarning("RESTARTING:.*") && harm.hasRestartedRepeatedly())
                     || (harm.isWarning(
                                     "TRANSACTION_FENCED:.*|REFUSED:.* got (INVALID_PRODUCER_EPOCH|PRODUCER_FENCED) .*")
-                            && Harm.allIn(harm.journal()).stream()
-                                    .anyMatch(other -> other.type() == Harm.Type.STALL && other.amount() >= 10_000));
+                            && harm.hasStallOf(10_000))
+                    || (harm.isWarning("STUCK:.*") && harm.hasStallOf(60_000));
         }
     };
 

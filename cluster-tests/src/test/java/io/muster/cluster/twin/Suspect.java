@@ -31,6 +31,7 @@ record Suspect(Harm harm, TwinJournal journal, ClientKind client) {
     /** Whether a record is read again whose partition was given up near such an event, of whatever topic. */
     boolean followsRevocationNear(Kind... kinds) {
         return isRepeatedRead()
+                && !wasReadAsOfDeletedTopic()
                 && journal.of(Kind.REVOKED).stream()
                         .filter(revoked -> revoked.concerns(harm.partition()))
                         .mapToLong(Fact::millis)
@@ -48,6 +49,14 @@ record Suspect(Harm harm, TwinJournal journal, ClientKind client) {
                                 || !journal.has(harm.partition(), deleted.millis(), harm.fromMillis(), Kind.REVOKED));
     }
 
+    /** Whether one member reads a record twice in the first seconds of one assignment. */
+    boolean isRepeatedWithinNewAssignment() {
+        return isRepeatedRead()
+                && harm.detail().matches(".* by (\\S+) and \\1")
+                && !spans(Kind.ASSIGNED)
+                && journal.has(harm.partition(), harm.toMillis() - SOON_MILLIS / 4, harm.fromMillis(), Kind.ASSIGNED);
+    }
+
     /** Whether one instance was started again at least twice. Another's stop and start can make that three for their common name. */
     boolean hasRestartedRepeatedly() {
         return journal.of(Kind.STARTED).stream()
@@ -59,6 +68,24 @@ record Suspect(Harm harm, TwinJournal journal, ClientKind client) {
 
     boolean isStallOfAtMost(long millis) {
         return is(Harm.Type.STALL) && harm.amount() <= millis;
+    }
+
+    /** Whether the first record of a topic that was created again waits, although its partition soon had an owner. */
+    boolean isStallOfAssignedNewTopic() {
+        return is(Harm.Type.STALL)
+                && harm.detail().endsWith(" at offset 0")
+                && follows(Verdict.CHANCE_MILLIS, Kind.DELETED)
+                && journal.has(Fact.NONE, 0, harm.fromMillis(), Kind.BROKER_STOPS)
+                && journal.has(
+                        harm.partition(),
+                        harm.fromMillis() - SOON_MILLIS / 5,
+                        harm.fromMillis() + Verdict.CHANCE_MILLIS,
+                        Kind.ASSIGNED);
+    }
+
+    boolean hasStallOf(long millis) {
+        return Harm.allIn(journal).stream()
+                .anyMatch(other -> other.type() == Harm.Type.STALL && other.amount() >= millis);
     }
 
     /** Whether an offset reset or a static member was refused because of an earlier member. */
