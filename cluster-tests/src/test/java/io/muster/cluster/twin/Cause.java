@@ -86,7 +86,7 @@ enum Cause {
                     && harm.follows(ReadPass.SESSION_MILLIS + Verdict.CHANCE_MILLIS, Kind.STOPPED);
         }
     },
-    /** The twin was not healthy: a client got an error, kept restarting or stalled. Errors and stalls are judged by themselves. */
+    /** The twin was not healthy: a client got an error, kept restarting, vanished or stalled. Errors and stalls are judged by themselves. */
     TRUE_WARNING {
         @Override
         boolean explains(Suspect harm) {
@@ -96,6 +96,7 @@ enum Cause {
                     || (harm.isWarning(
                                     "TRANSACTION_FENCED:.*|REFUSED:.* got (INVALID_PRODUCER_EPOCH|PRODUCER_FENCED) .*")
                             && harm.hasStallOf(10_000))
+                    || (harm.isWarning("SILENT:.*") && harm.mayHaveADeadMember())
                     || (harm.isWarning("STUCK:.*") && harm.hasStallOf(60_000));
         }
     };

@@ -2,6 +2,7 @@ package io.muster.cluster.twin;
 
 import io.muster.cluster.twin.Fact.Kind;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /** A harm with its twin's journal, and the questions that a {@link Cause} or a {@link Difference} asks about it. */
 record Suspect(Harm harm, TwinJournal journal, ClientKind client) {
@@ -95,14 +96,26 @@ record Suspect(Harm harm, TwinJournal journal, ClientKind client) {
 
     /** Whether the session of a member that stopped during such an event explains this stall, or this refusal. */
     boolean followsLeaveLostIn(Kind... kinds) {
-        return journal.of(Kind.STOPPED).stream()
-                .mapToLong(Fact::millis)
-                .filter(stop -> journal.has(Fact.NONE, stop - SOON_MILLIS, stop + SOON_MILLIS / 2, kinds))
+        return stopsDuring(kinds)
                 .map(stop -> harm.toMillis() - stop - ReadPass.SESSION_MILLIS)
                 .anyMatch(afterSession -> isRefusedForASession()
                         ? -ReadPass.SESSION_MILLIS < afterSession && afterSession <= Verdict.CHANCE_MILLIS
                         : isStallOfAtMost(ReadPass.SESSION_MILLIS + Verdict.CHANCE_MILLIS)
                                 && Math.abs(afterSession) <= Verdict.CHANCE_MILLIS);
+    }
+
+    /** Whether the session of a member that has crashed, or may have lost its leave, can still be running. */
+    boolean mayHaveADeadMember() {
+        long longest = ReadPass.SESSION_MILLIS + Verdict.CHANCE_MILLIS;
+        return follows(longest, Kind.VANISHED)
+                || stopsDuring(Kind.COORDINATOR_MOVES, Kind.BROKER_STOPS, Kind.NODE_STOPS)
+                        .anyMatch(stop -> harm.toMillis() - stop <= longest);
+    }
+
+    private LongStream stopsDuring(Kind... kinds) {
+        return journal.of(Kind.STOPPED).stream()
+                .mapToLong(Fact::millis)
+                .filter(stop -> journal.has(Fact.NONE, stop - SOON_MILLIS, stop + SOON_MILLIS / 2, kinds));
     }
 
     boolean isWarning(String pattern) {
