@@ -75,7 +75,12 @@ public final class ClockedLoops implements IoHandlerFactory {
                 loop.execute(() -> {});
             }
             events = 0;
+            boolean wasIdle = context.canBlock();
             int handled = handler.run(context);
+            if (wasIdle && handled == 0 && !context.canBlock()) {
+                // Netty does not ask epoll at all if a task arrives just as it is about to wait.
+                handled = handler.run(context);
+            }
             if (events < fullPoll) {
                 clock().completePoll();
             }
