@@ -15,15 +15,20 @@ import io.netty.channel.epoll.Epoll;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.SocketException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
+import javax.net.ssl.SSLEngine;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsResponseData;
 import org.apache.kafka.common.message.EndTxnRequestData;
@@ -148,6 +153,48 @@ class StaleRequestsTest {
         }
 
         awaitNothingDelivered();
+    }
+
+    @Test
+    void pause_sparesANewConnection_thatOnlyAsksForTheVersions() throws Exception {
+        start();
+        byte[] versions = RawClient.frame(ApiKeys.API_VERSIONS, 0, 1, new ApiVersionsRequestData());
+        RawClient asking;
+
+        try (HeldLoops paused = new HeldLoops(loops())) {
+            asking = connect().send(versions);
+            connect()
+                    .send(ByteBuffer.allocate(versions.length + endTxn().length)
+                            .put(versions)
+                            .put(endTxn())
+                            .array());
+            gateway.advance(PAST_THE_BOUND);
+        }
+
+        var unused = asking.receive();
+        gateway.awaitMetric(1, "client.disconnects", "reason", "gateway_paused");
+        HeldLoops.awaitPolls(loops());
+        assertServed(asking);
+        assertThat(delivered).isEmpty();
+    }
+
+    @Test
+    void pause_sparesANewConnection_thatOnlyBeginsItsHandshake(@TempDir Path directory) throws Exception {
+        TlsFixture tls = new TlsFixture(directory);
+        start(config -> config.withTls(Optional.of(tls.config())));
+        SSLEngine engine = tls.clientContext().createSSLEngine();
+        engine.setUseClientMode(true);
+        ByteBuffer hello = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
+        engine.wrap(ByteBuffer.allocate(0), hello);
+
+        try (HeldLoops paused = new HeldLoops(loops());
+                Socket socket = new Socket("127.0.0.1", gateway.port(0))) {
+            new RawClient(socket).send(Arrays.copyOf(hello.array(), hello.position()));
+            gateway.advance(PAST_THE_BOUND);
+            paused.close();
+
+            assertThat(socket.getInputStream().read()).as("the record's type").isEqualTo(hello.get(0));
+        }
     }
 
     /** The other loops go on. There are more connections than one poll accepts. */

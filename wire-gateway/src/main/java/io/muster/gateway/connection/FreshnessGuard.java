@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * comes first in the client's pipeline, before TLS. Confined to the client's event loop, except for {@link #isFresh}.
  */
 public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
+    private static final int TLS_HANDSHAKE = 22;
+    private static final int TLS_HEADER_BYTES = 5;
+
     private final Channel channel;
     private final LoopClock clock;
     private final ReadGate gate;
@@ -36,6 +39,7 @@ public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
     /** No request that is still to be read arrived before this time. */
     private long unreadSinceNanos;
 
+    private boolean hasRead;
     private boolean readsStaleBytes;
     /** Whether the last read was stale and filled its buffer, so that the socket may hold more of that age. */
     private boolean hasStaleRest;
@@ -141,7 +145,10 @@ public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object bytes) {
-        if (hasStaleRest || clock.isCatchingUp() || (acceptedLate && !clock.hasPolledAfter(firstPoll))) {
+        boolean isFirst = !hasRead;
+        hasRead = true;
+        boolean isStale = hasStaleRest || clock.isCatchingUp() || (acceptedLate && !clock.hasPolledAfter(firstPoll));
+        if (isStale && !(isFirst && onlyGreets((ByteBuf) bytes))) {
             readStale(context, bytes);
             return;
         }
@@ -149,6 +156,17 @@ public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
             unreadSinceNanos = clock.polledNanos();
         }
         context.fireChannelRead(bytes);
+    }
+
+    /** Whether a connection's first bytes are just one ApiVersions request or one record of a TLS handshake, which change nothing. */
+    private static boolean onlyGreets(ByteBuf first) {
+        ByteBuf bytes = first.slice();
+        if (bytes.readableBytes() <= TLS_HEADER_BYTES) {
+            return false;
+        }
+        return bytes.getByte(0) == TLS_HANDSHAKE
+                ? bytes.skipBytes(TLS_HEADER_BYTES - Short.BYTES).readUnsignedShort() == bytes.readableBytes()
+                : bytes.readInt() == bytes.readableBytes() && bytes.readShort() == ApiKeys.API_VERSIONS.id;
     }
 
     /** Frames that the decoder keeps back while reading is off would pass for fresh ones later. */
