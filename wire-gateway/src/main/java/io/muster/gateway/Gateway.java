@@ -143,7 +143,7 @@ public final class Gateway implements AutoCloseable {
         this.topics = new TopicListReader(client);
         this.tls = config.tls().map(ClientTls::new);
         NettyTransport transport = NettyTransport.best();
-        this.ports = new GatewayPorts(config, transport, loopClock, this::accept);
+        this.ports = new GatewayPorts(config, transport, loopClock, this::accept, this::hasJustDied);
         this.warnings = new GatewayWarnings(coordinator::setWarnings);
         VirtualBrokers brokers =
                 new VirtualBrokers(ports::addressOf, new BrokerListeners(), warnings::onBrokersLeftOut);
@@ -153,7 +153,7 @@ public final class Gateway implements AutoCloseable {
         this.watch = new BrokerWatch(client, brokers, versions, warnings);
         // The leaders must learn of the last broker's death before a session ends.
         BrokerHealthProbe health = new BrokerHealthProbe(
-                () -> connectors.on(ports.nextLoop()), brokers::upstreamOf, System::nanoTime, watch::refreshSoon);
+                () -> connectors.on(ports.probeLoop()), brokers::upstreamOf, System::nanoTime, watch::refreshSoon);
         this.bootstrap = new BootstrapBrokerSelector(brokers, health::probe);
         this.sharedPort = new SharedPort(config.location().addresses(), brokers, bootstrap);
         this.quota = new ConnectionQuota(config.limits().connections());
@@ -395,6 +395,10 @@ public final class Gateway implements AutoCloseable {
         client.close(); // last, because claims and topic polls use it too
     }
 
+    private boolean hasJustDied(int brokerId) {
+        return services.upstream().health().hasJustDied(brokerId);
+    }
+
     private void accept(SocketChannel channel, BrokerSelector choice) {
         accept(channel, choice, services);
     }
@@ -485,10 +489,9 @@ public final class Gateway implements AutoCloseable {
 
         @Override
         public CompletableFuture<Void> open(int brokerId, int port) {
-            BrokerSelector choice = channel -> CompletableFuture.completedFuture(OptionalInt.of(brokerId));
             return rehearsed
                     .thenCompose(done ->
-                            ports.bind(port, Integer.toString(brokerId), channel -> accept(channel, choice, ofPorts)))
+                            ports.bindFor(brokerId, port, (channel, choice) -> accept(channel, choice, ofPorts)))
                     .thenAccept(listener -> byBroker.put(brokerId, listener));
         }
 

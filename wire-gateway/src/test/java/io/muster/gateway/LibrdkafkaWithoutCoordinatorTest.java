@@ -88,10 +88,14 @@ final class LibrdkafkaWithoutCoordinatorTest {
             assertThat(librdkafka.isClosed()).isTrue();
             assertThat(lookUp(java, "musters")).isNotEqualTo(NONE);
         }
-        try (RawClient librdkafka = connect(1, LIBRDKAFKA);
-                RawClient java = connect(1, JAVA)) {
+        // For a moment, the port closes every new connection.
+        Awaitility.await().ignoreExceptions().until(() -> {
+            try (RawClient java = connect(1, JAVA)) {
+                return !java.isClosed();
+            }
+        });
+        try (RawClient librdkafka = connect(1, LIBRDKAFKA)) {
             assertThat(librdkafka.isClosed()).isTrue();
-            assertThat(java.isClosed()).isFalse();
         }
     }
 

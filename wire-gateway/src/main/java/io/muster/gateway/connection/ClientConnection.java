@@ -589,10 +589,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         @Override
         public void onDisconnected() {
             onWritabilityChanged(true);
-            forwarded.onUpstreamEnded();
             if (software.has(ClientTrait.REPEATS_COMMITS)) {
                 services.upstream().health().onDisconnected(brokerId);
             }
+            forwarded.onUpstreamEnded();
         }
     }
 

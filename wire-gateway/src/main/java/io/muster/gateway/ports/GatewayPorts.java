@@ -43,6 +43,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -68,21 +69,28 @@ public final class GatewayPorts implements AutoCloseable {
     private final InetSocketAddress bindAddress;
     private final NettyTransport transport;
     private final BiConsumer<SocketChannel, BrokerSelector> accept;
+    private final IntPredicate hasJustDied;
     private final ClockedLoops acceptorClocks;
     private final ClockedLoops workerClocks;
     private final EventLoopGroup acceptors;
     private final EventLoopGroup workers;
+    private final EventLoopGroup probes;
     private final EventExecutor fileThread = new DefaultEventExecutor(new DefaultThreadFactory("gateway-ports", true));
     private final Map<Integer, Channel> byBroker = new ConcurrentHashMap<>();
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
     private volatile int bootstrapPort;
 
-    /** @param accept takes a new connection, and the way to find its broker */
+    /**
+     * @param accept takes a new connection, and the way to find its broker
+     * @param hasJustDied whether a broker's own port closes new connections at once
+     */
     public GatewayPorts(
             GatewayConfig config,
             NettyTransport transport,
             LongSupplier nanoClock,
-            BiConsumer<SocketChannel, BrokerSelector> accept) {
+            BiConsumer<SocketChannel, BrokerSelector> accept,
+            IntPredicate hasJustDied) {
+        this.hasJustDied = hasJustDied;
         this.config = config;
         this.table = new PortTable(config.location(), config.direct());
         this.bindAddress = new InetSocketAddress(config.bindHost(), 0);
@@ -95,6 +103,8 @@ public final class GatewayPorts implements AutoCloseable {
         this.acceptors = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("gateway-accept"), acceptorClocks);
         this.workers = new MultiThreadIoEventLoopGroup(
                 Runtime.getRuntime().availableProcessors(), new DefaultThreadFactory("gateway"), workerClocks);
+        this.probes =
+                new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("gateway-probe"), transport.ioHandlers());
     }
 
     public boolean hasAddress() {
@@ -116,8 +126,9 @@ public final class GatewayPorts implements AutoCloseable {
         return bootstrapPort;
     }
 
-    public EventLoop nextLoop() {
-        return workers.next();
+    /** A loop that serves no clients, so that their work does not hold it up. */
+    public EventLoop probeLoop() {
+        return probes.next();
     }
 
     /** Must be called once for a new connection, while it is taken. */
@@ -128,7 +139,7 @@ public final class GatewayPorts implements AutoCloseable {
                 client.attr(ACCEPTED).get());
     }
 
-    /** All event loops, the one that accepts connections first. */
+    /** The event loops for clients, the one that accepts connections first. */
     public List<EventExecutor> loops() {
         List<EventExecutor> all = new ArrayList<>();
         acceptors.forEach(all::add);
@@ -163,10 +174,7 @@ public final class GatewayPorts implements AutoCloseable {
 
     /** @param refused the spare ports that could not be opened before this one */
     private CompletableFuture<Void> openOwnPort(int brokerId, int port, Set<Integer> refused) {
-        return listen(
-                        port,
-                        Integer.toString(brokerId),
-                        client -> CompletableFuture.completedFuture(OptionalInt.of(brokerId)))
+        return bindFor(brokerId, port, accept)
                 .thenCompose(listener -> {
                     byBroker.put(brokerId, listener);
                     return confirm(brokerId);
@@ -242,8 +250,20 @@ public final class GatewayPorts implements AutoCloseable {
         var unusedFile = fileThread
                 .shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
                 .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
-        var unusedWorkers = workers.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
-                .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+        for (EventLoopGroup loops : List.of(workers, probes)) {
+            var unused = loops.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
+                    .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    /** Opens a port that leads to one broker. */
+    public CompletableFuture<Channel> bindFor(
+            int brokerId, int port, BiConsumer<SocketChannel, BrokerSelector> onClient) {
+        BrokerSelector only = client -> CompletableFuture.completedFuture(OptionalInt.of(brokerId));
+        return bind(port, Integer.toString(brokerId), channel -> onClient.accept(channel, only))
+                .thenApply(listener -> listener.pipeline()
+                        .addFirst(new DeadBrokerFilter(brokerId))
+                        .channel());
     }
 
     private CompletableFuture<Channel> listen(int port, String broker, BrokerSelector brokerOf) {
@@ -251,7 +271,7 @@ public final class GatewayPorts implements AutoCloseable {
     }
 
     /** @param broker whose port it is, for people */
-    public CompletableFuture<Channel> bind(int port, String broker, Consumer<SocketChannel> onClient) {
+    private CompletableFuture<Channel> bind(int port, String broker, Consumer<SocketChannel> onClient) {
         return bind(new InetSocketAddress(bindAddress.getAddress(), port), onClient)
                 .handle((listener, failure) -> {
                     if (failure != null) {
@@ -298,6 +318,27 @@ public final class GatewayPorts implements AutoCloseable {
             }
         });
         return opened;
+    }
+
+    /**
+     * librdkafka connects again at once, and counts its coordinator as up for as long as that connection is open. The other loops would be
+     * slow to close it, because they are ending all connections of that broker.
+     */
+    private final class DeadBrokerFilter extends ChannelInboundHandlerAdapter {
+        private final int brokerId;
+
+        DeadBrokerFilter(int brokerId) {
+            this.brokerId = brokerId;
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object client) {
+            if (hasJustDied.test(brokerId)) {
+                ((Channel) client).unsafe().closeForcibly(); // it has no loop yet
+            } else {
+                context.fireChannelRead(client);
+            }
+        }
     }
 
     private final class AcceptTimes extends ChannelInboundHandlerAdapter {

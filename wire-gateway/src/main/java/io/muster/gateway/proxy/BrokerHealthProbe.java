@@ -74,7 +74,13 @@ public final class BrokerHealthProbe {
 
     /** Records that a client's connection to the broker has ended, or could not be made. */
     public void onDisconnected(int brokerId) {
-        probeIfQuiet(brokerId, CURRENT);
+        probeIfQuiet(brokerId, of(brokerId).wasJustProbed() ? CURRENT : Duration.ZERO);
+    }
+
+    /** Whether the broker began to refuse connections a moment ago, so that its clients are connecting again. */
+    public boolean hasJustDied(int brokerId) {
+        Health health = of(brokerId);
+        return health.refuses && nanoClock.getAsLong() - health.diedNanos < CURRENT.toNanos();
     }
 
     /** Whether the broker has refused a probe just now. It does not wait for the next one, which it starts if one is due. */
@@ -140,12 +146,13 @@ public final class BrokerHealthProbe {
         private final int brokerId;
         private volatile long receivedNanos = nanoClock.getAsLong();
         private volatile boolean refuses;
+        private volatile long diedNanos = receivedNanos - REFUSAL_NANOS;
 
         @GuardedBy("this")
         private long firstProbeNanos = receivedNanos;
 
         @GuardedBy("this")
-        private long lastProbeNanos = receivedNanos;
+        private long lastProbeNanos = receivedNanos - CURRENT.toNanos();
 
         Health(int brokerId) {
             this.brokerId = brokerId;
@@ -155,22 +162,28 @@ public final class BrokerHealthProbe {
             if (refuses) {
                 refuses = false;
             }
-            onReceived();
+            long now = nanoClock.getAsLong();
+            if (now - receivedNanos > COARSE_NANOS) {
+                receivedNanos = now;
+            }
         }
 
-        void onRefused() {
-            onReceived();
-            if (!refuses) {
+        void onProbed(boolean refused) {
+            receivedNanos = nanoClock.getAsLong();
+            if (!refused) {
+                refuses = false;
+            } else if (!refuses) {
+                // A broker at its limit of connections refuses again after each response.
+                if (receivedNanos - diedNanos >= REFUSAL_NANOS) {
+                    diedNanos = receivedNanos;
+                }
                 refuses = true;
                 onRefusal.run();
             }
         }
 
-        private void onReceived() {
-            long now = nanoClock.getAsLong();
-            if (now - receivedNanos > COARSE_NANOS) {
-                receivedNanos = now;
-            }
+        synchronized boolean wasJustProbed() {
+            return nanoClock.getAsLong() - lastProbeNanos < CURRENT.toNanos();
         }
 
         /** Silence is measured from the first unanswered probe. */
@@ -214,7 +227,7 @@ public final class BrokerHealthProbe {
             @Override
             public void onResponse(ByteBuf frame) {
                 frame.release();
-                onAnswer();
+                onProbed(false);
                 answered.complete(true);
                 connection.close();
             }
@@ -224,7 +237,7 @@ public final class BrokerHealthProbe {
             public void onLost(IOException reason) {
                 answered.complete(false);
                 if (!(reason instanceof BrokerSilentException) && !connection.isClosed()) {
-                    onRefused();
+                    onProbed(true);
                 }
             }
         }

@@ -75,6 +75,27 @@ class BrokerHealthProbeTest {
         }
     }
 
+    @Test
+    void death_isNoticedAtTheFirstDisconnect_andIsNewOnlyForAMoment() throws Exception {
+        EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+        try (HostNames names = new HostNames()) {
+            AtomicLong nowNanos = new AtomicLong();
+            BrokerHealthProbe probe = probe(loops, names, TestPorts.findOne(), nowNanos);
+            probe.onReceived(0);
+
+            probe.onDisconnected(0);
+
+            await().until(() -> probe.hasJustDied(0));
+            nowNanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
+            probe.onReceived(0);
+            probe.onDisconnected(0);
+            await().until(() -> probe.refuses(0));
+            assertThat(probe.hasJustDied(0)).isFalse();
+        } finally {
+            var unused = loops.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+        }
+    }
+
     private static BrokerHealthProbe probe(EventLoopGroup loops, HostNames names, int port, AtomicLong nowNanos) {
         return new BrokerHealthProbe(
                 () -> new BrokerConnector(
