@@ -120,7 +120,11 @@ public final class GroupErrors {
 
     /** The Java client also leaves if it closes before it has joined. */
     private static boolean isNeedlessLeave(int memberEpoch, short code) {
-        return memberEpoch < 0 && (code == Errors.UNKNOWN_MEMBER_ID.code() || code == Errors.GROUP_ID_NOT_FOUND.code());
+        return memberEpoch < 0 && isNoMember(code);
+    }
+
+    private static boolean isNoMember(short code) {
+        return code == Errors.UNKNOWN_MEMBER_ID.code() || code == Errors.GROUP_ID_NOT_FOUND.code();
     }
 
     private static boolean isRefusal(short code) {
@@ -186,7 +190,9 @@ public final class GroupErrors {
                     .filter(each -> seen.add(each.errorCode()))
                     .forEach(each -> add(asked.groupId(), each.memberId(), each.errorCode(), ""));
         } else if (request instanceof StreamsGroupTopologyDescriptionUpdateRequestData asked
-                && response instanceof StreamsGroupTopologyDescriptionUpdateResponseData answer) {
+                && response instanceof StreamsGroupTopologyDescriptionUpdateResponseData answer
+                // It can arrive after its member's leave. A member that was removed is refused its heartbeat too.
+                && !isNoMember(answer.errorCode())) {
             add(asked.groupId(), asked.memberId(), answer.errorCode(), answer.errorMessage());
         }
     }

@@ -17,6 +17,8 @@ import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
+import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateRequestData;
+import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +33,19 @@ final class GroupErrorsTest {
 
         assertThat(GroupErrors.ifRefusal(heartbeat.setMemberEpoch(-1), unknown)).isEmpty();
         assertThat(GroupErrors.ifRefusal(heartbeat.setMemberEpoch(3), unknown)).isPresent();
+    }
+
+    @Test
+    void description_thatArrivesAfterItsMembersLeave_isNoRefusal() {
+        var update = new StreamsGroupTopologyDescriptionUpdateRequestData()
+                .setGroupId("g")
+                .setMemberId("m");
+        var answer = new StreamsGroupTopologyDescriptionUpdateResponseData();
+
+        assertThat(GroupErrors.ifRefusal(update, answer.setErrorCode(Errors.UNKNOWN_MEMBER_ID.code())))
+                .isEmpty();
+        assertThat(GroupErrors.ifRefusal(update, answer.setErrorCode(Errors.INVALID_REQUEST.code())))
+                .isPresent();
     }
 
     @Test
