@@ -27,6 +27,9 @@ final class ShardSweeper {
     /** The maximum number of visits that a heartbeat waits for on a larger shard. */
     private static final int VISITS_PER_STEP = 20;
 
+    /** Between two steps. A dead member's session does not run before its group is visited. */
+    private static final long MAX_PAUSE_MILLIS = 50;
+
     private static final int MAX_HISTORIES_PER_SWEEP = 500;
 
     private final TermExecutor term;
@@ -62,7 +65,7 @@ final class ShardSweeper {
 
     /**
      * Visits every group, so that members whose clients died do expire. On a large shard the first heartbeat interval belongs to the live
-     * groups, which load themselves; the visits are then spread over half a session timeout (ADR 6). The sweeps follow.
+     * groups, which load themselves; the visits are then spread over at most half a session timeout (ADR 6). The sweeps follow.
      */
     void visitAll(SortedSet<String> groupIds) {
         if (groupIds.size() < FEW_GROUPS) {
@@ -71,7 +74,7 @@ final class ShardSweeper {
             return;
         }
         long spanMillis = config.consumer().sessionTimeoutMillis() / 2;
-        long pauseMillis = Math.max(1, spanMillis * VISITS_PER_STEP / groupIds.size());
+        long pauseMillis = Math.max(1, Math.min(MAX_PAUSE_MILLIS, spanMillis * VISITS_PER_STEP / groupIds.size()));
         term.schedule(config.consumer().heartbeatIntervalMillis(), () -> visitSome(groupIds.iterator(), pauseMillis));
     }
 

@@ -79,6 +79,15 @@ final class CatchingUpTest extends RunningGroupFixture {
         assertThat(shard.members("g")).isEmpty();
     }
 
+    @Test
+    void group_whoseMembersAllDied_isNotKeptWaitingByAFewHundredOthers() {
+        failOverWithCrowd();
+
+        shard.run(SESSION_MILLIS + CONFIG.consumer().heartbeatIntervalMillis() + 5_000L);
+
+        assertThat(shard.members("g")).isEmpty();
+    }
+
     private void failOverWithCrowd() {
         CROWD.forEach(id -> shard.joined(id, "m"));
         failOver();
