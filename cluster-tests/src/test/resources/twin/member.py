@@ -1,5 +1,6 @@
 # Usage: member.py NAME SETTING=VALUE...
 # Each line of its input is a subscription, and at the end of its input it leaves. Prints lines that Fact.parse reads.
+import os
 import queue
 import sys
 import threading
@@ -22,8 +23,8 @@ def note_each(kind):
 
 def note_error(error):
     note("ERROR", detail=f"{error.name()}: {' '.join(error.str().split())}")
-    if error.fatal():
-        sys.exit(0)  # the test has the error, and starts it again
+    if error.code() == KafkaError._FATAL:
+        os._exit(0)  # the test has the error, and starts it again
 
 
 def read_input():

@@ -93,8 +93,10 @@ enum Cause {
             return (harm.isWarning("REFUSED:.*")
                             && !harm.journal().of(Kind.ERROR).isEmpty())
                     || (harm.isWarning("RESTARTING:.*") && harm.hasRestartedRepeatedly())
+                    // Streams' transactions time out after 10 s, and it then joins again.
                     || (harm.isWarning(
-                                    "TRANSACTION_FENCED:.*|REFUSED:.* got (INVALID_PRODUCER_EPOCH|PRODUCER_FENCED) .*")
+                                    "(TRANSACTION_FENCED|FLAPPING):.*|REFUSED:.* got (INVALID_PRODUCER_EPOCH|PRODUCER_FENCED) .*")
+                            && !harm.client().isConsumer()
                             && harm.hasStallOf(10_000))
                     || (harm.isWarning("SILENT:.*") && harm.mayHaveADeadMember())
                     || (harm.isWarning("STUCK:.*") && harm.hasStallOf(60_000));
