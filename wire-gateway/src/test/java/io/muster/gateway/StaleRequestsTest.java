@@ -15,6 +15,7 @@ import io.netty.channel.epoll.Epoll;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
@@ -188,7 +189,7 @@ class StaleRequestsTest {
         engine.wrap(ByteBuffer.allocate(0), hello);
 
         try (HeldLoops paused = new HeldLoops(loops());
-                Socket socket = new Socket("127.0.0.1", gateway.port(0))) {
+                Socket socket = new Socket(InetAddress.getLoopbackAddress(), gateway.port(0))) {
             new RawClient(socket).send(Arrays.copyOf(hello.array(), hello.position()));
             gateway.advance(PAST_THE_BOUND);
             paused.close();
