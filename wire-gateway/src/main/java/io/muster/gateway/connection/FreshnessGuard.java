@@ -148,7 +148,7 @@ public final class FreshnessGuard extends ChannelInboundHandlerAdapter {
         boolean isFirst = !hasRead;
         hasRead = true;
         boolean isStale = hasStaleRest || clock.isCatchingUp() || (acceptedLate && !clock.hasPolledAfter(firstPoll));
-        if (isStale && !(isFirst && onlyGreets((ByteBuf) bytes))) {
+        if (isStale && !(isFirst && bytes instanceof ByteBuf first && onlyGreets(first))) {
             readStale(context, bytes);
             return;
         }
