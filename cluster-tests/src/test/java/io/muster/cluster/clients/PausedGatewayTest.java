@@ -60,6 +60,7 @@ class PausedGatewayTest {
                 RawKafka oldProducer = served(muster);
                 RawKafka oldConsumer = served(muster);
                 RawKafka idle = served(muster);
+                RawKafka greeting = new RawKafka(muster.nodes().get(0).gatewayPort()).waitAtMost(LIMIT);
                 RawKafka repeating = RawKafka.reconnecting(muster.nodes().get(0).gatewayPort())
                         .waitAtMost(LIMIT)) {
             // Given
@@ -68,7 +69,9 @@ class PausedGatewayTest {
             write(producer, "committed");
             TransactionDescription first =
                     admin.describeTransactions(List.of(NAME)).description(NAME).get();
+            assertServed(repeating);
             node.pause();
+            greeting.send(ApiKeys.API_VERSIONS, 2, new ApiVersionsRequestData());
             oldProducer.send(ApiKeys.END_TXN, 3, commitOf(first));
             oldConsumer.send(ApiKeys.OFFSET_COMMIT, 8, commitOf(consumer, 100));
             repeating.send(ApiKeys.API_VERSIONS, 2, new ApiVersionsRequestData());
@@ -92,6 +95,7 @@ class PausedGatewayTest {
                             .get())
                     .containsEntry(PARTITION, new OffsetAndMetadata(200));
             assertServed(idle);
+            greeting.receive(ApiKeys.API_VERSIONS, 2);
             repeating.receive(ApiKeys.API_VERSIONS, 2);
             assertThat(repeating.reconnects()).isPositive();
         }
