@@ -1,6 +1,7 @@
 package io.muster.gateway.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelHandlerContext;
@@ -48,8 +49,10 @@ class ClockedLoopsTest {
             var handled = loop.schedule(
                     () -> {
                         client.connect(address);
-                        Thread.sleep(100); // the kernel ends the handshake by itself
-                        var unused = polls.get().run(new ArrivingTask(checksBeforeTheTask));
+                        await().pollInSameThread().dontCatchUncaughtExceptions().until(() -> {
+                            var unused = polls.get().run(new ArrivingTask(checksBeforeTheTask));
+                            return accepted.get();
+                        });
                         return accepted.get();
                     },
                     50,
