@@ -173,7 +173,7 @@ public final class CommandCodec {
                         message.getTransactionalId()),
                 kind,
                 message.getApiVersion(),
-                decode(message.getPartitions()));
+                decode(message.getPartitions()), message.getStanding());
     }
 
     private static SortedMap<String, SortedSet<String>> decode(Wire.PatternsResolved message) {

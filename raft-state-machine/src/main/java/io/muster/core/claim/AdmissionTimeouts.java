@@ -1,5 +1,6 @@
 package io.muster.core.claim;
 
+import io.muster.core.message.CommitCommand;
 import io.muster.core.state.ClaimProgress.Wanted;
 import io.muster.core.state.CommitLedger;
 import io.muster.core.state.GroupDraft;
@@ -11,7 +12,7 @@ import java.util.OptionalLong;
 
 /**
  * Fences admissions that are never settled because the client, gateway or broker is gone: soon if somebody waits for them, and
- * after a timeout otherwise.
+ * after a timeout otherwise. A standing admission has no timeout.
  */
 final class AdmissionTimeouts {
     /** How long somebody waits for a commit in flight, milliseconds. */
@@ -25,16 +26,14 @@ final class AdmissionTimeouts {
 
     private AdmissionTimeouts() {}
 
-    /** Arms the timeout for the first admission in the ledger. */
-    static void armIfFirst(GroupDraft draft) {
-        if (Admissions.isEmpty(draft)) {
-            draft.arm(SETTLE, TIMEOUT_MILLIS, 0);
-        }
+    /** For a new admission that does not stand. */
+    static void arm(GroupDraft draft) {
+        draft.armUnlessArmed(SETTLE, TIMEOUT_MILLIS, 0);
     }
 
     /** The same outside a decision. */
-    static List<TimerChange> forNext(CommitLedger ledger) {
-        return ledger.inFlight().isEmpty() ? List.of(new TimerChange.Arm(SETTLE, TIMEOUT_MILLIS, 0)) : List.of();
+    static List<TimerChange> of(CommitCommand.Admit granted) {
+        return granted.standing() ? List.of() : List.of(new TimerChange.ArmUnlessArmed(SETTLE, TIMEOUT_MILLIS, 0));
     }
 
     /** Whether the grace period since this time is over; if not, arms a timer that has the waiting commands decided again at its end. */

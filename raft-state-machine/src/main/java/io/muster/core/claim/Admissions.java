@@ -1,5 +1,7 @@
 package io.muster.core.claim;
 
+import java.util.HashSet;
+import java.util.stream.Stream;
 import io.muster.core.collection.Partitions;
 import io.muster.core.group.CommitValidation;
 import io.muster.core.message.CommitCommand;
@@ -34,7 +36,30 @@ final class Admissions {
                 commit.memberId(),
                 commit.isExclusive() ? EXCLUSIVE : commit.connection().id(),
                 nowMillis,
-                commit.partitions());
+                commit.partitions(), commit.standing());
+    }
+
+    /**
+     * What is granted for a valid commit: if it may stand, all partitions of its member. It may not while Muster itself sets offsets. Nor may
+     * it if the member also commits in transactions, because each of those would need a fence.
+     */
+    static CommitCommand.Admit granted(Group group, LeaderMemory memory, CommitCommand.Admit asked) {
+        if (!asked.standing()) {
+            return asked;
+        }
+        return group.typed()
+                .find(asked.memberId())
+                .filter(member -> !group.isSeeking()
+                        && memory.deletedTopics().unchecked().isEmpty()
+                        && !MemberConnections.hasProducer(group, member.id()))
+                .map(member -> {
+                    Set<TopicPartition> all = new HashSet<>(asked.partitions());
+                    member.forEachInput(group, (topic, number) -> all.add(new TopicPartition(topic, number)));
+                    return asked.covering(all, !all.isEmpty());
+                })
+                .filter(wide -> CommitValidation.validate(group, memory, wide).isEmpty()
+                        && CommitValidation.recreated(group, memory, wide).isEmpty())
+                .orElseGet(() -> asked.covering(asked.partitions(), false));
     }
 
     /** The group's claim must be held. */
@@ -42,7 +67,8 @@ final class Admissions {
         return new Response.CommitAdmitted(
                 ((Claim.Held) group.claim()).identity(),
                 CommitValidation.recreated(group, memory, commit),
-                group.typed().find(commit.memberId()).map(GroupMember::obsolete).orElseGet(Partitions::none));
+                group.typed().find(commit.memberId()).map(GroupMember::obsolete).orElseGet(Partitions::none),
+                commit.standing() ? commit.partitions() : Set.of());
     }
 
     static void add(GroupDraft draft, String admissionId, Admission admission) {
@@ -72,12 +98,10 @@ final class Admissions {
                         .anyMatch(admission -> !admission.memberId().equals(memberId));
     }
 
-    /** Whether this decision removed a member that still has an admission. Visits the ledger only if it removed somebody. */
+    /** Whether this decision removed a member that still has an admission, or may have one of an earlier leader. */
     static boolean hasAdmissionOfRemovedMember(GroupDraft draft) {
-        Set<String> removed = isEmpty(draft) ? Set.of() : draft.removedMembers();
-        return !removed.isEmpty()
-                && draft.memory().commits().inFlight().values().stream()
-                        .anyMatch(admission -> removed.contains(admission.memberId()));
+        CommitLedger ledger = draft.memory().commits();
+        return draft.removedMembers().stream().anyMatch(id -> !ledger.known() || ledger.byMember().containsKey(id));
     }
 
     /** The time of the latest admission that the commit must wait for: its member's on another connection, or any if one is exclusive. */
@@ -94,25 +118,25 @@ final class Admissions {
                 .max();
     }
 
-    /** Whether the member has a commit in flight on the connection that this one replaces in the log. Only then is the ledger visited. */
+    /** Whether the member has a commit in flight on the connection that this one replaces in the log. */
     static boolean hasCommitOnReplacedConnection(GroupDraft draft, CommitCommand.Admit commit) {
         return MemberConnections.replacedOnRecord(draft, commit)
-                .filter(id -> draft.memory().commits().inFlight().values().stream()
-                        .anyMatch(admission -> admission.connectionId().equals(id)
-                                && admission.memberId().equals(commit.memberId())))
+                .filter(id -> draft.memory().commits().ofMember(commit.memberId()).stream()
+                        .anyMatch(admission -> admission.connectionId().equals(id)))
                 .isPresent();
     }
 
+    /** Of the admissions that time out. */
     static OptionalLong oldestAt(GroupDraft draft) {
-        return admittedAt(draft).min();
+        return all(draft).filter(admission -> !admission.standing()).mapToLong(Admission::admittedAtMillis).min();
     }
 
     static OptionalLong newestAt(GroupDraft draft) {
-        return admittedAt(draft).max();
+        return all(draft).mapToLong(Admission::admittedAtMillis).max();
     }
 
-    private static LongStream admittedAt(GroupDraft draft) {
-        return draft.memory().commits().inFlight().values().stream().mapToLong(Admission::admittedAtMillis);
+    private static Stream<Admission> all(GroupDraft draft) {
+        return draft.memory().commits().inFlight().values().stream();
     }
 
     private static void remember(GroupDraft draft, CommitLedger next) {

@@ -284,14 +284,17 @@ public final class ClaimLogic implements ClaimRules {
     }
 
     /** A commit waits while its member has one of the same partition in flight on another connection. */
-    private static void admitHeld(GroupDraft draft, int index, Arrival arrival, CommitCommand.Admit admit) {
+    private static void admitHeld(GroupDraft draft, int index, Arrival arrival, CommitCommand.Admit asked) {
+        CommitCommand.Admit admit = Admissions.granted(draft.group(), draft.memory(), asked);
         OptionalLong contested = Admissions.contestedAt(draft, admit);
         if (contested.isEmpty()) {
             if (admit.isExclusive() || Admissions.hasCommitOnReplacedConnection(draft, admit)) {
                 MemberConnections.setUnrecordedCommits(draft, true);
             }
             MemberConnections.record(draft, admit);
-            AdmissionTimeouts.armIfFirst(draft);
+            if (!admit.standing()) {
+AdmissionTimeouts.arm(draft);
+}
             Admissions.add(draft, admit);
             draft.reply(index, Admissions.response(draft.group(), draft.memory(), admit));
             return;
@@ -431,7 +434,7 @@ public final class ClaimLogic implements ClaimRules {
             boolean findsUsers = EarlyRelease.state(draft).awaitsRestart();
             ClaimDraft.start(
                     draft, new BrokerOperation.CheckExistence(draft.clock().nowMillis(), findsUsers));
-        } else if (Admissions.isEmpty(draft)) {
+        } else if (Admissions.oldestAt(draft).isEmpty()) {
             ClaimDraft.want(draft, Wanted.LEAVE);
         }
     }

@@ -55,9 +55,9 @@ final class OwnCommits {
     }
 
     static void admit(GroupDraft draft, Partitions<String> partitions) {
-        AdmissionTimeouts.armIfFirst(draft);
+        AdmissionTimeouts.arm(draft);
         CommitLedger.Admission admission =
-                new CommitLedger.Admission("", ADMISSION_ID, draft.clock().nowMillis(), listed(partitions));
+                new CommitLedger.Admission("", ADMISSION_ID, draft.clock().nowMillis(), listed(partitions), false);
         Admissions.add(draft, ADMISSION_ID, admission);
     }
 

@@ -31,15 +31,16 @@ public final class RoutineCommits {
                 && isRoutine(group, memory, admit, featureLevel)
                 && CommitValidation.validate(group, memory, admit).isEmpty()
                 && !mayUndoSeek(group, admit)) {
-            CommitLedger next = memory.commits().with(admit.admissionId(), Admissions.of(admit, nowMillis));
-            Response admitted = Admissions.response(group, memory, admit);
+            CommitCommand.Admit granted = Admissions.granted(group, memory, admit);
+            CommitLedger next = memory.commits().with(admit.admissionId(), Admissions.of(granted, nowMillis));
+            Response admitted = Admissions.response(group, memory, granted);
             // Only a decision is weighed.
             return next.isUsualFor(group)
-                    ? Optional.of(new Result(admitted, next, AdmissionTimeouts.forNext(memory.commits())))
+                    ? Optional.of(new Result(admitted, next, AdmissionTimeouts.of(granted)))
                     : Optional.empty();
         }
         if (command instanceof CommitCommand.Settled settled
-                && !settled.claimRefused()
+                && !(settled.claimRefused() && memory.commits().inFlight().containsKey(settled.admissionId()))
                 && settled.producer().isEmpty()
                 && isAtRest(group, memory)) {
             return Optional.of(

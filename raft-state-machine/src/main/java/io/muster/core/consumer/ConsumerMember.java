@@ -1,5 +1,6 @@
 package io.muster.core.consumer;
 
+import java.util.function.BiConsumer;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.ConsumerGroupRecord.CurrentSet;
@@ -118,5 +119,10 @@ record ConsumerMember(MemberSet profile, CurrentSet current, Partitions<UUID> ta
         NamedPartitions names = NamedPartitions.of(group);
         return new MemberAssignments(
                 names.named(current.assigned()), names.named(current.pendingRevocation()), names.named(target));
+    }
+
+    @Override
+    public void forEachInput(Group group, BiConsumer<String, Integer> visitor) {
+        NamedPartitions.of(group).named(current.assigned()).active().forEach(visitor);
     }
 }

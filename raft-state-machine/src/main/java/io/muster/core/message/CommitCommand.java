@@ -33,6 +33,7 @@ public sealed interface CommitCommand extends Command {
      * @param connection the client's connection
      * @param kind which request it is
      * @param apiVersion version of the client's request
+     * @param standing whether the admission is to cover the member's later commits on this connection too
      */
     record Admit(
             String groupId,
@@ -41,13 +42,23 @@ public sealed interface CommitCommand extends Command {
             Committer committer,
             Kind kind,
             int apiVersion,
-            Set<TopicPartition> partitions)
+            Set<TopicPartition> partitions,
+            boolean standing)
             implements CommitCommand, MemberRequest {
         /** Begins the id of an exclusive admission. No gateway makes such an id. */
         private static final String EXCLUSIVE = "exclusive/";
 
         public Admit {
             partitions = SafeCopies.setOf(partitions);
+        }
+
+        /** For one commit. */
+        public Admit(String groupId, String admissionId, MemberRequest.Connection connection, Committer committer, Kind kind, int apiVersion, Set<TopicPartition> partitions) {
+            this(groupId, admissionId, connection, committer, kind, apiVersion, partitions, false);
+        }
+
+        public Admit covering(Set<TopicPartition> covered, boolean stands) {
+            return new Admit(groupId, admissionId, connection, committer, kind, apiVersion, covered, stands);
         }
 
         /** For a commit of Muster's own. While it is in flight, no other commit of the partitions is. Like a transaction, it needs no member. */
@@ -68,7 +79,7 @@ public sealed interface CommitCommand extends Command {
 
         @Override
         public Admit withConnection(Connection current) {
-            return new Admit(groupId, admissionId, current, committer, kind, apiVersion, partitions);
+            return new Admit(groupId, admissionId, current, committer, kind, apiVersion, partitions, standing);
         }
 
         public String memberId() {

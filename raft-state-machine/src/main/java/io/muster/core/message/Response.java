@@ -241,15 +241,17 @@ public sealed interface Response
      * @param identity what the commit must carry to the broker
      * @param recreated the partitions whose offset it must give as 0, because their topic was created again
      * @param obsolete what the member has yet to give up; its client gets no error if those topics are deleted
+     * @param standsFor the partitions that the member may go on committing under this admission; empty if it is for one commit
      */
-    record CommitAdmitted(ClaimIdentity identity, Set<TopicPartition> recreated, Partitions<UUID> obsolete)
+    record CommitAdmitted(ClaimIdentity identity, Set<TopicPartition> recreated, Partitions<UUID> obsolete, Set<TopicPartition> standsFor)
             implements Response {
         public CommitAdmitted {
             recreated = SafeCopies.setOf(recreated);
+            standsFor = SafeCopies.setOf(standsFor);
         }
 
         public CommitAdmitted(ClaimIdentity identity) {
-            this(identity, Set.of(), Partitions.none());
+            this(identity, Set.of(), Partitions.none(), Set.of());
         }
     }
 

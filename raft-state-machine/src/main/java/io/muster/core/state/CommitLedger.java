@@ -14,33 +14,36 @@ import java.util.Set;
  * @param known false until this leader has fenced or taken the claim
  * @param inFlight by admission id
  * @param byPartition the same admissions by partition, then by id
+ * @param byMember the same by member id, then by id
  * @param heapBytes an estimate of the heap that they take
  */
 public record CommitLedger(
         boolean known,
         PersistentMap<String, Admission> inFlight,
         PersistentMap<TopicPartition, PersistentMap<String, Admission>> byPartition,
+        PersistentMap<String, PersistentMap<String, Admission>> byMember,
         long heapBytes) {
     /** For each member and each partition of a group. */
     private static final long USUAL_BYTES = 1024;
 
-    private static final int ADMISSION_BYTES = 200;
+    private static final int ADMISSION_BYTES = 290;
     private static final int INDEX_BYTES_PER_PARTITION = 90;
 
     /** The ledger of a new leader, whose predecessor may have admitted anything. */
-    public static final CommitLedger UNKNOWN = new CommitLedger(false, PersistentMap.empty(), PersistentMap.empty(), 0);
+    public static final CommitLedger UNKNOWN = new CommitLedger(false, PersistentMap.empty(), PersistentMap.empty(), PersistentMap.empty(), 0);
 
     /** The ledger after a fence. */
-    public static final CommitLedger EMPTY = new CommitLedger(true, PersistentMap.empty(), PersistentMap.empty(), 0);
+    public static final CommitLedger EMPTY = new CommitLedger(true, PersistentMap.empty(), PersistentMap.empty(), PersistentMap.empty(), 0);
 
     /**
      * A member's permission to commit these partitions on one connection.
      *
      * @param memberId empty for a commit that names no member
      * @param admittedAtMillis on the leader's monotonic clock
+     * @param standing whether it covers any number of commits, and so has no timeout
      */
     public record Admission(
-            String memberId, String connectionId, long admittedAtMillis, Set<TopicPartition> partitions) {
+            String memberId, String connectionId, long admittedAtMillis, Set<TopicPartition> partitions, boolean standing) {
         public Admission {
             partitions = SafeCopies.setOf(partitions);
         }
@@ -51,11 +54,9 @@ public record CommitLedger(
         CommitLedger others = without(id);
         var index = others.byPartition;
         for (TopicPartition partition : admission.partitions()) {
-            index = index.with(
-                    partition,
-                    index.find(partition).orElseGet(PersistentMap::empty).with(id, admission));
+            index = adding(index, partition, id, admission);
         }
-        return new CommitLedger(known, inFlight.with(id, admission), index, others.heapBytes + weigh(admission));
+        return new CommitLedger(known, inFlight.with(id, admission), index, adding(others.byMember, admission.memberId(), id, admission), others.heapBytes + weigh(admission));
     }
 
     /** Removes an admission; an unknown id changes nothing. */
@@ -66,10 +67,20 @@ public record CommitLedger(
         }
         var index = byPartition;
         for (TopicPartition partition : admission.get().partitions()) {
-            var others = index.find(partition).orElseThrow().without(id);
-            index = others.isEmpty() ? index.without(partition) : index.with(partition, others);
+            index = removing(index, partition, id);
         }
-        return new CommitLedger(known, inFlight.without(id), index, heapBytes - weigh(admission.get()));
+        return new CommitLedger(known, inFlight.without(id), index, removing(byMember, admission.get().memberId(), id), heapBytes - weigh(admission.get()));
+    }
+
+    private static <K extends Comparable<? super K>> PersistentMap<K, PersistentMap<String, Admission>> adding(
+            PersistentMap<K, PersistentMap<String, Admission>> index, K key, String id, Admission admission) {
+        return index.with(key, index.find(key).orElseGet(PersistentMap::empty).with(id, admission));
+    }
+
+    private static <K extends Comparable<? super K>> PersistentMap<K, PersistentMap<String, Admission>> removing(
+            PersistentMap<K, PersistentMap<String, Admission>> index, K key, String id) {
+        var others = index.find(key).orElseThrow().without(id);
+        return others.isEmpty() ? index.without(key) : index.with(key, others);
     }
 
     /** Whether it is small enough for this group to be no reason to refuse a commit. The partitions are counted only if that matters. */
@@ -89,5 +100,9 @@ public record CommitLedger(
     /** The admissions that include this partition. */
     public List<Admission> of(TopicPartition partition) {
         return byPartition.find(partition).map(PersistentMap::values).orElse(List.of());
+    }
+
+    public List<Admission> ofMember(String memberId) {
+        return byMember.find(memberId).map(PersistentMap::values).orElse(List.of());
     }
 }

@@ -1,5 +1,6 @@
 package io.muster.core.state;
 
+import java.util.function.BiConsumer;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.CurrentAssignment;
@@ -73,6 +74,9 @@ public interface GroupMember {
     default boolean holds(UUID topicId, int partition) {
         return false;
     }
+
+    /** Visits the topic and the number of each partition that it is assigned to read. */
+    void forEachInput(Group group, BiConsumer<String, Integer> visitor);
 
     /** The partitions that a consumer has yet to give up. */
     default Partitions<UUID> obsolete() {

@@ -138,6 +138,11 @@ public final class MemberConnections {
                         .isEmpty();
     }
 
+    /** Whether the log has a connection on which the member commits in transactions. */
+    public static boolean hasProducer(Group group, String memberId) {
+        return recordedOf(group, memberId).byPurpose().keySet().stream().anyMatch(ConnectionUse::isOfProducer);
+    }
+
     /** The id of the connection on record, if admitting this commit would replace it. */
     public static Optional<String> replacedOnRecord(GroupDraft draft, CommitCommand.Admit commit) {
         return RequestUses.of(draft.group().typed(), commit).own().stream()

@@ -20,11 +20,6 @@ public record EventLoopThread(EventLoop loop) implements ConnectionThread {
     }
 
     @Override
-    public void executeAfterOthers(Runnable task) {
-        YieldingTasks.of(loop).add(task);
-    }
-
-    @Override
     public long nanoTime() {
         return System.nanoTime();
     }

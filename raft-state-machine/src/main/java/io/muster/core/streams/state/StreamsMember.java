@@ -1,5 +1,8 @@
 package io.muster.core.streams.state;
 
+import java.util.function.BiConsumer;
+import io.muster.core.value.topic.TopicInfo;
+import io.muster.core.value.topology.Topology;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.MemberHeartbeat;
@@ -83,5 +86,17 @@ public record StreamsMember(MemberSet profile, CurrentSet current, TaskAssignmen
     @Override
     public MemberAssignments assignments(Group group) {
         return new MemberAssignments(current.assigned(), current.pendingRevocation(), target);
+    }
+
+    @Override
+    public void forEachInput(Group group, BiConsumer<String, Integer> visitor) {
+        Topology topology = StreamsGroup.of(group).indexedTopologyOf(profile).topology();
+        current.assigned().active().byKey().forEach((id, numbers) -> topology.find(id).stream()
+                .flatMap(subtopology -> subtopology.allSources().stream())
+                .forEach(topic -> {
+                    TopicInfo known = group.topicBasis().get(topic);
+                    int count = known == null ? 0 : known.partitions();
+                    numbers.stream().takeWhile(number -> number < count).forEach(number -> visitor.accept(topic, number));
+                }));
     }
 }

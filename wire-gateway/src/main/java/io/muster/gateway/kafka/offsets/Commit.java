@@ -76,16 +76,20 @@ final class Commit {
                 && !request.memberId().isEmpty();
     }
 
-    /** Whether the admitted commit, of the same group and kind, had the same committer and version and all of these partitions. */
-    boolean isCoveredBy(CommitCommand.Admit admitted) {
+    boolean isWithin(Set<TopicPartition> partitions) {
         for (OffsetCommitRequestTopic topic : request.topics()) {
             String name = topics.nameOf(topic.topicId(), topic.name());
             for (OffsetCommitRequestPartition partition : topic.partitions()) {
-                if (!admitted.partitions().contains(new TopicPartition(name, partition.partitionIndex()))) {
+                if (!partitions.contains(new TopicPartition(name, partition.partitionIndex()))) {
                     return false;
                 }
             }
         }
+        return true;
+    }
+
+    /** Whether the admitted commit, of the same group and kind, had the same committer and version. */
+    boolean isLike(CommitCommand.Admit admitted) {
         return admitted.apiVersion() == messages.version()
                 && admitted.committer().equals(committer());
     }
@@ -98,7 +102,7 @@ final class Commit {
                 messages.transactionalId());
     }
 
-    CommitCommand.Admit admission(MemberRequest.Connection connection, String admissionId) {
+    CommitCommand.Admit admission(MemberRequest.Connection connection, String admissionId, boolean standing) {
         Set<TopicPartition> partitions = request.topics().stream()
                 .filter(this::isKnown)
                 .flatMap(topic -> topic.partitions().stream()
@@ -113,7 +117,8 @@ final class Commit {
                 committer(),
                 messages.kind(),
                 messages.version(),
-                partitions);
+                partitions,
+                standing);
     }
 
     /** Sends it with the claim's member id and generation in place of the member's own, and never an instance id. */

@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.offsets;
 
+import io.muster.core.message.Response;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.TransactionalProducer;
@@ -12,37 +13,31 @@ import java.util.Optional;
 final class CommitAdmission {
     private final RetryingCoordinator coordinator;
     private final CommitCommand.Admit request;
-    private final boolean wasShared;
-    private Optional<ClaimIdentity> identity = Optional.empty();
+    private Optional<Response.CommitAdmitted> grant = Optional.empty();
     private Optional<TransactionalProducer> producer = Optional.empty();
     private int commitsInFlight = 1;
-    private boolean shared;
+    private boolean standing;
     private boolean claimRefused;
+    private boolean used = true;
 
-    /** @param shared whether later commits may use it, too */
-    CommitAdmission(RetryingCoordinator coordinator, CommitCommand.Admit request, boolean shared) {
+    CommitAdmission(RetryingCoordinator coordinator, CommitCommand.Admit request) {
         this.coordinator = coordinator;
         this.request = request;
-        this.shared = shared;
-        this.wasShared = shared;
-    }
-
-    /** Whether it was made for a member that commits often. */
-    boolean wasShared() {
-        return wasShared;
+        this.standing = request.standing();
     }
 
     CommitCommand.Admit request() {
         return request;
     }
 
-    /** What commits carry upstream; empty until the coordinator has granted the admission. */
-    Optional<ClaimIdentity> identity() {
-        return identity;
+    /** Empty until the coordinator has answered. */
+    Optional<Response.CommitAdmitted> grant() {
+        return grant;
     }
 
-    void onGranted(ClaimIdentity claim) {
-        identity = Optional.of(claim);
+    void onGranted(Response.CommitAdmitted admitted) {
+        grant = Optional.of(admitted);
+        standing &= !admitted.standsFor().isEmpty();
     }
 
     /** The broker has accepted a transactional commit. */
@@ -50,18 +45,28 @@ final class CommitAdmission {
         producer = Optional.of(committer);
     }
 
-    /** Whether later commits may use it once the coordinator grants it. */
-    boolean isSharedAndPending() {
-        return shared && identity.isEmpty();
+    /** Whether it stands for this commit's member at that epoch, or may once it is granted. */
+    boolean isForSenderOf(Commit commit) {
+        return standing && commit.isLike(request);
     }
 
-    /** Counts one more commit in flight, if the admission is shared and covers it. */
+    /** Counts one more commit of its sender in flight, if it is granted and covers the partitions. */
     boolean tryUse(Commit commit) {
-        if (!shared || identity.isEmpty() || !commit.isCoveredBy(request)) {
+        if (grant.isEmpty() || !commit.isWithin(grant.get().standsFor())) {
             return false;
         }
         commitsInFlight++;
+        used = true;
         return true;
+    }
+
+    /** Ends it unless a commit has used it since the last call. Returns whether it has ended. */
+    boolean endIfIdle() {
+        if (!used) {
+            end();
+        }
+        used = false;
+        return !standing;
     }
 
     /**
@@ -72,21 +77,21 @@ final class CommitAdmission {
      */
     void release(boolean refused) {
         claimRefused |= refused;
-        shared &= !refused;
+        standing &= !refused;
         commitsInFlight--;
         settleIfUnused();
     }
 
     /** No later commit may use it. */
     void end() {
-        if (shared) {
-            shared = false;
+        if (standing) {
+            standing = false;
             settleIfUnused();
         }
     }
 
     private void settleIfUnused() {
-        if (!shared && commitsInFlight == 0) {
+        if (!standing && commitsInFlight == 0) {
             coordinator.settle(
                     new CommitCommand.Settled(request.groupId(), request.admissionId(), claimRefused, producer));
         }

@@ -14,16 +14,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Obtains the admissions for the commits of one connection. The admission of a member that commits often is shared until
- * the end of the current period, and covers that member's further commits without a round trip (ADR 4). Used on the
- * connection's thread only.
+ * Obtains the admissions for the commits of one connection. A member's admission stands, and covers its further plain commits without a
+ * round trip (ADR 4). Used on the connection's thread only.
  */
 final class ConnectionAdmissions {
-    /** The longest time for which an admission is shared. */
-    static final Duration PERIOD = Duration.ofSeconds(1);
-
-    /** A member commits often from this many commits in one period on. Others gain nothing from a shared admission. */
-    static final int FREQUENT_COMMITS = 5;
+    /** A connection may serve one member after the other. A new one displaces those that have not committed for so long. */
+    static final Duration IDLE = Duration.ofMinutes(1);
 
     /** Members with longer ids are not remembered, because no budget counts them here. */
     private static final int MAX_ID_LENGTH = 1_000;
@@ -35,11 +31,10 @@ final class ConnectionAdmissions {
     private final long openedNanos;
 
     /** By group id, then by member id. */
-    private final Map<String, Map<String, RecentCommits>> recent = new HashMap<>();
+    private final Map<String, Map<String, CommitAdmission>> standing = new HashMap<>();
 
-    private boolean periodRuns;
-    private boolean timerArmed;
-    private long periodEndsNanos;
+    private long sweptNanos;
+    private boolean closed;
 
     /**
      * @param ids makes admission ids that no gateway ever used
@@ -55,31 +50,30 @@ final class ConnectionAdmissions {
         this.ids = ids;
         this.opened = opened;
         this.openedNanos = thread.nanoTime();
+        this.sweptNanos = openedNanos;
     }
 
-    /** The shared admission that covers the commit; otherwise a new one, which has no identity and must be {@link #request}ed. */
+    /** The standing admission that covers the commit; otherwise a new one, which must be {@link #request}ed. */
     CommitAdmission of(Commit commit) {
-        if (!commit.isPlainCommitOfMember()
+        if (closed
+                || !commit.isPlainCommitOfMember()
                 || commit.groupId().length() + commit.memberId().length() > MAX_ID_LENGTH) {
-            return fresh(commit, false);
+            return single(commit);
         }
-        RecentCommits member = recentOf(commit);
-        member.count++;
-        CommitAdmission last = member.admission;
-        // After a pause of the process a request may be read before the period's timer fires.
-        if (last != null && thread.nanoTime() - periodEndsNanos < 0 && last.tryUse(commit)) {
-            return last;
+        CommitAdmission last = standing.getOrDefault(commit.groupId(), Map.of()).get(commit.memberId());
+        if (last == null) {
+            sweep();
+        } else if (last.isForSenderOf(commit)) {
+            return last.tryUse(commit) ? last : single(commit);
+        } else {
+            last.end();
         }
-        if (!member.commitsOften() || (last != null && last.isSharedAndPending())) {
-            return fresh(commit, false);
-        }
-        armTimer();
-        member.endAdmission();
-        member.admission = fresh(commit, true);
-        return member.admission;
+        CommitAdmission next = fresh(commit, true);
+        standing.computeIfAbsent(commit.groupId(), id -> new HashMap<>(2)).put(commit.memberId(), next);
+        return next;
     }
 
-    /** An admission for this commit alone, for a retry. */
+    /** An admission for this commit alone. */
     CommitAdmission single(Commit commit) {
         return fresh(commit, false);
     }
@@ -89,20 +83,21 @@ final class ConnectionAdmissions {
         return coordinator.ask(() -> admission.request().withConnection(connectionNow()), deadlineNanos, refusedEarly);
     }
 
-    /** Ends the shared admissions of this group. */
+    /** Ends the standing admissions of this group. */
     void end(String groupId) {
-        Map<String, RecentCommits> members = recent.remove(groupId);
+        Map<String, CommitAdmission> members = standing.remove(groupId);
         if (members != null) {
-            members.values().forEach(RecentCommits::endAdmission);
+            members.values().forEach(CommitAdmission::end);
         }
     }
 
-    void endAll() {
-        List.copyOf(recent.keySet()).forEach(this::end);
+    void close() {
+        closed = true;
+        List.copyOf(standing.keySet()).forEach(this::end);
     }
 
-    private CommitAdmission fresh(Commit commit, boolean shared) {
-        return new CommitAdmission(coordinator, commit.admission(opened, ids.get()), shared);
+    private CommitAdmission fresh(Commit commit, boolean stands) {
+        return new CommitAdmission(coordinator, commit.admission(opened, ids.get(), stands));
     }
 
     /** The connection with its present age. Any thread. */
@@ -110,69 +105,11 @@ final class ConnectionAdmissions {
         return opened.after(TimeUnit.NANOSECONDS.toMillis(thread.nanoTime() - openedNanos));
     }
 
-    private RecentCommits recentOf(Commit commit) {
-        if (periodRuns && !timerArmed && thread.nanoTime() - periodEndsNanos >= 0) {
-            // Nobody has committed often in that period.
-            recent.clear();
-            periodRuns = false;
-        }
-        if (!periodRuns) {
-            beginPeriod();
-        }
-        return recent.computeIfAbsent(commit.groupId(), id -> new HashMap<>())
-                .computeIfAbsent(commit.memberId(), id -> new RecentCommits());
-    }
-
-    private void beginPeriod() {
-        periodRuns = true;
-        periodEndsNanos = thread.nanoTime() + PERIOD.toNanos();
-    }
-
-    /** Only a shared admission needs the timer. It would cost a member that commits every few seconds a wake-up for each commit. */
-    private void armTimer() {
-        if (!timerArmed) {
-            timerArmed = true;
-            var unused = thread.schedule(
-                    Duration.ofNanos(Math.max(0, periodEndsNanos - thread.nanoTime())), this::endPeriod);
-        }
-    }
-
-    /** Ends all admissions, and forgets the members that did not commit often. */
-    private void endPeriod() {
-        periodRuns = false;
-        timerArmed = false;
-        for (Map<String, RecentCommits> members : recent.values()) {
-            members.values().forEach(RecentCommits::endPeriod);
-            members.values().removeIf(member -> !member.commitsOften());
-        }
-        recent.values().removeIf(Map::isEmpty);
-        if (!recent.isEmpty()) {
-            beginPeriod();
-            armTimer();
-        }
-    }
-
-    /** One member's commits in this period and the one before. */
-    private static final class RecentCommits {
-        private int count;
-        private int countBefore;
-        private @Nullable CommitAdmission admission;
-
-        boolean commitsOften() {
-            return Math.max(count, countBefore) >= FREQUENT_COMMITS;
-        }
-
-        void endPeriod() {
-            endAdmission();
-            countBefore = count;
-            count = 0;
-        }
-
-        void endAdmission() {
-            if (admission != null) {
-                admission.end();
-                admission = null;
-            }
+    private void sweep() {
+        if (thread.nanoTime() - sweptNanos >= IDLE.toNanos()) {
+            sweptNanos = thread.nanoTime();
+            standing.values().forEach(members -> members.values().removeIf(CommitAdmission::endIfIdle));
+            standing.values().removeIf(Map::isEmpty);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.offsets;
 
+import java.util.concurrent.TimeUnit;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
@@ -35,6 +36,9 @@ final class GroupCommits {
             Errors.COORDINATOR_NOT_AVAILABLE,
             Errors.NOT_COORDINATOR,
             Errors.REQUEST_TIMED_OUT);
+
+    /** So many unanswered commits from one second overlap for any client, or a distant broker would limit their rate. */
+    static final int FREQUENT_PER_SECOND = 5;
 
     private final RetryingCoordinator coordinator;
     private final ClientUpstream upstream;
@@ -95,9 +99,8 @@ final class GroupCommits {
 
     private void admit(PendingCommit pending, CommitAdmission admission) {
         pending.admission = Optional.of(admission);
-        if (admission.identity().isPresent()) {
-            pending.identity = admission.identity();
-            pending.stage = Stage.READY;
+        if (admission.grant().isPresent()) {
+            pending.onGranted(admission.grant().get());
         } else {
             pending.stage = Stage.AWAITING_ADMISSION;
             var unused = admissions
@@ -108,14 +111,8 @@ final class GroupCommits {
 
     private void onAdmission(PendingCommit pending, Response response) {
         if (response instanceof Response.CommitAdmitted admitted) {
-            pending.admission().onGranted(admitted.identity());
-            if (!admitted.recreated().isEmpty()) {
-                pending.admission().end();
-                pending.commit = Optional.of(pending.commit().fromTheStart(admitted.recreated()));
-            }
-            pending.obsolete = admitted.obsolete().byKey().keySet();
-            pending.identity = Optional.of(admitted.identity());
-            pending.stage = Stage.READY;
+            pending.admission().onGranted(admitted);
+            pending.onGranted(admitted);
         } else {
             admissions.end(pending.commit().groupId());
             onNotAdmitted(pending, response);
@@ -178,14 +175,21 @@ final class GroupCommits {
     }
 
     private boolean waitsForOneInFlight(PendingCommit next) {
-        boolean goesAlone =
-                !overlaps && !next.admission.map(CommitAdmission::wasShared).orElse(false);
+        boolean goesAlone = !overlaps && !arePilingUp();
         for (PendingCommit other : queue) {
             if (other.stage == Stage.SENT && (goesAlone || !other.identity.equals(next.identity))) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** Deadlines are as far apart as arrivals. */
+    private boolean arePilingUp() {
+        int count = queue.size();
+        return count >= FREQUENT_PER_SECOND
+                && queue.get(count - 1).deadlineNanos - queue.get(count - FREQUENT_PER_SECOND).deadlineNanos
+                        < TimeUnit.SECONDS.toNanos(1);
     }
 
     /** The client may have gone on through an older connection, which the coordinator would not prefer to this one. */
@@ -271,13 +275,17 @@ final class GroupCommits {
      * it has come back, at its new epoch, and overwrite what its successor has committed.
      */
     private void askAgain(PendingCommit pending) {
+        pending.admission().end();
         pending.stage = Stage.AWAITING_ADMISSION;
         boolean overdue = coordinator.isPast(pending.deadlineNanos);
         if ((overdue && pending.wasOverdue) || pending.refusedEarly.getAsBoolean()) {
             finish(pending, pending.commit().refusal(Errors.COORDINATOR_NOT_AVAILABLE));
         } else {
             pending.wasOverdue = overdue;
-            coordinator.pause(overdue ? 0 : pending.fences++, () -> ask(pending));
+            coordinator.pause(overdue ? 0 : pending.fences++, () -> {
+                admit(pending, admissions.of(pending.commit()));
+                sendWhatIsReady();
+            });
         }
     }
 
@@ -351,6 +359,15 @@ final class GroupCommits {
         PendingCommit(long deadlineNanos, BooleanSupplier refusedEarly) {
             this.refusedEarly = refusedEarly;
             this.deadlineNanos = deadlineNanos;
+        }
+
+        void onGranted(Response.CommitAdmitted admitted) {
+            if (!admitted.recreated().isEmpty()) {
+                commit = Optional.of(commit().fromTheStart(admitted.recreated()));
+            }
+            obsolete = admitted.obsolete().byKey().keySet();
+            identity = Optional.of(admitted.identity());
+            stage = Stage.READY;
         }
 
         /** These partitions are answered without an error, and not sent. */

@@ -31,7 +31,6 @@ public final class OffsetRequests {
     private final TopicNames names;
     private final Map<String, GroupCommits> commits = new HashMap<>();
     private final ConnectionAdmissions admissions;
-    private final CommitPace pace;
     private boolean overlaps = true;
 
     public OffsetRequests(
@@ -45,12 +44,11 @@ public final class OffsetRequests {
                 new MemberRequest.Connection(connectionId, 0, coordinator.shardTimes()));
         this.upstream = upstream;
         this.names = names;
-        this.pace = new CommitPace(thread);
     }
 
     /**
      * For a client that repeats all its unanswered commits. If the broker had stored two of them, the first repetition would take the offset
-     * back. So they go there one at a time, as a broker reads them, unless they are frequent enough to share an admission.
+     * back. So they go there one at a time, as a broker reads them, unless they come too quickly for that.
      */
     public void avoidOverlap() {
         overlaps = false;
@@ -87,15 +85,15 @@ public final class OffsetRequests {
         coordinator.settle(new CommitCommand.Settled(groupId, admissionId, false));
     }
 
-    /** Ends the shared admissions of these groups, so that the coordinator checks the next commit. On the connection's thread. */
+    /** Ends the standing admissions of these groups, so that the coordinator checks the next commit. On the connection's thread. */
     public void endAdmissions(Set<String> groupIds) {
         assert owner.isCurrent();
         groupIds.forEach(admissions::end);
     }
 
-    /** Ends all shared admissions. On the connection's thread. */
+    /** Ends all standing admissions for good, because the client has gone. On the connection's thread. */
     public void endAdmissions() {
-        admissions.endAll();
+        admissions.close();
     }
 
     /** An id that no other admission of any gateway ever had. */
@@ -142,9 +140,7 @@ public final class OffsetRequests {
     private CompletableFuture<ApiMessage> commit(
             CommitMessages messages, long deadlineNanos, boolean needsAdmission, BooleanSupplier refusedEarly) {
         assert owner.isCurrent();
-        CompletableFuture<Long> turn = pace.awaitTurn();
-        CompletableFuture<Commit> named = turn.thenCompose(
-                        begun -> names.resolve(upstream, Commit.topicIds(messages), messages.isTranslated()))
+        CompletableFuture<Commit> named = names.resolve(upstream, Commit.topicIds(messages), messages.isTranslated())
                 .thenApply(resolved -> new Commit(messages, resolved));
         String groupId = messages.request().groupId();
         GroupCommits queue =
@@ -152,7 +148,6 @@ public final class OffsetRequests {
         CompletableFuture<OffsetCommitResponseData> answer = queue.submit(
                         named, deadlineNanos, needsAdmission, refusedEarly)
                 .whenComplete((response, failure) -> {
-                    pace.onAnswered(turn.join());
                     if (queue.isEmpty()) {
                         commits.remove(groupId, queue);
                     }

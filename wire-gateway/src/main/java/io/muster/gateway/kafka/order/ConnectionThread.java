@@ -14,11 +14,6 @@ public interface ConnectionThread extends Executor {
      */
     Runnable schedule(Duration delay, Runnable task);
 
-    /** Runs a task that may wait while the thread is busy. Such tasks keep their order. On this thread only. */
-    default void executeAfterOthers(Runnable task) {
-        var unused = schedule(Duration.ZERO, task);
-    }
-
     /** A clock that only goes forward, in nanoseconds from an arbitrary point. */
     long nanoTime();
 

@@ -150,7 +150,7 @@ public record OrderingKey(Kind kind, Set<String> groups, String memberId, String
 
     /** Whether the request may change its groups or their members, and so the coordinator's verdict on a later commit. */
     public boolean mayChangeGroups() {
-        return isHeartbeat() || kind == Kind.WRITE || kind == Kind.CLASSIC || kind == Kind.CLASSIC_HEARTBEAT;
+        return (isHeartbeat() && kind != Kind.KEEP_ALIVE) || kind == Kind.WRITE || kind == Kind.CLASSIC;
     }
 
     private boolean isOfTransaction() {

@@ -37,7 +37,7 @@ class CommitTest {
         // Then
         assertThat(upstream.stored).containsExactly(1L);
         assertThat(answer.join().topics()).extracting(topic -> topic.topicId()).containsExactly(NAMED);
-        assertThat(byId(10).admission(new MemberRequest.Connection("connection", 0, List.of()), "c1")
+        assertThat(byId(10).admission(new MemberRequest.Connection("connection", 0, List.of()), "c1", false)
                         .partitions())
                 .containsExactly(new TopicPartition("t", 0));
     }

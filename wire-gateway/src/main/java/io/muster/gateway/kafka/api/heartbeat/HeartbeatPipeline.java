@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.api.heartbeat;
 
+import java.util.Set;
 import io.muster.core.group.GroupValidation;
 import io.muster.core.group.HeartbeatValidation;
 import io.muster.core.limit.ClientText;
@@ -181,6 +182,9 @@ final class HeartbeatPipeline {
         if (heartbeat.command().joins() && !OffsetRequests.isRetriable(answer)) {
             session.permissions().onJoinDecided(groupId);
         }
+        if (mayTakePartitions(answer)) {
+            session.offsets().endAdmissions(Set.of(groupId));
+        }
         if (answer instanceof Response.Refused refused) {
             // Another member may have founded the group since the coordinator's answer.
             return heartbeat.command().joins() || (coordinator.owns(groupId) && !GroupValidation.isAbsent(refused))
@@ -198,5 +202,12 @@ final class HeartbeatPipeline {
         }
         heartbeat.onAnswer(answer);
         return questions.start(heartbeat.command(), answer, session);
+    }
+
+    /** The member's next commit is then checked anew, for example because it is of a topic that was deleted. */
+    private static boolean mayTakePartitions(Response answer) {
+        return answer instanceof Response.ConsumerHeartbeatResponse consumer
+                ? consumer.assignment() != null
+                : answer instanceof Response.Refused && !OffsetRequests.isRetriable(answer);
     }
 }

@@ -1,5 +1,9 @@
 package io.muster.gateway.kafka.offsets;
 
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.Response;
+import io.muster.core.message.CommitCommand;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.CommitCommand.Settled;
@@ -19,32 +23,32 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Admissions that cover several commits (ADR 4). */
-class SharedAdmissionTest {
+class StandingAdmissionTest {
     private static final ClaimIdentity OLD = new ClaimIdentity("old", 1);
     private static final ClaimIdentity NEW = new ClaimIdentity("new", 1);
     private final ScriptedCoordinator coordinator = new ScriptedCoordinator();
     private final UpstreamGroup upstream = new UpstreamGroup();
     private final VirtualThread thread = new VirtualThread();
     private final OffsetRequests requests = new OffsetRequests(coordinator, upstream, new TopicNames(), thread);
-    private String shared;
+    private String standing;
 
     @BeforeEach
-    void commitOften() {
+    void commitOnce() {
         upstream.claimedAs(OLD);
-        for (int i = 0; i < ConnectionAdmissions.FREQUENT_COMMITS; i++) {
-            commitAndAnswer();
-        }
-        assertThat(coordinator.settled).hasSize(ConnectionAdmissions.FREQUENT_COMMITS - 1);
-        shared = coordinator.admissions.get(ConnectionAdmissions.FREQUENT_COMMITS - 1);
+        commit(request(0, 0));
+        grant(OLD);
+        upstream.answerAll();
+        assertThat(coordinator.settled).isEmpty();
+        standing = coordinator.admissions.get(0);
         coordinator.admissions.clear();
-        coordinator.settled.clear();
         upstream.stored.clear();
     }
 
     @Test
     void coveredCommits_doNotReachTheCoordinator() {
         commit(request(0, 1));
-        commit(request(0, 2));
+        thread.advance(Duration.ofDays(1));
+        commit(request(2, 2));
         upstream.answerAll();
 
         assertThat(upstream.stored).containsExactly(1L, 2L);
@@ -72,22 +76,22 @@ class SharedAdmissionTest {
     }
 
     @Test
-    void admission_isSettledAfterItsPeriod_butNotBeforeItsLastCommit() {
+    void endedAdmission_isNotSettledBeforeItsLastCommit() {
         commit(request(0, 1));
 
-        thread.advance(ConnectionAdmissions.PERIOD);
+        requests.endAdmissions(Set.of("g"));
         assertThat(coordinator.settled).isEmpty();
         upstream.answerAll();
 
-        assertThat(coordinator.settled).containsExactly(new Settled("g", shared, false));
+        assertThat(coordinator.settled).containsExactly(new Settled("g", standing, false));
     }
 
     @Test
-    void nextPeriod_needsOneAdmission_evenIfCommitsOverlap() {
-        thread.advance(ConnectionAdmissions.PERIOD);
+    void nextAdmission_stands_evenIfCommitsOverlap() {
+        requests.endAdmissions(Set.of("g"));
         commit(request(0, 1));
         commit(request(0, 2));
-        coordinator.admitOne(OLD);
+        grant(OLD);
 
         commit(request(0, 3));
         assertThat(coordinator.unanswered()).isOne();
@@ -98,13 +102,36 @@ class SharedAdmissionTest {
     }
 
     @Test
-    void member_thatFallsQuiet_isForgotten() {
-        thread.advance(ConnectionAdmissions.PERIOD.multipliedBy(2));
-        assertThat(thread.scheduled()).isZero();
+    void member_thatFallsQuiet_isDisplacedByOthers() {
+        for (String memberId : List.of("b", "c")) {
+            assertThat(coordinator.settled).isEmpty();
+            thread.advance(ConnectionAdmissions.IDLE);
+            commit(request(0, 1).setMemberId(memberId));
+        }
 
-        commitAndAnswer();
+        assertThat(coordinator.settled).containsExactly(new Settled("g", standing, false));
+    }
+
+    @Test
+    void commit_thatBeginsAfterItsClientHasGone_leavesNothingStanding() {
+        requests.endAdmissions();
+        commit(request(0, 1));
+        grant(OLD);
+        upstream.answerAll();
 
         assertThat(coordinator.settled).hasSize(2);
+    }
+
+    @Test
+    void admission_afterAFence_standsAgain() {
+        upstream.claimedAs(NEW);
+        commit(request(0, 1));
+        upstream.answerAll();
+        grant(NEW);
+        commit(request(0, 2));
+        upstream.answerAll();
+
+        assertThat(upstream.stored).containsExactly(1L, 2L);
     }
 
     @Test
@@ -112,7 +139,7 @@ class SharedAdmissionTest {
         requests.endAdmissions(Set.of("g"));
         commit(request(0, 1));
 
-        assertThat(coordinator.settled).containsExactly(new Settled("g", shared, false));
+        assertThat(coordinator.settled).containsExactly(new Settled("g", standing, false));
         assertThat(coordinator.unanswered()).isOne();
     }
 
@@ -129,7 +156,7 @@ class SharedAdmissionTest {
         upstream.answerAll();
 
         assertThat(upstream.stored).containsExactly(1L, 2L, 3L);
-        assertThat(coordinator.settled).containsOnlyOnce(new Settled("g", shared, true));
+        assertThat(coordinator.settled).containsOnlyOnce(new Settled("g", standing, true));
     }
 
     @Test
@@ -138,34 +165,29 @@ class SharedAdmissionTest {
 
         upstream.breakConnection();
         commit(request(0, 2));
-        thread.advance(ConnectionAdmissions.PERIOD);
+        requests.endAdmissions(Set.of("g"));
 
         assertThat(coordinator.unanswered()).isOne();
         assertThat(coordinator.settled).isEmpty();
     }
 
     @Test
-    void commitsThatMayBeRepeated_overlapOnlyUnderASharedAdmission() {
+    void commitsThatMayBeRepeated_overlapOnlyIfTheyPileUp() {
         requests.avoidOverlap();
-        commit(request(0, 1));
-        commit(request(0, 2));
-        assertThat(upstream.unanswered()).isEqualTo(2);
-        upstream.answerAll();
-
-        thread.advance(ConnectionAdmissions.PERIOD.multipliedBy(3));
-        commit(request(0, 3));
-        commit(request(0, 4));
-        coordinator.admitAll(OLD);
+        for (int offset = 1; offset < GroupCommits.FREQUENT_PER_SECOND; offset++) {
+            commit(request(0, offset));
+        }
         assertThat(upstream.unanswered()).isOne();
 
+        commit(request(0, 5));
+        assertThat(upstream.unanswered()).isEqualTo(GroupCommits.FREQUENT_PER_SECOND);
         upstream.answerAll();
-        assertThat(upstream.stored).endsWith(1L, 2L, 3L, 4L);
+        assertThat(upstream.stored).containsExactly(1L, 2L, 3L, 4L, 5L);
     }
 
     @Test
     void commitsThatMayBeRepeated_waitInOrderForABrokerThatLoads() {
         requests.avoidOverlap();
-        thread.advance(ConnectionAdmissions.PERIOD.multipliedBy(3));
         upstream.refuses(0, Errors.COORDINATOR_LOAD_IN_PROGRESS);
         var first = requests.commit(request(0, 3), (short) 9, Long.MAX_VALUE, true, () -> false);
         commit(request(0, 4));
@@ -185,7 +207,6 @@ class SharedAdmissionTest {
     @Test
     void commit_behindOneThatWillBeRepeated_isRefusedToo() {
         requests.avoidOverlap();
-        thread.advance(ConnectionAdmissions.PERIOD.multipliedBy(3));
         upstream.refuses(0, Errors.NOT_COORDINATOR);
         commit(request(0, 3));
         var later = requests.commit(request(0, 4), (short) 9, Long.MAX_VALUE, true, () -> false);
@@ -198,10 +219,8 @@ class SharedAdmissionTest {
                 .isEqualTo(Errors.NOT_COORDINATOR);
     }
 
-    private void commitAndAnswer() {
-        commit(request(0, 0));
-        coordinator.admitOne(OLD);
-        upstream.answerAll();
+    private void grant(ClaimIdentity identity) {
+        coordinator.answerOne(new Response.CommitAdmitted(identity, Set.of(), Partitions.none(), Set.of(new CommitCommand.TopicPartition("t", 0), new CommitCommand.TopicPartition("t", 2))));
     }
 
     private void commit(OffsetCommitRequestData request) {
