@@ -1,5 +1,8 @@
 package io.muster.node;
 
+import io.muster.runtime.port.LeaseRenewals;
+import io.muster.runtime.port.LeaseGrants;
+import java.util.function.Consumer;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.admin.LocalNode;
 import io.muster.capacity.DiskReading;
@@ -327,6 +330,11 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
                 known,
                 takeOverClaims,
                 applied.featureLevel() >= FeatureLevel.CLAIM_SUBSCRIPTIONS);
+    }
+
+    @Override
+    public void renewLeases(LeaseRenewals renewals, Consumer<LeaseGrants> answer) {
+        leaders.get(renewals.shard()).renewLeases(renewals, answer);
     }
 
     @Override

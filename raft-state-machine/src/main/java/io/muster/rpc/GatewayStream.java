@@ -1,5 +1,7 @@
 package io.muster.rpc;
 
+import io.muster.runtime.port.LeaseGrants;
+import io.muster.wire.LeaseCodec;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -59,7 +61,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     /** The largest reply, leaving room for the others in its frame. */
     private static final int MAX_REPLY_BYTES = MessageSizeLimits.DEFAULT.responseBytes() - 2 * FULL_FRAME_BYTES;
 
-    private static final int NEW_GROUPS_PER_FRAME = 100;
+    private static final int GROUPS_PER_FRAME = 100;
 
     /** Gateways name their feature level from level 5 on. */
     private static final int LAST_UNANNOUNCED_LEVEL = 4;
@@ -73,6 +75,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     private final int maxInFlight;
     private final SendQueue<PendingReply> pendingReplies;
     private final SendQueue<OwnedChange> newGroups;
+    private final SendQueue<String> recalls;
     private final Consumer<NodeDirectory> nodesListener = this::onNodesChanged;
     private final RefusedPeerLog unknownMessages =
             new RefusedPeerLog("a message of a newer gateway is refused; finish the upgrade");
@@ -109,6 +112,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
         this.maxInFlight = shards.maxInFlight();
         this.pendingReplies = new SendQueue<>(sender, this::sendReplies);
         this.newGroups = new SendQueue<>(sender, this::writeNewGroups);
+        this.recalls = new SendQueue<>(sender, this::writeRecalls);
         this.silence = gateways.newIdleDetector(this::closeIfSilent);
         out.disableAutoRequest();
         out.setOnReadyHandler(this::onWritable);
@@ -156,6 +160,16 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     }
 
     @Override
+    public void grantLeases(LeaseGrants grants) {
+        send(Wire.NodeFrame.newBuilder().setLeaseGrants(LeaseCodec.encode(grants)));
+    }
+
+    @Override
+    public void recallLeases(String groupId) {
+        recalls.add(groupId);
+    }
+
+    @Override
     public void perform(RequestedOperation task) {
         send(Wire.NodeFrame.newBuilder().setClaimRequest(NodeFrames.encode(task)));
     }
@@ -186,11 +200,23 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
         write(frame.build());
     }
 
-    /** No frame overtakes the announcement of a new group. */
+    /** No frame overtakes the announcement of a new group, or a recall. */
     @GuardedBy("this")
     private void write(Wire.NodeFrame frame) {
         writeNewGroups();
+        writeRecalls();
         writeIfOpen(frame);
+    }
+
+    private synchronized void writeRecalls() {
+        String next = recalls.poll();
+        while (next != null) {
+            Wire.NodeFrame.Builder frame = Wire.NodeFrame.newBuilder().setReplies(Wire.Replies.getDefaultInstance());
+            for (; next != null && frame.getRecalledGroupIdsCount() < GROUPS_PER_FRAME; next = recalls.poll()) {
+                frame.addRecalledGroupIds(next);
+            }
+            writeIfOpen(frame.build());
+        }
     }
 
     /** A frame per group would fill the stream in a burst, and a gateway that falls behind is sent all groups again. */
@@ -208,7 +234,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     private static boolean fits(OwnedChange change, Wire.OwnedGroups.Builder frame) {
         return change.shard() == frame.getShard()
                 && change.term() == frame.getTerm()
-                && frame.getAddedCount() < NEW_GROUPS_PER_FRAME;
+                && frame.getAddedCount() < GROUPS_PER_FRAME;
     }
 
     @GuardedBy("this")
@@ -288,6 +314,9 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
         }
         if (frame.hasLimits()) {
             opened.limits(LimitsCodec.decode(frame.getLimits()));
+        }
+        if (frame.hasLeaseRenewals()) {
+            opened.renewLeases(LeaseCodec.decode(frame.getLeaseRenewals()));
         }
         if (frame.hasReach()) {
             opened.reach(ReachCodec.decode(frame.getReach()));

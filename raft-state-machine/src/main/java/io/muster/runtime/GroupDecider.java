@@ -92,11 +92,6 @@ final class GroupDecider {
         return RoutineCommits.answer(mailbox.group(), mailbox.memory(), command, changes.featureLevel(), nowMillis);
     }
 
-    /** Rises whenever a part of the context changes that all groups share, except the time. */
-    long sharedInputsVersion() {
-        return topics.version() + changes.version();
-    }
-
     /** The store is up to date, because nothing of a group is in flight while it is decided on. */
     private List<HistoryEntry> historyFor(GroupMailbox mailbox, List<PendingCommand> commands) {
         for (PendingCommand pending : commands) {

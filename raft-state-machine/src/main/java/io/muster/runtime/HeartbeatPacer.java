@@ -1,5 +1,6 @@
 package io.muster.runtime;
 
+import io.muster.runtime.mailbox.CachedKeepAlive;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.ConsumerHeartbeatResponse;
@@ -29,9 +30,12 @@ final class HeartbeatPacer {
     static final int CHANGING_MILLIS = 500;
 
     /** Members at rest get the first of these that keeps their shard within {@link #RESTING_PER_SECOND}, or else the configured interval. */
-    private static final int[] RESTING_MILLIS = {500, 1_000};
+    private static final int[] RESTING_MILLIS = {500, 1_000, 2_000};
 
     static final int RESTING_PER_SECOND = 1_000;
+
+    /** The same for heartbeats that the gateways answer. */
+    static final int LEASED_PER_SECOND = 5_500;
 
     /** An owner hears of a revocation within 5 s. One that takes much longer is not worth ten heartbeats a second. */
     static final long QUICK_HAND_OVER_MILLIS = 10_000;
@@ -79,7 +83,7 @@ final class HeartbeatPacer {
                 .map(reply -> replies.commands().get(reply.arrival()).command() instanceof MemberHeartbeat heartbeat
                         ? new Decision.Reply(
                                 reply.arrival(),
-                                pace(mailbox, decision.after(), decision.memory(), heartbeat, reply.response()))
+                                pace(mailbox, decision.after(), decision.memory(), heartbeat, reply.response(), RESTING_PER_SECOND))
                         : reply)
                 .toList();
         return new PendingReplies(decision.withReplies(paced), replies.commands());
@@ -92,20 +96,28 @@ final class HeartbeatPacer {
                 || after.isSeeking() != before.isSeeking();
     }
 
+    /** @param leased whether a gateway will repeat the response */
+    Response pace(GroupMailbox mailbox, CachedKeepAlive last, boolean leased) {
+        Response response = last.reply().response();
+        return last.heartbeat() instanceof MemberHeartbeat heartbeat
+                ? pace(mailbox, mailbox.group(), mailbox.memory(), heartbeat, response, leased ? LEASED_PER_SECOND : RESTING_PER_SECOND)
+                : response;
+    }
+
     /** The group and its memory are as the response shows them. */
-    Response pace(
-            GroupMailbox mailbox, Group group, LeaderMemory memory, MemberHeartbeat heartbeat, Response response) {
+    private Response pace(
+            GroupMailbox mailbox, Group group, LeaderMemory memory, MemberHeartbeat heartbeat, Response response, int perSecond) {
         if (!GroupConfigs.allowsShortInterval(group, heartbeat, config, featureLevel.getAsInt())
                 || backlog.isBehind()) {
             return response;
         }
         if (response instanceof ConsumerHeartbeatResponse answer && answer.memberEpoch() > 0) {
-            int millis = choose(mailbox, isWaiting(group.typed(), answer.memberId()));
+            int millis = choose(mailbox, isWaiting(group.typed(), answer.memberId()), perSecond);
             return answer.withHeartbeatInterval(Math.min(millis, answer.heartbeatIntervalMillis()));
         }
         if (response instanceof StreamsHeartbeatResponse answer && answer.memberEpoch() > 0 && !lacksSource(answer)) {
             long millis = answer.hasOnlyNotices()
-                    ? choose(mailbox, isWaiting(group.typed(), answer.memberId()))
+                    ? choose(mailbox, isWaiting(group.typed(), answer.memberId()), perSecond)
                     : backOff(mailbox, memory);
             return answer.withHeartbeatInterval(
                     (int) Math.min(millis, answer.settings().heartbeatIntervalMillis()));
@@ -141,7 +153,7 @@ final class HeartbeatPacer {
                         .isPresent();
     }
 
-    private int choose(GroupMailbox mailbox, boolean waits) {
+    private int choose(GroupMailbox mailbox, boolean waits, int perSecond) {
         long sinceChangeMillis = clock.monotonicMillis() - mailbox.changedAtMillis();
         if (waits && spend(0)) {
             return sinceChangeMillis < QUICK_HAND_OVER_MILLIS ? WAITING_MILLIS : CHANGING_MILLIS;
@@ -149,12 +161,12 @@ final class HeartbeatPacer {
         if (sinceChangeMillis < SERIES_MILLIS && spend(BUDGET / 2)) {
             return CHANGING_MILLIS;
         }
-        return restingMillis();
+        return restingMillis(perSecond);
     }
 
-    private int restingMillis() {
+    private int restingMillis(int perSecond) {
         for (int millis : RESTING_MILLIS) {
-            if (members.getAsInt() <= RESTING_PER_SECOND * millis / 1_000) {
+            if (members.getAsInt() <= perSecond * millis / 1_000) {
                 return millis;
             }
         }

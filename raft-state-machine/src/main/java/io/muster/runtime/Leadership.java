@@ -1,5 +1,10 @@
 package io.muster.runtime;
 
+import java.util.ArrayList;
+import io.muster.runtime.port.LeaseRenewals;
+import io.muster.core.state.PatternRequest;
+import io.muster.runtime.port.LeaseGrants;
+import java.util.function.Consumer;
 import io.muster.core.GroupEngine;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.claim.ClaimStatus;
@@ -95,7 +100,7 @@ final class Leadership {
         this.budget = budget;
         this.topics = topics;
         Clock clock = ports.clock();
-        mailboxes = new GroupMailboxes(clock);
+        mailboxes = new GroupMailboxes(clock, ports.announcements()::recallLeases);
         term = new TermExecutor(number, inbox, ports.timers(), mailboxes);
         timers = new GroupTimers(clock, ports.timers(), losses, inbox::wakeUp);
         directory = new GroupDirectory(ports.groups(), engine::evolve);
@@ -107,7 +112,7 @@ final class Leadership {
         DecisionOutcomes outcomes =
                 new DecisionOutcomes(term, mailboxes, groups, timers, claimQueue, failing, counters);
         proposals = new Proposals(term, ports.log(), logicalClock, outcomes, counters);
-        changes = new ShardChanges(ports.groups(), proposals);
+        changes = new ShardChanges(ports.groups(), proposals, () -> mailboxes.all().forEach(GroupMailbox::dropKeepAlives));
         decider = new GroupDecider(engine, config, ports, topics, changes, logicalClock);
         HeartbeatPacer pacer = new HeartbeatPacer(config, clock, changes::featureLevel, timers::sessions, backlog);
         quietPath = new QuietPath(clock, timers, decider, pacer, proposals, counters);
@@ -200,6 +205,30 @@ final class Leadership {
                 mailboxes.touchForReading(mailbox);
             } else {
                 mailboxes.touch(mailbox);
+            }
+        }
+    }
+
+    /** A deposed leader must not prolong a lease, because its successor counts the session. */
+    void renewLeases(LeaseRenewals renewals, long arrivedAtMillis, Consumer<LeaseGrants> answer) {
+        List<LeaseGrants.Member> grants = new ArrayList<>(renewals.members().size());
+        for (LeaseRenewals.Member member : renewals.members()) {
+            budget.count(member.groupId(), member.repeats());
+            grants.add(quietPath.renew(mailboxes.find(member.groupId()).orElse(null), member, arrivedAtMillis));
+        }
+        var unused = proposals.confirmLeadership().thenAccept(leads -> {
+            if (leads) {
+                answer.accept(new LeaseGrants(renewals.sentAtNanos(), grants));
+            }
+        });
+    }
+
+    /** Groups with patterns look them up again at their next heartbeat. */
+    void onTopicsCreated(long atMillis) {
+        topics.created(atMillis);
+        for (GroupMailbox mailbox : mailboxes.all()) {
+            if (!mailbox.memory().patterns().equals(PatternRequest.NONE)) {
+                mailbox.dropKeepAlives();
             }
         }
     }

@@ -1,5 +1,10 @@
 package io.muster.runtime;
 
+import io.muster.runtime.port.LeaseRenewals;
+import io.muster.runtime.port.LeaseGrants;
+import io.muster.core.message.MemberRequest;
+import org.jspecify.annotations.Nullable;
+import io.muster.core.message.KeepAlives;
 import io.muster.core.claim.RoutineCommits;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.GroupCommand;
@@ -22,9 +27,12 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The quiet path (ADR 6): answers a keep-alive that equals the member's last one without a decision, in constant time, and so the
- * {@link RoutineCommits} of a group at rest. Confined to the shard's thread.
+ * {@link RoutineCommits} of a group at rest. It also lets gateways repeat those responses, under leases. Confined to the shard's thread.
  */
 final class QuietPath {
+    /** In a shorter session, a report that is on time could find its member counted as silent. */
+    private static final long MIN_LEASED_SESSION_MILLIS = 6L * LeaseRenewals.PERIOD_MILLIS;
+
     /** A response that waits for the confirmation of the leadership. */
     private record Unconfirmed(PendingCommand command, Response response) {}
 
@@ -55,22 +63,17 @@ final class QuietPath {
     void remember(GroupMailbox mailbox, PendingReplies replies) {
         for (Decision.Reply reply : replies.decision().replies()) {
             PendingCommand pending = replies.commands().get(reply.arrival());
-            if (pending.command() instanceof GroupCommand.ConnectionClosed closed) {
-                mailbox.dropKeepAliveOfOtherConnection(
-                        closed.memberId(), closed.connection().id());
-            }
-            if (!(pending.command() instanceof MemberHeartbeat heartbeat)) {
+            String memberId = KeepAlives.memberOf(pending.command());
+            if (memberId.isEmpty() || !(pending.command() instanceof MemberRequest request)) {
                 continue;
             }
-            mailbox.dropKeepAliveOfOtherConnection(
-                    heartbeat.memberId(), heartbeat.connection().id());
+            mailbox.dropKeepAlive(memberId, request.connection().id());
             if (pending.arrivedAtMillis() < reply.reusableUntilMillis()) {
-                TimerQueue.Armed session = timers.sessionOf(mailbox.groupId(), heartbeat.memberId());
-                MemberHeartbeat kept = heartbeat
-                        .withSender(mailbox.group().intern(heartbeat.sender()))
-                        .withConnection(
-                                Connection.justOpened(heartbeat.connection().id()));
-                mailbox.keep(new CachedKeepAlive(kept, reply, session, decider.sharedInputsVersion()));
+                MemberRequest kept = request.withConnection(Connection.justOpened(request.connection().id()));
+                if (kept instanceof MemberHeartbeat heartbeat) {
+                    kept = heartbeat.withSender(mailbox.group().intern(heartbeat.sender()));
+                }
+                mailbox.keep(new CachedKeepAlive(kept, reply, timers.sessionOf(mailbox.groupId(), memberId)));
             }
         }
     }
@@ -103,12 +106,8 @@ final class QuietPath {
 
     /** Renews the sender's session. */
     private boolean answerKeepAlive(GroupMailbox mailbox, PendingCommand pending) {
-        CachedKeepAlive last = pending.command() instanceof MemberHeartbeat heartbeat
-                ? mailbox.lastKeepAlive(heartbeat.memberId())
-                : null;
-        if (last == null
-                || last.shardVersion() != decider.sharedInputsVersion()
-                || !last.isRepeatedBy((MemberHeartbeat) pending.command())) {
+        CachedKeepAlive last = mailbox.lastKeepAlive(KeepAlives.memberOf(pending.command()));
+        if (last == null || !mailbox.letsKeepAlivesPass() || !KeepAlives.isRepeatedBy(last.heartbeat(), pending.command())) {
             return false;
         }
         long now = clock.monotonicMillis();
@@ -116,16 +115,35 @@ final class QuietPath {
             return false;
         }
         last.session().recordHeartbeat(pending.arrivedAtMillis());
-        Response response = pacer.pace(
-                mailbox,
-                mailbox.group(),
-                mailbox.memory(),
-                (MemberHeartbeat) pending.command(),
-                last.reply().response());
-        counters.add(Count.REUSED_ANSWERS, 1);
-        counters.add(Count.ACCEPTED_HEARTBEATS, 1);
-        unconfirmed.add(new Unconfirmed(pending, response));
+        count(last, 1);
+        unconfirmed.add(new Unconfirmed(pending, pacer.pace(mailbox, last, false)));
         return true;
+    }
+
+    /**
+     * Lets the session count from the reported heartbeat. A lease ends when half of that session is over, so a gateway that is cut off
+     * leaves its member the other half to reach the leader.
+     */
+    LeaseGrants.Member renew(@Nullable GroupMailbox mailbox, LeaseRenewals.Member member, long arrivedAtMillis) {
+        TimerQueue.Armed session = timers.onReportedHeartbeat(member.groupId(), member.memberId(), arrivedAtMillis - member.silentMillis());
+        CachedKeepAlive last = mailbox == null ? null : mailbox.lastKeepAlive(member.memberId());
+        if (mailbox == null
+                || last == null
+                || !last.session().equals(session)
+                || last.session().delayMillis() < MIN_LEASED_SESSION_MILLIS
+                || !last.heartbeat().connection().id().equals(member.connectionId())
+                || KeepAlives.epochOf(last.heartbeat()) != member.epoch()) {
+            return new LeaseGrants.Member(member.groupId(), member.memberId(), 0, 0);
+        }
+        long endsMillis = Math.min(last.reply().reusableUntilMillis(), arrivedAtMillis - member.silentMillis() + last.session().delayMillis() / 2);
+        count(last, member.repeats());
+        mailbox.onLeased();
+        return new LeaseGrants.Member(member.groupId(), member.memberId(), (int) Math.max(0, endsMillis - arrivedAtMillis), KeepAlives.intervalOf(pacer.pace(mailbox, last, true)));
+    }
+
+    private void count(CachedKeepAlive last, int heartbeats) {
+        counters.add(Count.REUSED_ANSWERS, heartbeats);
+        counters.add(Count.ACCEPTED_HEARTBEATS, last.heartbeat() instanceof MemberHeartbeat ? heartbeats : 0);
     }
 
     /** Sends the queued responses once the leadership is confirmed, and refuses them otherwise. */

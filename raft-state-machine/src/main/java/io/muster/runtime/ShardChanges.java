@@ -14,12 +14,14 @@ final class ShardChanges {
 
     private final AppliedGroups groups;
     private final Proposals proposals;
+    private final Runnable onChange;
     /** The cached feature level; 0 if it must be read from the store. */
     private int featureLevel;
 
-    private long version;
 
-    ShardChanges(AppliedGroups groups, Proposals proposals) {
+    /** @param onChange runs whenever the feature level may have changed */
+    ShardChanges(AppliedGroups groups, Proposals proposals, Runnable onChange) {
+        this.onChange = onChange;
         this.groups = groups;
         this.proposals = proposals;
     }
@@ -32,17 +34,12 @@ final class ShardChanges {
         return featureLevel;
     }
 
-    /** Rises whenever the feature level may have changed. */
-    long version() {
-        return version;
-    }
-
     /** Completes on the shard's thread, with whether the change is known to be applied. */
     CompletableFuture<Boolean> propose(ShardChange change) {
         featureLevel = 0;
         return proposals.change(change).thenApply(applied -> {
             featureLevel = 0;
-            version++;
+            onChange.run();
             return applied;
         });
     }

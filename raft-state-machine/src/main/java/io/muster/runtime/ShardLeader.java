@@ -1,5 +1,7 @@
 package io.muster.runtime;
 
+import io.muster.runtime.port.LeaseRenewals;
+import io.muster.runtime.port.LeaseGrants;
 import io.muster.core.GroupEngine;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.message.Command;
@@ -175,6 +177,12 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
         newGroups.setClosed(refusing);
     }
 
+    /** Answers on any thread, and only if this node leads. */
+    public void renewLeases(LeaseRenewals renewals, Consumer<LeaseGrants> answer) {
+        long now = ports.clock().monotonicMillis();
+        inbox.put(() -> active().ifPresent(current -> current.renewLeases(renewals, now, answer)));
+    }
+
     /** A gateway's report about the topics; the caller has dropped reports of older leases. */
     public void topicsReported(TopicReport report) {
         ifLeading(current -> current.topics()
@@ -186,7 +194,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     public void topicsCreated() {
         inbox.put(() -> {
             topicsCreatedAtMillis = ports.clock().monotonicMillis();
-            leadership.ifPresent(current -> current.topics().created(topicsCreatedAtMillis));
+            leadership.ifPresent(current -> current.onTopicsCreated(topicsCreatedAtMillis));
         });
     }
 

@@ -1,5 +1,6 @@
 package io.muster.session;
 
+import io.muster.runtime.port.LeaseGrants;
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.value.claim.ClaimMarks;
@@ -30,6 +31,11 @@ public interface ConnectedGateway {
     void leadership(ShardLeadership leadership);
 
     void ownedGroups(OwnedChange change);
+
+    void grantLeases(LeaseGrants grants);
+
+    /** The next heartbeats of the group's members must reach the leader. */
+    void recallLeases(String groupId);
 
     /** Asks the gateway to execute a broker operation. */
     void perform(RequestedOperation task);

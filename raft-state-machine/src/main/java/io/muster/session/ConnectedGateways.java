@@ -126,6 +126,11 @@ public final class ConnectedGateways implements ShardAnnouncements {
     }
 
     @Override
+    public void recallLeases(String groupId) {
+        connected.forEach(gateway -> gateway.recallLeases(groupId));
+    }
+
+    @Override
     public void ownedChanged(int shard, String groupId, boolean exists) {
         owned.change(shard, groupId, exists, connected);
     }

@@ -1,5 +1,6 @@
 package io.muster.session;
 
+import io.muster.runtime.port.LeaseRenewals;
 import io.muster.cluster.ShardRouter;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
@@ -112,6 +113,11 @@ public final class CoordinatorSession implements GatewayReports, AutoCloseable {
     @Override
     public void limits(List<LimitUse> limits) {
         gateways.onLimits(gateway, limits);
+    }
+
+    @Override
+    public void renewLeases(LeaseRenewals renewals) {
+        shards.renewLeases(renewals, gateway::grantLeases);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.muster.session;
 
+import io.muster.runtime.port.LeaseRenewals;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.runtime.port.TopicReport;
 import java.util.List;
@@ -30,4 +31,7 @@ public interface GatewayReports {
 
     /** What the gateway can serve. The node answers with what the others can. */
     void reach(ReachReport report);
+
+    /** The shard's leader answers with grants, and any other node not at all. */
+    void renewLeases(LeaseRenewals renewals);
 }

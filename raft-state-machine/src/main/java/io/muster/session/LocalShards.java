@@ -1,5 +1,8 @@
 package io.muster.session;
 
+import io.muster.runtime.port.LeaseRenewals;
+import io.muster.runtime.port.LeaseGrants;
+import java.util.function.Consumer;
 import io.muster.capacity.MemoryPlan;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
@@ -29,6 +32,9 @@ public interface LocalShards {
     default CompletableFuture<Response> submit(Command command, long timeoutMillis) {
         return submit(command);
     }
+
+    /** Answers only if this node leads the shard. */
+    default void renewLeases(LeaseRenewals renewals, Consumer<LeaseGrants> answer) {}
 
     /** How many requests of one gateway may be unanswered. */
     default int maxInFlight() {

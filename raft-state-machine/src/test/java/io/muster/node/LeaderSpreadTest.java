@@ -1,5 +1,6 @@
 package io.muster.node;
 
+import io.muster.runtime.port.LeaseGrants;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -299,6 +300,12 @@ final class LeaderSpreadTest {
 
         @Override
         public void ownedGroups(OwnedChange change) {}
+
+        @Override
+        public void grantLeases(LeaseGrants grants) {}
+
+        @Override
+        public void recallLeases(String groupId) {}
 
         @Override
         public void perform(RequestedOperation task) {}

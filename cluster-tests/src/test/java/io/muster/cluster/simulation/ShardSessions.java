@@ -1,5 +1,8 @@
 package io.muster.cluster.simulation;
 
+import io.muster.runtime.port.LeaseRenewals;
+import io.muster.runtime.port.LeaseGrants;
+import java.util.function.Consumer;
 import io.grpc.stub.StreamObserver;
 import io.muster.core.message.Command;
 import io.muster.core.message.FeatureLevel;
@@ -137,6 +140,11 @@ final class ShardSessions implements LocalShards, Executor {
     @Override
     public CompletableFuture<Response> raiseFeatureLevel(int shard, int level) {
         return process.shard().raiseFeatureLevel(level);
+    }
+
+    @Override
+    public void renewLeases(LeaseRenewals renewals, Consumer<LeaseGrants> answer) {
+        process.shard().renewLeases(renewals, answer);
     }
 
     @Override

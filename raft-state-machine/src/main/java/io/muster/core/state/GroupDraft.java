@@ -1,5 +1,6 @@
 package io.muster.core.state;
 
+import io.muster.core.message.KeepAlives;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommonRecord;
@@ -313,7 +314,7 @@ public final class GroupDraft {
                 && effects.isEmpty()
                 && arrivals.stream()
                         .allMatch(arrival -> arrival.command() instanceof CommitCommand
-                                || (arrival.command() instanceof MemberHeartbeat heartbeat && heartbeat.isKeepAlive()))
+                                || KeepAlives.isOne(arrival.command()))
                 && timers.stream()
                         .map(timer -> timer.key().kind())
                         .allMatch(kind -> kind == TimerKey.Kind.SESSION || kind == TimerKey.Kind.CLAIM_SETTLE)
@@ -323,9 +324,8 @@ public final class GroupDraft {
     /** A reconciled member waits for no hand-over, so the commits in flight cannot change its answer. */
     private boolean isOfReconciledMember(Reply reply, List<Arrival> arrivals) {
         return !(reply.response() instanceof Response.Refused)
-                && arrivals.get(reply.arrival()).command() instanceof MemberHeartbeat heartbeat
                 && group.typed()
-                        .find(heartbeat.memberId())
+                        .find(KeepAlives.memberOf(arrivals.get(reply.arrival()).command()))
                         .filter(member -> member.isReconciledTo(group.typed().assignmentEpoch()))
                         .isPresent();
     }

@@ -154,8 +154,13 @@ public final class StateBudget {
             Optional<Tenant> tenant = command instanceof MemberHeartbeat heartbeat && heartbeat.joins()
                     ? accounts.tenants().find(tenantOf(heartbeat))
                     : accounts.tenantOf(command.groupId());
-            tenant.ifPresent(sender -> sender.onRequest(clock.monotonicMillis()));
+            tenant.ifPresent(sender -> sender.onRequests(1, clock.monotonicMillis()));
         }
+    }
+
+    /** The same for heartbeats that a gateway has answered. */
+    public void count(String groupId, int heartbeats) {
+        accounts.tenantOf(groupId).ifPresent(sender -> sender.onRequests(heartbeats, clock.monotonicMillis()));
     }
 
     /**

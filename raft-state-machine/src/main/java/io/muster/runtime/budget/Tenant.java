@@ -82,14 +82,14 @@ final class Tenant {
         latestClientId = ClientText.truncate(clientId, MAX_ID_LENGTH);
     }
 
-    synchronized void onRequest(long nowMillis) {
+    synchronized void onRequests(int count, long nowMillis) {
         long current = Math.floorDiv(nowMillis, WINDOW_MILLIS);
         if (current != window) {
             requestsOfLastWindow = requestsBefore(current);
             requests = 0;
             window = current;
         }
-        requests++;
+        requests += count;
     }
 
     synchronized TenantUsage usage(long nowMillis) {

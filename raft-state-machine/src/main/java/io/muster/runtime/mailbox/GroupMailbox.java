@@ -1,5 +1,8 @@
 package io.muster.runtime.mailbox;
 
+import io.muster.core.message.InternalCommand;
+import io.muster.core.message.KeepAlives;
+import java.util.function.Consumer;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.MemberHeartbeat;
@@ -59,6 +62,7 @@ public final class GroupMailbox {
 
     private final String groupId;
     private final Map<ClaimStatus, Integer> claims;
+    private final Consumer<String> recalls;
     private final ArrivalQueue arrived = new ArrivalQueue();
     private final List<PendingCommand> waiting = new ArrayList<>();
 
@@ -77,6 +81,9 @@ public final class GroupMailbox {
 
     /** By member id; null if the group has changed since the last one. */
     private @Nullable Map<String, CachedKeepAlive> keepAlives;
+
+    /** Whether a gateway may be repeating a response, also one of an earlier leader. */
+    private boolean leased;
 
     /** The answers of the last whole batch on which a decision failed. They identify its commands. */
     private List<?> failedBatch = List.of();
@@ -99,7 +106,8 @@ public final class GroupMailbox {
     private ClaimStatus countedClaim = ClaimStatus.NONE;
 
     /** @param claims counts the groups of the shard by the status of their claims */
-    public GroupMailbox(String groupId, Map<ClaimStatus, Integer> claims) {
+    public GroupMailbox(String groupId, Map<ClaimStatus, Integer> claims, Consumer<String> recalls) {
+        this.recalls = recalls;
         this.groupId = groupId;
         this.claims = claims;
     }
@@ -165,6 +173,7 @@ public final class GroupMailbox {
     public void load(Group loaded, Token loadedToken, long leadsSinceMillis, long nowMillis) {
         assert phase == Phase.NEW || phase == Phase.UNLOADED : phase;
         group = loaded;
+        leased = !loaded.typed().isEmpty();
         firstAsker = "";
         hasSeveralAskers = false;
         tenant = tenant.isEmpty() ? loaded.tenant() : tenant;
@@ -180,7 +189,7 @@ public final class GroupMailbox {
     /** Forgets what is known of the group; it is loaded again before the next decision. */
     public void unload() {
         phase = isInFlight() ? Phase.UNCERTAIN : Phase.UNLOADED;
-        keepAlives = null;
+        keepAlives = null; // no recall, because the quorum may be gone
         group = null;
         groupTopics = Collections.emptySortedSet();
         token = Token.NONE;
@@ -220,7 +229,7 @@ public final class GroupMailbox {
 
     public void remember(LeaderMemory next) {
         if (!next.answersKeepAlivesLike(memory)) {
-            keepAlives = null;
+            dropKeepAlives();
         }
         memory = next;
         countClaim();
@@ -231,27 +240,46 @@ public final class GroupMailbox {
         if (keepAlives == null) {
             keepAlives = new HashMap<>(4);
         }
-        keepAlives.put(last.heartbeat().memberId(), last);
+        keepAlives.put(KeepAlives.memberOf(last.heartbeat()), last);
     }
 
-    /** A decision about this connection may have superseded that of the member's last keep-alive, or marked the member as disconnected. */
-    public void dropKeepAliveOfOtherConnection(String memberId, String connectionId) {
-        if (keepAlives != null) {
-            keepAlives.computeIfPresent(
-                    memberId, (id, last) -> last.heartbeat().connection().id().equals(connectionId) ? last : null);
+    public void dropKeepAlives() {
+        keepAlives = null;
+        recall();
+    }
+
+    /** A request of the member was decided. Its own gateway has ended the lease, but that of another connection has not. */
+    public void dropKeepAlive(String memberId, String connectionId) {
+        CachedKeepAlive last = keepAlives == null ? null : keepAlives.remove(memberId);
+        if (last != null && !last.heartbeat().connection().id().equals(connectionId)) {
+            recall();
         }
     }
 
-    /** The member's last keep-alive; null if the group has changed since, or if an earlier command may still change its answer. */
+    public void onLeased() {
+        leased = true;
+    }
+
+    private void recall() {
+        if (leased) {
+            leased = false;
+            recalls.accept(groupId);
+        }
+    }
+
+    /** The member's last keep-alive; null if the group has changed since. */
     public @Nullable CachedKeepAlive lastKeepAlive(String memberId) {
-        return keepAlives != null && phase == Phase.IDLE && arrived.isOnlyAboutOffsets() && waitsOnlyForOffsets
-                ? keepAlives.get(memberId)
-                : null;
+        return keepAlives == null ? null : keepAlives.get(memberId);
+    }
+
+    /** Whether no earlier command may still change the answer to a keep-alive. */
+    public boolean letsKeepAlivesPass() {
+        return phase == Phase.IDLE && arrived.isOnlyAboutOffsets() && waitsOnlyForOffsets;
     }
 
     /** The decision's records are applied. */
     public void applied(Decision decision, Token next) {
-        keepAlives = null;
+        dropKeepAlives();
         group = decision.after();
         groupTopics = topicsOf(group);
         token = next;
@@ -262,7 +290,7 @@ public final class GroupMailbox {
 
     /** A decision without records has moved members' epochs (ADR 26), which changes neither the group's topics nor its weight. */
     public void changedInMemory(Group next) {
-        keepAlives = null;
+        dropKeepAlives();
         group = next;
     }
 
@@ -309,6 +337,8 @@ public final class GroupMailbox {
                 .forEach(PendingCommand::drop);
         if (command.command() instanceof MemberHeartbeat heartbeat) {
             tenant = heartbeat.tenant();
+        } else if (command.command() instanceof InternalCommand.TopicsChanged) {
+            dropKeepAlives();
         }
         if (group == null && command.command() instanceof CommitCommand.Admit admit) {
             hasCommitted = true;

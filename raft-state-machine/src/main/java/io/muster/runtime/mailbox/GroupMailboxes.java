@@ -1,5 +1,6 @@
 package io.muster.runtime.mailbox;
 
+import java.util.function.Consumer;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.InternalCommand;
@@ -25,9 +26,12 @@ public final class GroupMailboxes {
     private final Map<ClaimStatus, Integer> claims = new ConcurrentHashMap<>();
     private final ThreadOwner owner = new ThreadOwner();
     private final Clock clock;
+    private final Consumer<String> recalls;
     private final LongSupplier ranks = new AtomicLong()::incrementAndGet;
 
-    public GroupMailboxes(Clock clock) {
+    /** @param recalls takes the id of each group whose leases end */
+    public GroupMailboxes(Clock clock, Consumer<String> recalls) {
+        this.recalls = recalls;
         this.clock = clock;
     }
 
@@ -36,7 +40,7 @@ public final class GroupMailboxes {
         assert owner.isCurrent();
         GroupMailbox mailbox = byGroup.get(groupId);
         if (mailbox == null) {
-            mailbox = new GroupMailbox(groupId, claims);
+            mailbox = new GroupMailbox(groupId, claims, recalls);
             byGroup.put(groupId, mailbox);
         }
         return mailbox;

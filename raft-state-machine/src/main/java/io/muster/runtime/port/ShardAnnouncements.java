@@ -13,4 +13,7 @@ public interface ShardAnnouncements {
 
     /** A connection by which a member commits is recorded with this time: connections that are opened from now on are newer. */
     void connectionRecorded(ShardTime time);
+
+    /** The responses that gateways repeat to this group's members may no longer hold. */
+    default void recallLeases(String groupId) {}
 }

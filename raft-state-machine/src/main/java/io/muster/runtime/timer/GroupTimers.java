@@ -1,5 +1,6 @@
 package io.muster.runtime.timer;
 
+import org.jspecify.annotations.Nullable;
 import io.muster.core.value.TimerChange;
 import io.muster.core.value.TimerKey;
 import io.muster.runtime.port.Clock;
@@ -95,6 +96,15 @@ public final class GroupTimers {
     /** Records an accepted heartbeat, if its member has a session. */
     public void recordHeartbeat(String groupId, String memberId, long atMillis) {
         timers.find(TimerId.session(groupId, memberId)).ifPresent(session -> session.recordHeartbeat(atMillis));
+    }
+
+    /** Renews a session for a heartbeat that a gateway has answered. Returns the session, or null if there is none. */
+    public TimerQueue.@Nullable Armed onReportedHeartbeat(String groupId, String memberId, long atMillis) {
+        TimerQueue.Armed session = timers.find(TimerId.session(groupId, memberId)).orElse(null);
+        if (session != null) {
+            session.onEarlierHeartbeat(atMillis);
+        }
+        return session;
     }
 
     /** By member id, in milliseconds since 1970. */

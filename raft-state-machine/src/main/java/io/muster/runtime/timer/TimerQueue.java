@@ -67,6 +67,17 @@ public final class TimerQueue {
             lastHeartbeatMillis = atMillis;
         }
 
+        void onEarlierHeartbeat(long atMillis) {
+            if (atMillis > lastHeartbeatMillis) {
+                lastHeartbeatMillis = atMillis;
+                dueMillis = Math.max(dueMillis, atMillis + delayMillis);
+            }
+        }
+
+        public long delayMillis() {
+            return delayMillis;
+        }
+
         /** The first time after this one at which the timer needs a decision, unless it is restarted. */
         private long nextStopMillis(long afterMillis) {
             if (isSession()) {

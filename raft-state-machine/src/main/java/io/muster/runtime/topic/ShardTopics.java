@@ -24,7 +24,6 @@ public final class ShardTopics {
 
     private NameSet watched = NameSet.EMPTY;
     private boolean interestChanged;
-    private long version;
     private long createdAtMillis;
 
     public ShardTopics(int shard, TopicWatch watch, long createdAtMillis) {
@@ -42,15 +41,9 @@ public final class ShardTopics {
         return registry.catalogue();
     }
 
-    /** Rises whenever a watched topic changes, or topics are created. */
-    public long version() {
-        return version;
-    }
-
     /** A gateway saw topics being created. */
     public void created(long nowMillis) {
         createdAtMillis = nowMillis;
-        version++;
     }
 
     /** When a gateway last saw topics being created, monotonic milliseconds; {@link LeaderMemory#NEVER} if none did. */
@@ -64,7 +57,6 @@ public final class ShardTopics {
         SortedSet<String> groupIds = new TreeSet<>();
         SortedSet<String> changed = registry.apply(report, nowMillis);
         deadlines.reported(report, nowMillis, pollIntervalMillis);
-        version += changed.size();
         changed.forEach(name -> groupIds.addAll(interest.groupsInterestedIn(name)));
         // A late report may name topics that are no longer watched.
         registry.forget(changed.stream().filter(name -> !watched.contains(name)).toList());

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class GroupMailboxTest {
-    private final GroupMailbox mailbox = new GroupMailbox("g", new HashMap<>());
+    private final GroupMailbox mailbox = new GroupMailbox("g", new HashMap<>(), id -> {});
     private final PendingCommand waits = pending("waits");
     private final PendingCommand large = pending("large");
     private final PendingCommand later = pending("later");

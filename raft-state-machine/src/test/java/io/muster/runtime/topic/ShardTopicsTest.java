@@ -42,7 +42,7 @@ class ShardTopicsTest {
     }
 
     private void need(String groupId, List<String> names) {
-        GroupMailbox mailbox = new GroupMailbox(groupId, new HashMap<>());
+        GroupMailbox mailbox = new GroupMailbox(groupId, new HashMap<>(), id -> {});
         mailbox.leaveWaiting(List.of(), new TreeSet<>(names));
         topics.noteInterest(mailbox);
         topics.publish(0);

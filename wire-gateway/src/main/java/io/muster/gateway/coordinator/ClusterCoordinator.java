@@ -1,5 +1,7 @@
 package io.muster.gateway.coordinator;
 
+import io.muster.runtime.port.LeaseRenewals;
+import io.muster.runtime.port.LeaseGrants;
 import io.muster.cluster.KnownNodes;
 import io.muster.cluster.NodeDirectory;
 import io.muster.core.message.BrokerOperation;
@@ -61,6 +63,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     private final Timers timer;
     private final RefusalReports refusals;
     private final LimitReports limits;
+    private final HeartbeatLeases leases;
     private volatile List<String> warnings = List.of();
 
     /**
@@ -94,7 +97,9 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         this.presences = new PresenceExchange(this::hasAllLeaders, timer::nanoTime);
         this.refusals = new RefusalReports(config.gatewayId(), (step, delayMillis) -> timer.after(delayMillis, step));
         this.limits = new LimitReports(timer::nanoTime);
+        this.leases = new HeartbeatLeases(timer::nanoTime);
         transport.connect(NodeEventListener::new);
+        timer.every(LeaseRenewals.PERIOD_MILLIS, leases::renew);
         timer.every(TICK_MILLIS, this::tick);
         timer.every(GatewayPresence.INTERVAL.toMillis(), this::report);
     }
@@ -116,6 +121,10 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
 
     @Override
     public CompletableFuture<Response> submit(Command command, BooleanSupplier wanted, Duration left) {
+        Response repeated = leases.repeat(command);
+        if (repeated != null) {
+            return CompletableFuture.completedFuture(repeated);
+        }
         CompletableFuture<Response> decided = new CompletableFuture<>();
         // The leader's answer has the last tenth of the time for its way back.
         long waitNanos = Math.min(left.toNanos(), config.requestTimeout().toNanos() / 10 * 9);
@@ -178,6 +187,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         if (response instanceof Response.Refused refused && command instanceof ClassicCommand) {
             limits.onError(command.groupId(), refused.error().name(), refused.message());
         }
+        leases.onResponse(routing.shardOf(command.groupId()), command, response);
         decided.complete(response);
     }
 
@@ -413,7 +423,18 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
             eventThread.execute(() -> {
                 leadership.time().ifPresent(ClusterCoordinator.this::advance);
                 routing.onLeadership(session, leadership);
+                leases.onLeadership(session, leadership);
             });
+        }
+
+        @Override
+        public void grantLeases(LeaseGrants grants) {
+            leases.onGrants(grants);
+        }
+
+        @Override
+        public void recallLeases(String groupId) {
+            leases.recall(groupId);
         }
 
         @Override

@@ -1,5 +1,7 @@
 package io.muster.gateway.coordinator;
 
+import io.muster.runtime.port.LeaseRenewals;
+import io.muster.wire.LeaseCodec;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
@@ -211,6 +213,11 @@ final class NodeStream
     }
 
     @Override
+    public void renewLeases(LeaseRenewals renewals) {
+        send(Wire.GatewayFrame.newBuilder().setRequests(Wire.Requests.getDefaultInstance()).setLeaseRenewals(LeaseCodec.encode(renewals)));
+    }
+
+    @Override
     public void presence(GatewayPresence presence) {
         send(Wire.GatewayFrame.newBuilder().setPresence(PresenceCodec.encode(presence)));
     }
@@ -276,6 +283,7 @@ final class NodeStream
         if (ended) {
             return; // it may be a node of another cluster
         }
+        frame.getRecalledGroupIdsList().forEach(listener::recallLeases);
         switch (frame.getFrameCase()) {
             case WELCOME -> onWelcome(frame.getWelcome());
             case REPLIES -> frame.getReplies().getRepliesList().forEach(this::onReply);
@@ -287,6 +295,7 @@ final class NodeStream
             case NODES -> listener.onNodes(NodeFrames.decode(frame.getNodes()));
             case LIVE_GATEWAYS -> listener.liveGateways(PresenceCodec.decode(frame.getLiveGateways()));
             case OTHERS_REACH -> listener.othersReach(ReachCodec.decode(frame.getOthersReach()));
+            case LEASE_GRANTS -> listener.grantLeases(LeaseCodec.decode(frame.getLeaseGrants()));
             case FRAME_NOT_SET -> unknown.add(nodeId, "unknown kind of frame");
         }
     }

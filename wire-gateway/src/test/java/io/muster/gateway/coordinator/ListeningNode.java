@@ -1,5 +1,6 @@
 package io.muster.gateway.coordinator;
 
+import io.muster.runtime.port.LeaseRenewals;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.runtime.port.TopicReport;
 import io.muster.session.GatewayPresence;
@@ -85,4 +86,7 @@ final class ListeningNode implements NodeSession, GatewayReports {
     public GatewayReports reports() {
         return this;
     }
+
+    @Override
+    public void renewLeases(LeaseRenewals renewals) {}
 }

@@ -1,0 +1,143 @@
+package io.muster.gateway.coordinator;
+
+import java.util.concurrent.atomic.AtomicLongArray;
+import io.muster.session.ShardLeadership;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.MemberRequest;
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.TimeUnit;
+import io.muster.runtime.port.LeaseGrants;
+import java.util.List;
+import io.muster.core.message.KeepAlives;
+import io.muster.core.message.Command;
+import java.util.ArrayList;
+import io.muster.runtime.port.LeaseRenewals;
+import io.muster.core.message.Response;
+import java.util.Map;
+import java.util.Arrays;
+import java.util.function.LongSupplier;
+import java.util.HashMap;
+/** Answers the keep-alives of steady members without their leader, and reports them to it in batches (ADR 6). Thread-safe. */
+final class HeartbeatLeases {
+    /** With these two, a message stays far below the largest that a node takes. Members with longer ids get no lease. */
+    private static final int MAX_BATCH = 500;
+
+    private static final int MAX_ID_LENGTH = 1_000;
+
+    private static final long FORGET_AFTER_MILLIS = 60_000;
+
+    /** A new leader must load a group to answer it, so its predecessor's leases end one after the other. */
+    private static final long SPREAD_STEP_MILLIS = 4;
+
+    private static final long MAX_SPREAD_MILLIS = 10_000;
+
+    private record Key(String groupId, String memberId) {}
+
+    private record Leader(NodeSession session, long term) {}
+
+    private final Map<Key, HeartbeatLease> leases = new ConcurrentHashMap<>();
+    private final Map<Integer, Leader> leaders = new ConcurrentHashMap<>();
+
+    /** By the hash of the group id. Groups that share a place only ask their leader once more. */
+    private final AtomicLongArray recalledNanos;
+
+    private final LongSupplier nanoClock;
+
+    HeartbeatLeases(LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
+        long[] places = new long[16_381];
+        Arrays.fill(places, nanoClock.getAsLong());
+        this.recalledNanos = new AtomicLongArray(places);
+    }
+
+    /** The response under a lease; null if the command must go to the leader. */
+    @Nullable
+    Response repeat(Command command) {
+        HeartbeatLease lease = leases.get(keyOf(command));
+        return lease == null ? null : lease.repeat(command, recalledNanos.get(placeOf(command.groupId())));
+    }
+
+    /** The leader has answered a command, or failed to. */
+    void onResponse(int shard, Command command, Response response) {
+        Key key = keyOf(command);
+        if (KeepAlives.isOne(command)
+                && KeepAlives.hasNoNews(response)
+                && keepsEpoch((MemberRequest) command, response)
+                && key.groupId().length() + key.memberId().length() <= MAX_ID_LENGTH) {
+            leases.put(key, new HeartbeatLease(shard, (MemberRequest) command, response, nanoClock));
+        } else if (command instanceof MemberHeartbeat && !(response instanceof Response.Refused)) {
+            leases.remove(key);
+        }
+    }
+
+    private static boolean keepsEpoch(MemberRequest keepAlive, Response response) {
+        int epoch = KeepAlives.epochOf(keepAlive);
+        return response instanceof Response.Done
+                || (response instanceof Response.ConsumerHeartbeatResponse consumer && consumer.memberEpoch() == epoch)
+                || (response instanceof Response.StreamsHeartbeatResponse streams && streams.memberEpoch() == epoch);
+    }
+
+    /** Sends the heartbeats that no leader has confirmed yet. */
+    void renew() {
+        long now = nanoClock.getAsLong();
+        Map<Integer, List<LeaseRenewals.Member>> byShard = new TreeMap<>();
+        Map<Integer, Leader> ready = new HashMap<>(leaders);
+        ready.values().removeIf(leader -> !leader.session().isReady());
+        leases.forEach((key, lease) -> {
+            LeaseRenewals.Member renewal = ready.containsKey(lease.shard()) ? lease.takeRenewal(now) : null;
+            if (renewal != null) {
+                byShard.computeIfAbsent(lease.shard(), shard -> new ArrayList<>()).add(renewal);
+            }
+            if (lease.silentMillis(now) > FORGET_AFTER_MILLIS) {
+                leases.remove(key, lease);
+            }
+        });
+        ready.forEach((shard, leader) -> {
+            List<LeaseRenewals.Member> all = byShard.getOrDefault(shard, List.of());
+            for (int from = 0; from < all.size(); from += MAX_BATCH) {
+                leader.session().reports().renewLeases(new LeaseRenewals(shard, now, all.subList(from, Math.min(all.size(), from + MAX_BATCH))));
+            }
+        });
+    }
+
+    void onGrants(LeaseGrants grants) {
+        for (LeaseGrants.Member grant : grants.members()) {
+            HeartbeatLease lease = leases.get(new Key(grant.groupId(), grant.memberId()));
+            if (lease != null) {
+                lease.onGrant(grant, grants.askedAtNanos(), recalledNanos.get(placeOf(grant.groupId())));
+            }
+        }
+    }
+
+    void recall(String groupId) {
+        recalledNanos.set(placeOf(groupId), nanoClock.getAsLong());
+    }
+
+    /** A new leader knows no leases, and recalls may have been lost with an earlier session. */
+    synchronized void onLeadership(NodeSession session, ShardLeadership leadership) {
+        Leader next = new Leader(session, leadership.term());
+        Leader known = leaders.get(leadership.shard());
+        if (!leadership.here() || next.equals(known) || (known != null && next.term() < known.term())) {
+            return;
+        }
+        long now = nanoClock.getAsLong();
+        long delayMillis = 0;
+        for (HeartbeatLease lease : leases.values()) {
+            if (lease.shard() == leadership.shard()) {
+                lease.endBy(now + TimeUnit.MILLISECONDS.toNanos(delayMillis));
+                delayMillis = (delayMillis + SPREAD_STEP_MILLIS) % MAX_SPREAD_MILLIS;
+            }
+        }
+        leaders.put(leadership.shard(), next);
+    }
+
+    private int placeOf(String groupId) {
+        return Math.floorMod(groupId.hashCode(), recalledNanos.length());
+    }
+
+    private static Key keyOf(Command command) {
+        return new Key(command.groupId(), KeepAlives.memberOf(command));
+    }
+}
