@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -30,12 +31,18 @@ final class OverloadLife {
     private static final long SLOW_COMMIT_MILLIS = 1_000;
     private static final long CALM_MILLIS = 6_000;
     private static final long MAX_RECOVERY_MILLIS = 120_000;
+    private static final int JOB_PERIOD_SECONDS = 30;
+
+    /** So many jobs at a time keep the shard's thread busy, and its queues short. */
+    private static final int SATURATING_JOBS = 8;
 
     private final VirtualTime time;
     private final SimulatedCluster cluster;
     private final List<TimedConsumer> bystander = new ArrayList<>();
     private final List<TimedConsumer> crowd = new ArrayList<>();
     private final List<String> missed = new ArrayList<>();
+    private final List<TimedConsumer> jobs = new ArrayList<>();
+    private int startedJobs;
 
     private OverloadLife(long seed, Path directory, Set<Safeguard> safeguards) {
         this.time = new VirtualTime(seed);
@@ -107,6 +114,48 @@ final class OverloadLife {
         long earliest = time.now() + CALM_MILLIS;
         watch("a fail-over at 1/" + slowdown + " speed", () -> time.now() > earliest && isCalm(), 3_000, 3_000);
         leader.start();
+    }
+
+    /**
+     * Finds the rate that the shard can serve, and then offers ten times that. The load is jobs that join a new group, commit and leave,
+     * because steady members are no work for a leader. A slow shard leaves less to simulate.
+     */
+    void exceedCapacity() {
+        slowDown(4);
+        IntSupplier saturating = () -> SATURATING_JOBS - jobs.size();
+        runJobs(saturating); // this rate cannot last, because a part of a job's work comes after its end
+        double peak = Math.max(runJobs(saturating), runJobs(saturating));
+        IntSupplier tenTimes = () -> (int) Math.ceil(10 * peak);
+        runJobs(tenTimes); // until requests time out and come again
+        double overloaded = runJobs(tenTimes);
+        report(
+                "%.2f jobs a second are done at the peak, and %.2f at ten times that load".formatted(peak, overloaded),
+                peak > 0 && overloaded >= 0.8 * peak);
+    }
+
+    /** Runs for one period, and returns how many jobs have committed per second. */
+    private double runJobs(IntSupplier arrivalsPerSecond) {
+        int done = 0;
+        for (int second = 0; second < JOB_PERIOD_SECONDS; second++) {
+            int arrivals = arrivalsPerSecond.getAsInt();
+            for (int i = 0; i < arrivals; i++) {
+                time.after(1_000L * i / arrivals, this::startJob);
+            }
+            time.run(1_000);
+            List<TimedConsumer> committed =
+                    jobs.stream().filter(job -> job.commitsSince(0) > 0).toList();
+            committed.forEach(TimedConsumer::leave);
+            jobs.removeAll(committed);
+            done += committed.size();
+        }
+        return (double) done / JOB_PERIOD_SECONDS;
+    }
+
+    private void startJob() {
+        String id = "job-" + startedJobs++;
+        TimedConsumer job = new TimedConsumer(id, id, 1_000, cluster);
+        jobs.add(job);
+        job.start();
     }
 
     /** Runs until the overload is over. It must cost no session, and the bystander's commits must keep these bounds. */

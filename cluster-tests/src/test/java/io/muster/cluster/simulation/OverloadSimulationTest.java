@@ -29,6 +29,12 @@ final class OverloadSimulationTest {
         });
     }
 
+    @Test
+    @Tag("full")
+    void tenTimesTheCapacity_keepsTheRateOfWork() {
+        live(OverloadLife::exceedCapacity);
+    }
+
     private void live(Consumer<OverloadLife> story) {
         Seeds.forEach(1, seed -> OverloadLife.live(seed, directory, Safeguard.all(), story));
     }
