@@ -5,7 +5,6 @@ import io.muster.bench.load.Crowd;
 import io.muster.bench.load.LoadTopic;
 import io.muster.bench.report.Figure;
 import io.muster.bench.report.ResultTable;
-import io.muster.bench.servers.BusyProcesses;
 import io.muster.bench.servers.Contender;
 import io.muster.bench.servers.MeasuredKafka;
 import io.muster.bench.servers.MeasuredMuster;
@@ -24,7 +23,6 @@ final class NewGroupsScenario implements BenchmarkScenario {
     private static final String COLD = "just started";
     private static final String WARM = "warm";
     private static final String KILL = "then kill -9";
-    private static final String BUSY_KILL = "then kill -9, half of the CPU taken";
 
     /** For the servers to finish with the groups that have left. */
     private static final Duration SETTLE_LIMIT = Duration.ofSeconds(15);
@@ -44,7 +42,7 @@ final class NewGroupsScenario implements BenchmarkScenario {
         int rounds = run.effort().failovers();
         ResultTable table = new ResultTable(
                 ("%s groups of one consumer start within 5 s on %d connections, spread over the gateways. They send when the Java"
-                                + " consumer would, and commit every 5 s. The warm round's groups then lose the bystander's"
+                                + " consumer would, and commit every 5 s. The last burst's groups then lose the bystander's"
                                 + " coordinator. It is calm once no request fails or takes more than 1 s.%s Rounds: %d.")
                         .formatted(
                                 ResultTable.format(run.effort().newGroups()),
@@ -55,13 +53,12 @@ final class NewGroupsScenario implements BenchmarkScenario {
                         Figure.of("all are stable, s"),
                         Figure.of("all have committed, s", Contender.THREE_BROKERS),
                         Figure.of("calm after, s"),
-                        Figure.of("lost sessions"),
-                        Figure.of("CPU taken, %")));
+                        Figure.of("lost sessions")));
         List<String> order = new ArrayList<>(List.of(Contender.ONE_BROKER, Contender.THREE_BROKERS, Contender.MUSTER));
         run.testbed().reset();
         for (int round = 0; round < rounds; round++) {
             for (String row : order) {
-                if (Stream.of(COLD, WARM, KILL, BUSY_KILL).anyMatch(section -> wants(run, section, row))) {
+                if (Stream.of(COLD, WARM, KILL).anyMatch(section -> wants(run, section, row))) {
                     try (Sequence sequence = new Sequence(run, table, row)) {
                         sequence.measure();
                     }
@@ -75,7 +72,7 @@ final class NewGroupsScenario implements BenchmarkScenario {
 
     /** One broker cannot fail over. */
     private static boolean wants(ScenarioRun run, String section, String row) {
-        return run.wants(section, row) && !(row.equals(Contender.ONE_BROKER) && section.startsWith(KILL));
+        return run.wants(section, row) && !(row.equals(Contender.ONE_BROKER) && section.equals(KILL));
     }
 
     /** All rows of one contender, on new servers that have the machine to themselves. */
@@ -101,29 +98,20 @@ final class NewGroupsScenario implements BenchmarkScenario {
         }
 
         void measure() throws ExecutionException, InterruptedException {
-            List<String> kills = Stream.of(KILL, BUSY_KILL)
-                    .filter(section -> wants(run, section, row))
-                    .toList();
-            if (wants(run, COLD, row)) {
+            boolean warm = wants(run, WARM, row);
+            if (warm) {
                 try (Crowd crowd = newCrowd()) {
                     burst(COLD, crowd);
-                    if (kills.isEmpty() && !wants(run, WARM, row)) {
-                        return;
-                    }
                     crowd.leave();
                 }
                 run.testbed().settle(SETTLE_LIMIT);
                 recover();
             }
             try (Crowd crowd = newCrowd()) {
-                burst(WARM, crowd);
-                for (String section : kills) {
+                burst(warm ? WARM : COLD, crowd);
+                if (wants(run, KILL, row)) {
                     crowd.during(this::recover);
-                    if (!section.equals(kills.get(0))) {
-                        crowd.startClock();
-                        crowd.secondsUntilCommitted();
-                    }
-                    kill(section, crowd);
+                    kill(crowd);
                 }
             }
         }
@@ -143,34 +131,24 @@ final class NewGroupsScenario implements BenchmarkScenario {
             double stable = crowd.secondsUntilStable();
             double committed = crowd.secondsUntilCommitted();
             double calm = crowd.secondsUntilCalm();
-            run.report(
-                    table,
-                    section,
-                    bystander.reading(row, stable, committed, calm, crowd.takeLostSessions(), Double.NaN));
+            run.report(table, section, bystander.reading(row, stable, committed, calm, crowd.takeLostSessions()));
         }
 
-        private void kill(String section, Crowd crowd) throws ExecutionException, InterruptedException {
+        private void kill(Crowd crowd) throws ExecutionException, InterruptedException {
             Runnable end = isMuster()
                     ? run.testbed().muster().leaderEnd(false)
                     : kafka.brokerEnd(kafka.coordinatorOf(bystander.groupId()), false);
-            try (BusyProcesses busy = new BusyProcesses(section.equals(BUSY_KILL))) {
-                bystander.startClock();
-                crowd.during(end);
-                crowd.startClock();
-                double committed = crowd.secondsUntilCommitted();
-                double calm = crowd.secondsUntilCalm();
-                run.report(
-                        table,
-                        section,
-                        bystander.reading(
-                                row, Double.NaN, committed, calm, crowd.takeLostSessions(), busy.percentTaken()));
-            }
+            bystander.startClock();
+            crowd.during(end);
+            crowd.startClock();
+            double committed = crowd.secondsUntilCommitted();
+            double calm = crowd.secondsUntilCalm();
+            run.report(table, KILL, bystander.reading(row, Double.NaN, committed, calm, crowd.takeLostSessions()));
         }
 
-        /** Starts the server that was killed. A bystander whose gateway now leads is replaced. */
+        /** A bystander whose gateway now leads is replaced. */
         private void recover() {
             if (!isMuster()) {
-                kafka.recover();
                 return;
             }
             MeasuredMuster muster = run.testbed().muster();
