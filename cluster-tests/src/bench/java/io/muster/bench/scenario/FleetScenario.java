@@ -39,7 +39,7 @@ final class FleetScenario implements BenchmarkScenario {
         int few = run.effort().largeGroup();
         ResultTable table = new ResultTable(
                 ("Simulated consumers in groups of %d have a connection each, and commit every 5 s. They send a heartbeat every 5 s, but every second"
-                                + " to a Muster with 1,000 members. A round lasts %d s.%s")
+                                + " to a Muster with 1,000 members. They use a follower's gateway. A round lasts %d s.%s")
                         .formatted(MEMBERS_PER_GROUP, WINDOW.toSeconds(), Bystander.CONDITIONS),
                 Bystander.figuresAfter(
                         Figure.of("all CPU, ms per s", Contender.ONE_BROKER),
@@ -64,9 +64,9 @@ final class FleetScenario implements BenchmarkScenario {
                     continue;
                 }
                 boolean direct = row.equals(Contender.ONE_BROKER);
-                Contender contender = direct ? broker : run.testbed().muster().atLeader();
-                Bystander bystander = Bystander.start(
-                        direct ? broker : run.testbed().muster().atFollower(), kafka.createTopic(Bystander.MEMBERS));
+                Contender contender =
+                        direct ? broker : run.testbed().muster().atFollower().named(row);
+                Bystander bystander = Bystander.start(contender, kafka.createTopic(Bystander.MEMBERS));
                 bystanders.add(bystander);
                 GroupLoad load = run.keep(
                         new GroupLoad(MemberCodec.CONSUMER, topic, direct ? DEFAULT_INTERVAL : musterInterval));
