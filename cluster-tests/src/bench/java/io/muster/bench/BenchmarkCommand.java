@@ -69,7 +69,8 @@ public final class BenchmarkCommand implements Callable<Integer> {
             names = "--skip",
             paramLabel = "REGEX",
             description =
-                    "Leaves out the rows of fleet, new-groups, failover and neighbours in whose name it is found. A name reads"
+                    "Leaves out the rows of fleet, new-groups, failover and neighbours, and the sections of hand-over,"
+                            + " in whose name it is found. A name reads"
                             + " 'new-groups warm: three brokers', so 'broker' leaves only Muster's rows, and 'Muster' only Kafka's.")
     @Nullable
     Pattern skip;

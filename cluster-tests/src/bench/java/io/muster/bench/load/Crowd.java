@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Groups of one consumer each, at the pace of the Java client. They act only while a method of this class runs. A time in seconds counts
+ * Groups of consumers at the pace of the Java client. They act only while a method of this class runs. A time in seconds counts
  * from {@link #startClock}, and is infinite if the limit has passed.
  */
 public final class Crowd implements AutoCloseable {
@@ -25,19 +25,28 @@ public final class Crowd implements AutoCloseable {
     private long lastSlowNanos;
     private int lostSessions;
 
+    /** Groups of one consumer each. */
+    public Crowd(String bootstrap, LoadTopic topic, int groups, int connections, Duration limit) {
+        this(bootstrap, topic, groups, 1, connections, limit);
+    }
+
     /**
      * Connects. The members do not join yet.
      *
      * @param bootstrap each of these servers is the first choice of as many groups
      * @param connections how many the members share
      */
-    public Crowd(String bootstrap, LoadTopic topic, int groups, int connections, Duration limit) {
+    public Crowd(String bootstrap, LoadTopic topic, int groups, int membersEach, int connections, Duration limit) {
         this.load = GroupLoad.ofJavaConsumers(topic);
         this.loop = load.loop();
         this.limit = limit;
         List<String> servers = new ArrayList<>(List.of(bootstrap.split(",")));
         for (int i = 0; i < servers.size(); i++) {
-            load.addGroups(String.join(",", servers), (groups + i) / servers.size(), 1, connections / servers.size());
+            load.addGroups(
+                    String.join(",", servers),
+                    (groups + i) / servers.size(),
+                    membersEach,
+                    connections / servers.size());
             Collections.rotate(servers, -1);
         }
         List<LoadMember> members = new ArrayList<>(load.members());

@@ -2,6 +2,8 @@ package io.muster.bench.scenario;
 
 import io.muster.bench.clients.Client;
 import io.muster.bench.clients.RealGroup;
+import io.muster.bench.load.Crowd;
+import io.muster.bench.load.GroupLoad;
 import io.muster.bench.load.LoadTopic;
 import io.muster.bench.report.Figure;
 import io.muster.bench.report.Reading;
@@ -12,11 +14,13 @@ import io.muster.cluster.clients.Librdkafka;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 
 /** How long a partition has no owner when real clients come and go. */
 final class HandOverScenario implements BenchmarkScenario {
     private static final int MEMBERS = 3;
     private static final int PARTITIONS = 12;
+    private static final int CROWD_GROUP_SIZE = 10;
 
     @Override
     public String name() {
@@ -47,25 +51,55 @@ final class HandOverScenario implements BenchmarkScenario {
                         () -> change(Client.JAVA_CLASSIC_COOPERATIVE, broker.named(Contender.CLASSIC), topic),
                         () -> change(Client.JAVA, muster, topic)));
         if (Librdkafka.isInstalled()) {
-            consumers.put(
-                    "librdkafka",
-                    List.of(
-                            () -> change(Client.LIBRDKAFKA, broker, topic),
-                            () -> change(Client.LIBRDKAFKA, muster, topic)));
+            consumers.put("librdkafka", turns(Client.LIBRDKAFKA, broker, muster, topic));
         } else {
             run.say("no rows for librdkafka, because CONFLUENT_KAFKA_PYTHON names no Python");
         }
+        consumers.keySet().removeIf(section -> !run.wants(section, ""));
         run.sideBySide(table, run.effort().rounds(), consumers);
-        run.sideBySide(
-                table,
-                run.effort().rounds(),
-                Map.of(
-                        "Streams",
-                        List.of(
-                                () -> change(Client.STREAMS, broker, topic),
-                                () -> change(Client.STREAMS, muster, topic))));
+        if (run.wants("Streams", "")) {
+            run.sideBySide(
+                    table, run.effort().rounds(), Map.of("Streams", turns(Client.STREAMS, broker, muster, topic)));
+        }
+        besideCrowd(run, table, muster, turns(Client.JAVA, broker, muster, topic));
         run.saveChart(table.chart().svg());
         return table;
+    }
+
+    /** The crowd keeps the interval that it is told. Kafka gets none, because its interval does not depend on the number of members. */
+    private static void besideCrowd(ScenarioRun run, ResultTable table, Contender muster, List<Turn> turns)
+            throws Exception {
+        int members = 5 * run.effort().largeGroup();
+        String section = "Java, beside " + ResultTable.format(members);
+        if (!run.wants(section, "")) {
+            return;
+        }
+        LoadTopic topic = run.testbed().oneBroker().createTopic(CROWD_GROUP_SIZE);
+        try (Crowd crowd = new Crowd(
+                muster.bootstrap(),
+                topic,
+                members / CROWD_GROUP_SIZE,
+                CROWD_GROUP_SIZE,
+                GroupLoad.CONNECTION_PER_MEMBER,
+                run.limit())) {
+            crowd.start();
+            if (Double.isInfinite(crowd.secondsUntilStable())) {
+                throw new IllegalStateException("the crowd is not stable within --limit");
+            }
+            run.say("the crowd is stable");
+            FutureTask<ResultTable> rounds = new FutureTask<>(() -> {
+                run.sideBySide(table, run.effort().rounds(), Map.of(section, turns));
+                return table;
+            });
+            crowd.during(rounds);
+            rounds.get();
+            run.say("the crowd has lost " + crowd.takeLostSessions() + " sessions");
+            crowd.leave();
+        }
+    }
+
+    private static List<Turn> turns(Client client, Contender broker, Contender muster, LoadTopic topic) {
+        return List.of(() -> change(client, broker, topic), () -> change(client, muster, topic));
     }
 
     private static List<Reading> change(Client client, Contender contender, LoadTopic topic)
