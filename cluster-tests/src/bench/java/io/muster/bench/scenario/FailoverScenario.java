@@ -27,6 +27,10 @@ final class FailoverScenario implements BenchmarkScenario {
     private static final int MEMBERS = 3;
     private static final int PARTITIONS = 6;
     private static final Duration INTERVAL = Duration.ofMillis(100);
+    private static final Duration NO_QUORUM = Duration.ofSeconds(10);
+
+    /** A member is steady once it has repeated a heartbeat, which takes at most the default interval. */
+    private static final Duration UNTIL_STEADY = Duration.ofSeconds(5);
 
     /** For restarted servers to finish their start. */
     private static final Duration SETTLE_LIMIT = Duration.ofSeconds(3);
@@ -69,13 +73,25 @@ final class FailoverScenario implements BenchmarkScenario {
             }
             if (run.wants(section, Contender.MUSTER)) {
                 MeasuredMuster muster = testbed.muster();
-                turns.add(() -> endLeader(run, muster, orderly));
+                turns.add(() ->
+                        endLeader(run, muster, () -> muster.leaderEnd(orderly).run()));
             }
             if (testbed.hasOtherMuster() && run.wants(section, Contender.OTHER_MUSTER)) {
                 MeasuredMuster other = testbed.otherMuster();
-                turns.add(() -> endLeader(run, other, orderly));
+                turns.add(() ->
+                        endLeader(run, other, () -> other.leaderEnd(orderly).run()));
             }
             run.interleave(table, section, rounds, turns);
+        }
+        String section = "no quorum for " + NO_QUORUM.toSeconds() + " s";
+        if (run.wants(section, Contender.MUSTER)) {
+            MeasuredMuster muster = testbed.muster();
+            run.interleave(
+                    table,
+                    section,
+                    rounds,
+                    List.of(() -> endLeader(run, muster, () -> muster.suspendQuorum(NO_QUORUM))));
+            muster.recover(); // the election may have come late
         }
         return table;
     }
@@ -101,7 +117,7 @@ final class FailoverScenario implements BenchmarkScenario {
     }
 
     /** Half of the groups lose their gateway with the leader. */
-    private static List<Reading> endLeader(ScenarioRun run, MeasuredMuster muster, boolean orderly)
+    private static List<Reading> endLeader(ScenarioRun run, MeasuredMuster muster, Runnable fault)
             throws ExecutionException, InterruptedException {
         MeasuredKafka kafka = run.testbed().oneBroker();
         muster.recover();
@@ -115,7 +131,7 @@ final class FailoverScenario implements BenchmarkScenario {
             List<LoadGroup> atFollower = addGroups(load, follower, GROUPS / 2);
             load.start();
             load.commitOnce();
-            long end = watch(run, load, bystander, muster.leaderEnd(orderly));
+            long end = watch(run, load, bystander, fault);
             return List.of(
                     Bystander.noReading(leader.name(), gaps(atLeader, end)),
                     bystander.reading(follower.name(), gaps(atFollower, end)));
@@ -128,6 +144,7 @@ final class FailoverScenario implements BenchmarkScenario {
 
     /** Returns the {@link System#nanoTime} after which an answer counts as the recovery. */
     private static long watch(ScenarioRun run, GroupLoad load, Bystander bystander, Runnable end) {
+        load.runUntil(() -> false, UNTIL_STEADY);
         List<LoadMember> members = load.members();
         members.forEach(LoadMember::resetObservations);
         bystander.startClock();

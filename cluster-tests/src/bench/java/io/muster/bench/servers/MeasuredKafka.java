@@ -78,8 +78,13 @@ public final class MeasuredKafka implements AutoCloseable {
 
     /** Returns when every partition has its log. A topic has one replica, since a coordinator sees only its metadata. */
     public LoadTopic createTopic(int partitions) throws ExecutionException, InterruptedException {
+        return createTopic(partitions, 1);
+    }
+
+    /** For records that must flow while a broker is down. */
+    public LoadTopic createTopic(int partitions, int replicas) throws ExecutionException, InterruptedException {
         String topic = "benchmark-" + Uuid.randomUuid();
-        Uuid id = admin.createTopics(List.of(new NewTopic(topic, partitions, (short) 1)))
+        Uuid id = admin.createTopics(List.of(new NewTopic(topic, partitions, (short) replicas)))
                 .topicId(topic)
                 .get();
         topics.add(topic);

@@ -5,8 +5,11 @@ import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -81,6 +84,24 @@ public final class MeasuredMuster implements AutoCloseable {
     /** What ends the leader's process, as {@code kill -9} or as SIGTERM does, and waits for that. */
     public Runnable leaderEnd(boolean orderly) {
         return orderly ? leader::stop : leader::kill;
+    }
+
+    /** Pauses all nodes but that of {@link #atFollower} for this long, and then finds the leader anew. */
+    public void suspendQuorum(Duration duration) {
+        List<MusterNode> quorum = List.of(leader, cluster.others(leader).get(1));
+        quorum.forEach(MusterNode::pause);
+        CompletableFuture.runAsync(
+                        () -> quorum.forEach(MusterNode::resume),
+                        CompletableFuture.delayedExecutor(duration.toMillis(), TimeUnit.MILLISECONDS))
+                .join();
+        recover();
+    }
+
+    /** What ends each node as SIGTERM does, and waits for that. The leader comes last. */
+    public List<Runnable> nodeStops() {
+        return Stream.concat(cluster.others(leader).stream(), Stream.of(leader))
+                .<Runnable>map(node -> node::stop)
+                .toList();
     }
 
     /** Starts the nodes that have ended, and finds the leader anew. */

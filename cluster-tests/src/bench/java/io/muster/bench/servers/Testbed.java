@@ -92,6 +92,16 @@ public final class Testbed implements AutoCloseable {
         return muster;
     }
 
+    /** Three nodes that advertise each other's gateways, as they do by default. The caller closes them. */
+    public MeasuredMuster newMusterOnThreeBrokers() {
+        MeasuredKafka kafka = threeBrokers();
+        progress.say("starting three Muster nodes");
+        return new MeasuredMuster(
+                Contender.MUSTER,
+                kafka.brokers(),
+                node -> node.addConfigEdit(text -> text.replace("advertise: self", "advertise: all")));
+    }
+
     public boolean hasOtherMuster() {
         return otherDistribution != null;
     }
