@@ -176,10 +176,14 @@ final class GatewayNode implements AutoCloseable {
 
     @Override
     public void close() {
-        gateway.drain(drainTimeout);
         gateway.close();
         topics.close();
         coordinator.close();
         operations.close();
+    }
+
+    /** Returns when the clients have gone. Their last requests may still be on their way. */
+    void drain() {
+        gateway.drain(drainTimeout);
     }
 }

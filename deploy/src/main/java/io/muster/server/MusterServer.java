@@ -268,7 +268,7 @@ public final class MusterServer {
         stopped.await();
     }
 
-    /** Hands leaderships over, lets the clients go to other gateways, then closes what is left. */
+    /** Lets the clients go to other gateways while there is a leader to take them on, then hands the shards over and closes the rest. */
     public void stop() {
         stop(CoordinatorNode::handOver);
     }
@@ -286,7 +286,7 @@ public final class MusterServer {
         try {
             expiryTimer.close();
             summary.ifPresent(StartSummary::close);
-            gateway.map(GatewayNode::gateway).ifPresent(Gateway::withdraw);
+            gateway.ifPresent(GatewayNode::drain);
             coordinator.ifPresent(handOver);
             gateway.ifPresent(GatewayNode::close);
             console.ifPresent(ConsoleServer::close);
