@@ -33,7 +33,7 @@ final class DecisionOutcomes {
     private final GroupMailboxes mailboxes;
     private final LoadedGroups groups;
     private final GroupTimers timers;
-    private final ClaimQueue effects;
+    private final EffectRunner effects;
     private final FailingGroups failing;
     private final ShardCounters counters;
 
@@ -42,7 +42,7 @@ final class DecisionOutcomes {
             GroupMailboxes mailboxes,
             LoadedGroups groups,
             GroupTimers timers,
-            ClaimQueue effects,
+            EffectRunner effects,
             FailingGroups failing,
             ShardCounters counters) {
         this.term = term;
@@ -104,7 +104,7 @@ final class DecisionOutcomes {
             counters.replied(pending.command(), reply.response());
             pending.answer(reply.response());
         }
-        replies.decision().effects().forEach(effects::start);
+        effects.startAll(replies.decision());
     }
 
     /** If no command is open, the waiting ones caused the change and would cause it again. */

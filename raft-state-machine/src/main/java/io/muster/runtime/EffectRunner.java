@@ -1,5 +1,9 @@
 package io.muster.runtime;
 
+import io.muster.runtime.port.Requester;
+import io.muster.core.value.claim.Claim;
+import io.muster.core.state.Group;
+import io.muster.core.state.Decision;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Effect;
@@ -34,9 +38,16 @@ final class EffectRunner {
         this.outcomes = outcomes;
     }
 
-    void start(Effect effect) {
+    void startAll(Decision decision) {
+        Group group = decision.after();
+        boolean running = group.typed().migration().isUnderWay()
+                || (group.claim() instanceof Claim.Held && decision.memory().commits().known());
+        decision.effects().forEach(effect -> start(effect, new Requester(group.tenant(), running)));
+    }
+
+    void start(Effect effect, Requester requester) {
         if (effect instanceof Effect.AskBrokers claim) {
-            claim(claim.groupId(), claim.operation());
+            claim(claim.groupId(), claim.operation(), requester);
         } else if (effect instanceof Effect.ComputeTarget compute) {
             ports.timers()
                     .executeInBackground(
@@ -52,10 +63,10 @@ final class EffectRunner {
         }
     }
 
-    private void claim(String groupId, BrokerOperation operation) {
+    private void claim(String groupId, BrokerOperation operation, Requester requester) {
         Consumer<BrokerOutcome> report = outcome -> outcomes.accept(new BrokersAnswered(groupId, operation, outcome));
         try {
-            ports.operations().start(groupId, operation, report);
+            ports.operations().start(groupId, operation, requester, report);
         } catch (RuntimeException | StackOverflowError e) {
             failing.add(groupId, e);
             report.accept(new BrokerOutcome.Unavailable(DecisionOutcomes.FAILED));

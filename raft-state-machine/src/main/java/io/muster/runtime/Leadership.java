@@ -72,7 +72,6 @@ final class Leadership {
     private final GroupDecider decider;
     private final QuietPath quietPath;
     private final DecisionRounds rounds;
-    private final ClaimQueue claimQueue;
     private final Backlog backlog;
 
     /** When the shard was restored from a backup, in milliseconds since 1970; 0 if it never was. */
@@ -107,10 +106,9 @@ final class Leadership {
         owned = new OwnedGroupsAnnouncer(inbox.shard(), number, ports.announcements());
         groups = new LoadedGroups(engine, ports, mailboxes, timers, topics, directory, watchers, owned, budget);
         EffectRunner effects = new EffectRunner(failing, ports, term::deliver);
-        claimQueue = new ClaimQueue(term, clock, mailboxes, effects::start);
         backlog = new Backlog(clock);
         DecisionOutcomes outcomes =
-                new DecisionOutcomes(term, mailboxes, groups, timers, claimQueue, failing, counters);
+                new DecisionOutcomes(term, mailboxes, groups, timers, effects, failing, counters);
         proposals = new Proposals(term, ports.log(), logicalClock, outcomes, counters);
         changes = new ShardChanges(ports.groups(), proposals, () -> mailboxes.all().forEach(GroupMailbox::dropKeepAlives));
         decider = new GroupDecider(engine, config, ports, topics, changes, logicalClock);
@@ -243,10 +241,9 @@ final class Leadership {
         quietPath.release();
         // A member's next heartbeat follows the response to its last, which a waiting commit may hold up.
         timers.pauseSessions(backlog.isCatchingUp());
-        groups.fireTimers(claimQueue.isBusy() || backlog.isBehind());
+        groups.fireTimers();
         rounds.run();
-        claimQueue.advance();
-        backlog.set(Math.min(mailboxes.oldestTouchMillis(), claimQueue.oldestMillis()));
+        backlog.set(mailboxes.oldestTouchMillis());
     }
 
     /** Any thread. */

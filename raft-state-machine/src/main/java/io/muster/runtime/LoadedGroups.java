@@ -31,6 +31,9 @@ final class LoadedGroups {
     /** How long an empty group keeps its claim once the shard needs its room. A claim that cannot leave yet is tried again as often. */
     private static final long EARLY_RELEASE_MILLIS = 1_000;
 
+    /** The claims' first heartbeats under a new leader are spread in the order of loading. A request that needs a fence gets it at once. */
+    static final int CLAIM_CHECKS_PER_SECOND = 16;
+
     private final GroupEngine engine;
     private final ShardPorts ports;
     private final GroupMailboxes mailboxes;
@@ -40,7 +43,6 @@ final class LoadedGroups {
     private final GroupWatchers watchers;
     private final OwnedGroupsAnnouncer owned;
     private final StateBudget budget;
-    private final ClaimCheckPacer claimChecks = new ClaimCheckPacer();
     private final long leadsSinceMillis;
 
     LoadedGroups(
@@ -80,7 +82,7 @@ final class LoadedGroups {
         }
         Group group = mailbox.group();
         if (group.exists() || !(group.claim() instanceof Claim.None)) {
-            long delayMillis = group.claim() instanceof Claim.Held ? claimChecks.nextDelayMillis(now) : 0;
+            long delayMillis = (mailbox.rank() - 1) / CLAIM_CHECKS_PER_SECOND * 1_000;
             // Commands that waited through a reload follow it too: they may name an epoch that was not stored (ADR 26).
             mailbox.putBack(mailbox.takeWaiting());
             mailbox.putBack(
@@ -187,20 +189,12 @@ final class LoadedGroups {
         timers.cancelAll(mailbox.groupId());
     }
 
-    /**
-     * Turns the timers that are due into commands.
-     *
-     * @param putsOffFences whether this leader's first fence of a group should wait, if only a timer asks for it
-     */
-    void fireTimers(boolean putsOffFences) {
+    /** Turns the timers that are due into commands. */
+    void fireTimers() {
         for (TimerQueue.Due due : timers.takeDue(this::isBusy)) {
             String groupId = due.id().groupId();
             if (due.id().isWaitDeadline()) {
                 mailboxes.touch(mailboxes.of(groupId));
-            } else if (putsOffFences && isFenceThatCanWait(due.id())) {
-                timers.apply(
-                        groupId,
-                        List.of(new TimerChange.Arm(due.id().key(), ClaimCheckPacer.PAUSE_MILLIS, due.epoch())));
             } else if (due.leftMillis() > 0) {
                 mailboxes.deliver(
                         new InternalCommand.MemberSilent(groupId, due.id().key().subject(), due.leftMillis()));
@@ -209,19 +203,6 @@ final class LoadedGroups {
                         new InternalCommand.TimerFired(groupId, due.id().key(), due.epoch()));
             }
         }
-    }
-
-    /** A fence also renews the claim's session, so it can wait only in the first sixth of one. */
-    private boolean isFenceThatCanWait(TimerId timer) {
-        long ledMillis = ports.clock().monotonicMillis() - leadsSinceMillis;
-        return timer.key().kind() == TimerKey.Kind.CLAIM_HEARTBEAT
-                && mailboxes
-                        .find(timer.groupId())
-                        .filter(mailbox -> mailbox.isLoaded()
-                                && !mailbox.memory().commits().known()
-                                && mailbox.group().claim() instanceof Claim.Held held
-                                && ledMillis < held.sessionTimeoutMillis() / 6)
-                        .isPresent();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.muster.session;
 
+import io.muster.runtime.port.Requester;
 import io.muster.runtime.port.LeaseGrants;
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.message.BrokerOperation;
@@ -83,7 +84,7 @@ public interface ConnectedGateway {
             long term,
             long timeoutMillis,
             BrokerOperation operation,
-            ClaimMarks marks) {}
+            ClaimMarks marks, Requester requester) {}
 
     /**
      * A change of the topics that the gateway watches for a shard. A lease begins with none; a higher lease of a shard replaces all lower ones.

@@ -1,5 +1,6 @@
 package io.muster.session;
 
+import io.muster.runtime.port.Requester;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.cluster.ShardRouter;
 import io.muster.core.message.BrokerOperation;
@@ -108,8 +109,13 @@ final class OperationRouter implements BrokerOperations {
 
     @Override
     public void start(String groupId, BrokerOperation operation, Consumer<BrokerOutcome> report) {
+        start(groupId, operation, Requester.UNKNOWN, report);
+    }
+
+    @Override
+    public void start(String groupId, BrokerOperation operation, Requester requester, Consumer<BrokerOutcome> report) {
         if (operation instanceof BrokerOperation.Prioritize) {
-            prioritize(groupId, operation, report);
+            prioritize(groupId, operation, requester, report);
             return;
         }
         if (operation instanceof BrokerOperation.AskGateways) {
@@ -118,7 +124,7 @@ final class OperationRouter implements BrokerOperations {
         }
         String failure;
         try {
-            failure = tryStart(groupId, operation, List.of(), report)
+            failure = tryStart(groupId, operation, requester, List.of(), report)
                     ? ""
                     : "no gateway is connected to the shard's leader";
         } catch (RuntimeException e) {
@@ -165,7 +171,7 @@ final class OperationRouter implements BrokerOperations {
 
     /** @param asked the gateways that have had the operation */
     private synchronized boolean tryStart(
-            String groupId, BrokerOperation operation, List<ConnectedGateway> asked, Consumer<BrokerOutcome> report) {
+            String groupId, BrokerOperation operation, Requester requester, List<ConnectedGateway> asked, Consumer<BrokerOutcome> report) {
         // An older gateway would misread the mark of a claim that names topics, and report the claim as another
         // cluster's.
         int levelOfClaims = shards.claimMarks(shardOf(groupId)).namesTopics()
@@ -179,7 +185,7 @@ final class OperationRouter implements BrokerOperations {
         chosen.ifPresent(gateway -> send(
                 gateway,
                 groupId,
-                operation,
+                operation, requester,
                 operation instanceof BrokerOperation.FenceProducer fence
                         ? orAskNext(
                                 groupId,
@@ -200,7 +206,7 @@ final class OperationRouter implements BrokerOperations {
         return outcome -> {
             if (!(outcome instanceof BrokerOutcome.Present || outcome instanceof BrokerOutcome.Unavailable)) {
                 report.accept(outcome);
-            } else if (!tryStart(groupId, fence, asked, report)) {
+            } else if (!tryStart(groupId, fence, Requester.UNKNOWN, asked, report)) {
                 LOG.atInfo()
                         .addKeyValue("groupId", groupId)
                         .addKeyValue("memberId", fence.producer().memberId())
@@ -222,7 +228,7 @@ final class OperationRouter implements BrokerOperations {
             send(
                     gateway,
                     groupId,
-                    question,
+question, Requester.UNKNOWN,
                     outcome -> one.complete(
                             outcome instanceof BrokerOutcome.Observed seen ? seen.group() : ObservedGroup.UNKNOWN));
             all = all.thenCombine(one, ObservedGroup::plus);
@@ -231,12 +237,12 @@ final class OperationRouter implements BrokerOperations {
     }
 
     private synchronized void send(
-            ConnectedGateway gateway, String groupId, BrokerOperation operation, Consumer<BrokerOutcome> report) {
+            ConnectedGateway gateway, String groupId, BrokerOperation operation, Requester requester, Consumer<BrokerOutcome> report) {
         long operationId = ++lastOperationId;
         long timeoutMillis = timeoutMillis(operation);
         ClaimMarks marks = shards.claimMarks(shardOf(groupId));
         RequestedOperation task = new RequestedOperation(
-                operationId, groupId, termOf(groupId), timeoutMillis - AHEAD_MILLIS, operation, marks);
+                operationId, groupId, termOf(groupId), timeoutMillis - AHEAD_MILLIS, operation, marks, requester);
         Future<?> deadline = timer.after(timeoutMillis, () -> onReport(gateway, operationId, TOO_LATE));
         pending.computeIfAbsent(gateway, none -> new Operations())
                 .add(task, new Pending(groupId, timer.nanoTime(), report, deadline));
@@ -262,13 +268,13 @@ final class OperationRouter implements BrokerOperations {
     }
 
     /** Only the gateway that holds the join can move it ahead. It may never report, so the operation ends with the join. */
-    private synchronized void prioritize(String groupId, BrokerOperation operation, Consumer<BrokerOutcome> report) {
+    private synchronized void prioritize(String groupId, BrokerOperation operation, Requester requester, Consumer<BrokerOutcome> report) {
         for (ConnectedGateway gateway : gateways) {
             Long joinId = operationsOf(gateway).joins.get(groupId);
             if (joinId != null) {
                 operationsOf(gateway).prioritized.put(-joinId, report);
                 gateway.perform(new RequestedOperation(
-                        -joinId, groupId, termOf(groupId), TIMEOUT_MILLIS, operation, ClaimMarks.NONE));
+                        -joinId, groupId, termOf(groupId), TIMEOUT_MILLIS, operation, ClaimMarks.NONE, requester));
             }
         }
     }

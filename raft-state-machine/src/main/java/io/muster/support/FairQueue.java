@@ -1,5 +1,6 @@
 package io.muster.support;
 
+import java.util.function.Predicate;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -90,11 +91,24 @@ public final class FairQueue<T> {
 
     /** Takes the item whose turn it is; null if there is none. */
     public @Nullable T poll() {
+        return poll(tenant -> true);
+    }
+
+    /** The same among the tenants that pass the test. It looks only at the priority whose turn it is. */
+    public @Nullable T poll(Predicate<String> mayGo) {
         if (places.isEmpty()) {
             return null;
         }
         Map<String, Line<T>> tenants = nextPriority();
-        String tenant = tenants.keySet().iterator().next();
+        for (String tenant : tenants.keySet()) {
+            if (mayGo.test(tenant)) {
+                return take(tenants, tenant);
+            }
+        }
+        return null;
+    }
+
+    private T take(Map<String, Line<T>> tenants, String tenant) {
         Line<T> line = Objects.requireNonNull(tenants.remove(tenant));
         tenants.put(tenant, line);
         T item = line.next();

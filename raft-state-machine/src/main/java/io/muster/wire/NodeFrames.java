@@ -1,5 +1,6 @@
 package io.muster.wire;
 
+import io.muster.runtime.port.Requester;
 import io.muster.cluster.NodeDirectory;
 import io.muster.codec.NodeDirectoryCodec;
 import io.muster.codec.UnknownRecordException;
@@ -85,7 +86,7 @@ public final class NodeFrames {
                 .setTerm(task.term())
                 .setPatienceMillis(task.timeoutMillis())
                 .setOperation(OperationCodec.encode(task.operation()))
-                .setMarks(OperationCodec.encode(task.marks()))
+                .setTenant(task.requester().tenant()).setRunning(task.requester().running()).setMarks(OperationCodec.encode(task.marks()))
                 .build();
     }
 
@@ -97,7 +98,7 @@ public final class NodeFrames {
                 message.getTerm(),
                 message.getPatienceMillis(),
                 OperationCodec.decode(message.getOperation()),
-                OperationCodec.decode(message.getMarks()));
+                OperationCodec.decode(message.getMarks()), new Requester(message.getTenant(), message.getRunning()));
     }
 
     public static Wire.TopicLease encode(LeasedWatch watch) {

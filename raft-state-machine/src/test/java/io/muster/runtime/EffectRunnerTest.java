@@ -1,5 +1,6 @@
 package io.muster.runtime;
 
+import io.muster.runtime.port.Requester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cluster.ClusterIdentity;
@@ -36,7 +37,7 @@ final class EffectRunnerTest {
 
     @Test
     void targetComputation_thatThrows_hasNoTarget() {
-        effects.start(new Effect.ComputeTarget("g", EffectRunnerTest::overflow));
+        effects.start(new Effect.ComputeTarget("g", EffectRunnerTest::overflow), Requester.UNKNOWN);
         shard.run(0);
 
         assertThat(outcomes).containsExactly(new InternalCommand.TargetComputed("g", Optional.empty()));
@@ -48,7 +49,7 @@ final class EffectRunnerTest {
     void claimOperation_thatCannotBeStarted_isUnavailable() {
         BrokerOperation check = new BrokerOperation.CheckExistence(0);
 
-        effects.start(new Effect.AskBrokers("g", check));
+        effects.start(new Effect.AskBrokers("g", check), Requester.UNKNOWN);
 
         assertThat(outcomes)
                 .containsExactly(new InternalCommand.BrokersAnswered(

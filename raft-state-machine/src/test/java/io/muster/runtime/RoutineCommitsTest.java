@@ -183,7 +183,7 @@ final class RoutineCommitsTest extends RunningGroupFixture {
 
     /** The other groups take the fences that a new leader makes at once. */
     private void failOverBehindOthers() {
-        groupIds(ClaimCheckPacer.MAX_IMMEDIATE).forEach(groupId -> shard.joined(groupId, "m"));
+        groupIds(LoadedGroups.CLAIM_CHECKS_PER_SECOND).forEach(groupId -> shard.joined(groupId, "m"));
         failOver();
         assertThat(claims.fenced()).doesNotContain("g");
     }

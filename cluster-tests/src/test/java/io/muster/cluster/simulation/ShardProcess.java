@@ -1,5 +1,7 @@
 package io.muster.cluster.simulation;
 
+import io.muster.runtime.port.Requester;
+import io.muster.runtime.port.BrokerOperations;
 import io.muster.cluster.simulation.RaftDisk.Entry;
 import io.muster.cluster.simulation.RaftDisk.Proposal;
 import io.muster.codec.LogEntryCodec;
@@ -86,7 +88,7 @@ final class ShardProcess implements ReplicatedLog, TimerService, RaftPeer.Host {
         ShardPorts ports = new ShardPorts(
                 this,
                 new StoredGroups(machine::store),
-                this::startOperation,
+                new CheckedOperations(),
                 names -> cluster.topics().watch(this, names),
                 sessions.gateways(),
                 this,
@@ -158,9 +160,17 @@ final class ShardProcess implements ReplicatedLog, TimerService, RaftPeer.Host {
         return answer;
     }
 
-    private void startOperation(String groupId, BrokerOperation operation, Consumer<BrokerOutcome> report) {
-        Consumer<BrokerOutcome> check = cluster.commandChecks().onOperation(groupId, operation);
-        sessions.gateways().brokerOperations().start(groupId, operation, check.andThen(report));
+    private final class CheckedOperations implements BrokerOperations {
+        @Override
+        public void start(String groupId, BrokerOperation operation, Consumer<BrokerOutcome> report) {
+            start(groupId, operation, Requester.UNKNOWN, report);
+        }
+
+        @Override
+        public void start(String groupId, BrokerOperation operation, Requester requester, Consumer<BrokerOutcome> report) {
+            Consumer<BrokerOutcome> check = cluster.commandChecks().onOperation(groupId, operation);
+            sessions.gateways().brokerOperations().start(groupId, operation, requester, check.andThen(report));
+        }
     }
 
     // ---- state

@@ -52,7 +52,7 @@ public final class GroupMailboxes {
         mailbox.add(PendingCommand.internal(command, clock.monotonicMillis()));
         if (command instanceof InternalCommand.BrokersAnswered report
                 && report.operation() instanceof BrokerOperation.Fence) {
-            // The group is one decision away from running, and the next group's fence waits for that.
+            // The group is one decision away from running.
             touch(mailbox, Priority.RUNNING);
         } else {
             touch(mailbox);

@@ -12,4 +12,9 @@ public interface BrokerOperations {
      * {@link BrokerOutcome.Unavailable}.
      */
     void start(String groupId, BrokerOperation operation, Consumer<BrokerOutcome> report);
+
+    /** The same for an operation that may come in thousands. */
+    default void start(String groupId, BrokerOperation operation, Requester requester, Consumer<BrokerOutcome> report) {
+        start(groupId, operation, report);
+    }
 }

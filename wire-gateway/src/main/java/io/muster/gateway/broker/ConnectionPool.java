@@ -17,7 +17,7 @@ import org.apache.kafka.common.requests.AbstractResponse;
 
 /**
  * A bounded number of connections to one broker, opened as needed and closed when idle. Each has one user at a time; other users wait
- * in order, the deferred ones last. Confined to the network's thread.
+ * in order. Confined to the network's thread.
  */
 public final class ConnectionPool {
     /** How long a request may take unless the broker delays it on purpose, milliseconds. */
@@ -36,9 +36,7 @@ public final class ConnectionPool {
     private final int connectTimeoutMillis;
     private final Duration idleTimeout;
     private final Queue<CompletableFuture<BrokerConnection>> waiting = new ArrayDeque<>();
-    private final NavigableMap<Long, CompletableFuture<BrokerConnection>> deferred = new TreeMap<>();
     private final Deque<Idle> idle = new ArrayDeque<>();
-    private long lastTicket;
     private int opening;
     private int inUse;
     private boolean sweepScheduled;
@@ -75,30 +73,6 @@ public final class ConnectionPool {
     public <T> CompletableFuture<T> use(Function<BrokerConnection, CompletableFuture<T>> user) {
         CompletableFuture<BrokerConnection> turn = new CompletableFuture<>();
         waiting.add(turn);
-        return lend(turn, user);
-    }
-
-    /**
-     * As {@link #use}, but behind all other users until {@code prioritized} completes. Deferred users leave half of the connections free, so that
-     * others need not wait for one.
-     */
-    public <T> CompletableFuture<T> useLater(
-            CompletableFuture<?> prioritized, Function<BrokerConnection, CompletableFuture<T>> user) {
-        CompletableFuture<BrokerConnection> turn = new CompletableFuture<>();
-        long ticket = ++lastTicket;
-        deferred.put(ticket, turn);
-        CompletableFuture<T> result = lend(turn, user);
-        var unused = prioritized.thenRun(() -> {
-            if (deferred.remove(ticket) != null) {
-                waiting.add(turn);
-                dispatch();
-            }
-        });
-        return result;
-    }
-
-    private <T> CompletableFuture<T> lend(
-            CompletableFuture<BrokerConnection> turn, Function<BrokerConnection, CompletableFuture<T>> user) {
         CompletableFuture<T> result = turn.thenCompose(user);
         // The release is a task of its own: thousands of users that end at once would otherwise overflow the stack.
         var unused = turn.thenCompose(
@@ -109,27 +83,18 @@ public final class ConnectionPool {
 
     private void dispatch() {
         assert owner.isCurrent();
-        while (usersDue() > 0 && !idle.isEmpty()) {
+        while (!waiting.isEmpty() && !idle.isEmpty()) {
             BrokerConnection connection = idle.removeLast().connection();
             if (connection.isOpen()) {
                 inUse++;
-                nextUser().complete(connection);
+                waiting.remove().complete(connection);
             } else {
                 connection.close();
             }
         }
-        while (!openingPaused && opening < Math.min(MAX_OPENING, usersDue()) && opening + inUse < limit) {
+        while (!openingPaused && opening < Math.min(MAX_OPENING, waiting.size()) && opening + inUse < limit) {
             open();
         }
-    }
-
-    private int usersDue() {
-        int freeForDeferred = Math.max(0, (limit + 1) / 2 - inUse);
-        return waiting.size() + Math.min(deferred.size(), freeForDeferred);
-    }
-
-    private CompletableFuture<BrokerConnection> nextUser() {
-        return waiting.isEmpty() ? deferred.pollFirstEntry().getValue() : waiting.remove();
     }
 
     private void open() {
@@ -149,9 +114,7 @@ public final class ConnectionPool {
     private void onOpenFailed(Throwable failure) {
         if (inUse == 0 && opening == 0) {
             List<CompletableFuture<BrokerConnection>> failed = new ArrayList<>(waiting);
-            failed.addAll(deferred.values());
             waiting.clear();
-            deferred.clear();
             failed.forEach(turn -> turn.completeExceptionally(failure));
         }
     }

@@ -309,7 +309,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(task.timeoutMillis());
         // A later leader knows nothing of this operation: a deferred join would leave a claim without an owner.
         operations.start(
-                new OperationExecutor.Task(task.groupId(), task.operation(), task.marks()),
+                new OperationExecutor.Task(task.groupId(), task.operation(), task.marks(), task.requester()),
                 () -> session.hasEnded()
                         || reaches.brokerLosses() != brokerLosses
                         || timer.nanoTime() - startedNanos > timeoutNanos

@@ -1,5 +1,6 @@
 package io.muster.gateway.coordinator;
 
+import io.muster.runtime.port.Requester;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.ClaimMarks;
@@ -25,5 +26,9 @@ public interface OperationExecutor {
      *
      * @param marks distinguish the claims of another cluster with the same name
      */
-    record Task(String groupId, BrokerOperation operation, ClaimMarks marks) {}
+    record Task(String groupId, BrokerOperation operation, ClaimMarks marks, Requester requester) {
+        public Task(String groupId, BrokerOperation operation, ClaimMarks marks) {
+            this(groupId, operation, marks, Requester.UNKNOWN);
+        }
+    }
 }

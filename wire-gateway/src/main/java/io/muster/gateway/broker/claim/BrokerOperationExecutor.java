@@ -54,11 +54,11 @@ public final class BrokerOperationExecutor implements OperationExecutor, AutoClo
 
     @Override
     public void start(Task asked, BooleanSupplier givenUp, Consumer<BrokerOutcome> report) {
+        OperationTask task = new OperationTask(asked, givenUp, report);
         if (asked.operation() instanceof BrokerOperation.Prioritize) {
-            network.execute(() -> prioritize(asked.groupId(), report));
+            network.execute(() -> prioritize(task));
             return;
         }
-        OperationTask task = new OperationTask(asked, givenUp, report);
         running.add(task);
         if (closed) {
             end(task, STOPPING);
@@ -79,10 +79,10 @@ public final class BrokerOperationExecutor implements OperationExecutor, AutoClo
         running.forEach(task -> end(task, STOPPING));
     }
 
-    private void prioritize(String groupId, Consumer<BrokerOutcome> report) {
-        OperationTask join = latestJoins.get(groupId);
+    private void prioritize(OperationTask request) {
+        OperationTask join = latestJoins.get(request.groupId());
         if (join != null) {
-            join.prioritized().complete(report);
+            join.prioritized().complete(request);
         }
     }
 

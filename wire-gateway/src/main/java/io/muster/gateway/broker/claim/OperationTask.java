@@ -1,5 +1,6 @@
 package io.muster.gateway.broker.claim;
 
+import io.muster.runtime.port.Requester;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
@@ -23,7 +24,7 @@ final class OperationTask {
     private final OperationExecutor.Task request;
     private final BooleanSupplier givenUp;
     private final Consumer<BrokerOutcome> report;
-    private final CompletableFuture<Consumer<BrokerOutcome>> prioritized = new CompletableFuture<>();
+    private final CompletableFuture<OperationTask> prioritized = new CompletableFuture<>();
 
     @GuardedBy("this")
     private boolean begun;
@@ -45,6 +46,10 @@ final class OperationTask {
         return request.operation();
     }
 
+    Requester requester() {
+        return request.requester();
+    }
+
     ClaimMarks marks() {
         return request.marks();
     }
@@ -55,8 +60,8 @@ final class OperationTask {
         return begun;
     }
 
-    /** Completes when somebody begins to wait for a deferred join, with what takes its provisional identity. */
-    CompletableFuture<Consumer<BrokerOutcome>> prioritized() {
+    /** Completes when somebody begins to wait for a deferred join, with the request that takes its provisional identity. */
+    CompletableFuture<OperationTask> prioritized() {
         return prioritized;
     }
 

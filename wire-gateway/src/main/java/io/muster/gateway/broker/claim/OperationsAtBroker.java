@@ -31,16 +31,12 @@ final class OperationsAtBroker {
 
     private static final int OTHER_CONNECTIONS = 32;
 
-    /** Up to this many deferred joins at once are never a burst of new groups. */
-    private static final int BURST_JOINS = 16;
-
     private final Node broker;
     private final Shared shared;
     private final ConnectionPool joins;
     private final ConnectionPool others;
     private final GroupInspector inspector;
-    private final BurstPause pause;
-    private int promptJoins;
+    private final ClaimWindow window;
 
     /**
      * What the brokers of a cluster have in common.
@@ -62,7 +58,7 @@ final class OperationsAtBroker {
         this.joins = new ConnectionPool(shared.network(), broker, shared.joinConnections());
         this.others = new ConnectionPool(shared.network(), broker, OTHER_CONNECTIONS);
         this.inspector = new GroupInspector(shared.network(), broker);
-        this.pause = new BurstPause(shared.network()::schedule);
+        this.window = new ClaimWindow(shared.network(), shared.joinConnections());
     }
 
     /** Gives the end of the operation, or fails if the broker did not answer. */
@@ -149,12 +145,12 @@ final class OperationsAtBroker {
     /** A restarted broker has forgotten all provisional members. Their fences are first joins, which must not hold up other fences. */
     private CompletableFuture<BrokerOutcome> fence(OperationTask task, BrokerOperation.Fence fence) {
         String memberId = fence.replaced().memberId();
-        return others.use(connection -> unlessForeignClaim(
+        return window.fence(task.requester(), () -> others.use(connection -> unlessForeignClaim(
                         task,
                         memberId,
                         group -> GroupInspector.isVacant(group)
                                 ? completedFuture(new BrokerOutcome.Vacant(OffsetsDigest.UNKNOWN))
-                                : fenceClassicGroup(calls(connection, task), fence, group)))
+                                : fenceClassicGroup(calls(connection, task), fence, group))))
                 .thenCompose(outcome -> outcome instanceof BrokerOutcome.Vacant
                         ? onJoinConnection(
                                 task,
@@ -230,47 +226,35 @@ final class OperationsAtBroker {
                 : inspector.offsets(task.groupId());
         return offsets.thenCompose(digest -> {
             task.report(new BrokerOutcome.Vacant(digest));
-            return yieldingInABurst(
-                    task,
-                    () -> joins.useLater(
-                            task.prioritized(),
-                            connection -> joinUnlessOvertaken(connection, task, sessionTimeoutMillis)));
+            return window.join(task.prioritized().thenApply(OperationTask::requester),
+                    whenIdle -> joins.use(connection -> joinUnlessOvertaken(connection, task, sessionTimeoutMillis, whenIdle)));
         });
-    }
-
-    /** Claims compete with the members' own joins for the processors of nodes and brokers, so most of a burst's claims pause first. */
-    private CompletableFuture<BrokerOutcome> yieldingInABurst(
-            OperationTask task, Supplier<CompletableFuture<BrokerOutcome>> join) {
-        if (!pause.isOn() && promptJoins < Math.max(BURST_JOINS, shared.joinConnections() / 4)) {
-            promptJoins++;
-            return join.get().whenComplete((outcome, failure) -> promptJoins--);
-        }
-        CompletableFuture<Boolean> pauseOver = task.prioritized().thenApply(report -> true);
-        pause.add(() -> pauseOver.complete(true));
-        return pauseOver.thenCompose(over -> join.get());
     }
 
     /** The first description may be minutes old. A member of our name that came since is a later leader's or another cluster's, and must stay. */
     private CompletableFuture<BrokerOutcome> joinUnlessOvertaken(
-            BrokerConnection connection, OperationTask task, int sessionTimeoutMillis) {
+            BrokerConnection connection, OperationTask task, int sessionTimeoutMillis, Runnable whenIdle) {
         return inspector
                 .describe(task.groupId())
                 .thenCompose(group -> hasOurMember(group)
                         ? completedFuture(
                                 new BrokerOutcome.Unavailable("another join of " + shared.claimName() + " came first"))
-                        : joinVacant(connection, task, sessionTimeoutMillis, group));
+                        : joinVacant(connection, task, sessionTimeoutMillis, group, whenIdle));
     }
 
     /** A provisional identity costs requests and a log entry, so only a join that somebody waits for reports one. */
     private CompletableFuture<BrokerOutcome> joinVacant(
-            BrokerConnection connection, OperationTask task, int sessionTimeoutMillis, DescribedGroup group) {
+            BrokerConnection connection, OperationTask task, int sessionTimeoutMillis, DescribedGroup group, Runnable whenIdle) {
         CompletableFuture<BrokerOutcome> join = calls(connection, task).join(sessionTimeoutMillis, group);
         // A broker that has deleted the group counts its generations from 0 again.
         int pastGeneration = task.operation() instanceof BrokerOperation.Join asked && !GroupInspector.isDead(group)
                 ? asked.pastGeneration()
                 : 0;
         WaitingJoin waiting = new WaitingJoin(this, shared, task, connection, join, pastGeneration);
-        var unused = task.prioritized().thenAccept(report -> waiting.reportIdentity(sessionTimeoutMillis, report));
+        if (!task.prioritized().isDone()) {
+            whenIdle.run();
+        }
+        var unused = task.prioritized().thenCompose(request -> waiting.reportIdentity(sessionTimeoutMillis, request::report)).whenComplete((done, failure) -> whenIdle.run());
         return join;
     }
 

@@ -1,5 +1,6 @@
 package io.muster.gateway.broker.claim;
 
+import java.util.concurrent.CompletableFuture;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.gateway.broker.BrokerConnection;
@@ -27,15 +28,15 @@ record WaitingJoin(
     private static final long CHECK_AFTER_MILLIS = 5_000;
 
     /** Reports the provisional identity, with the offsets as they are once the member is listed. After any failure it reports nothing, and commits wait for the join. */
-    void reportIdentity(int sessionTimeoutMillis, Consumer<BrokerOutcome> report) {
-        var unused = broker.inspector()
+    CompletableFuture<Void> reportIdentity(int sessionTimeoutMillis, Consumer<BrokerOutcome> report) {
+        return broker.inspector()
                 .await(task.groupId(), group -> broker.ourMemberIn(group).isPresent(), join::isDone)
-                .thenAccept(group ->
-                        group.flatMap(broker::ourMemberIn).ifPresent(id -> onListed(id, sessionTimeoutMillis, report)));
+                .thenCompose(group ->
+                        group.flatMap(broker::ourMemberIn).map(id -> onListed(id, sessionTimeoutMillis, report)).orElseGet(() -> CompletableFuture.completedFuture(null)));
     }
 
-    private void onListed(String memberId, int sessionTimeoutMillis, Consumer<BrokerOutcome> report) {
-        var unused = broker.findGeneration(task, new ClaimIdentity(memberId, pastGeneration))
+    private CompletableFuture<Void> onListed(String memberId, int sessionTimeoutMillis, Consumer<BrokerOutcome> report) {
+        return broker.findGeneration(task, new ClaimIdentity(memberId, pastGeneration))
                 .thenAcceptBoth(broker.inspector().offsets(task.groupId()), (identity, offsets) -> {
                     if (identity.isPresent() && !join.isDone()) {
                         report.accept(new BrokerOutcome.Joined(

@@ -1,5 +1,8 @@
 package io.muster.gateway.kafka.api.heartbeat;
 
+import java.util.Collections;
+import java.util.List;
+import java.util.ArrayList;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.gateway.kafka.order.ConnectionThread;
 import io.muster.support.FairQueue;
@@ -15,27 +18,33 @@ import org.jspecify.annotations.Nullable;
  */
 final class FoundingJoins {
     /** Enough for about a thousand groups a second. More would only lengthen the queues that running groups share with them. */
-    static final int MAX_IN_PROGRESS = 32;
+    static final int MAX_IN_PROGRESS = 40;
+
+    /** A tenant's joins can be slow for reasons of its own, such as a quota. */
+    static final int MAX_PER_TENANT = 32;
+
+    private record Waiting(String tenant, CompletableFuture<Boolean> turn) {}
 
     @GuardedBy("this")
-    private final FairQueue<CompletableFuture<Boolean>> waiting = new FairQueue<>();
+    private final FairQueue<Waiting> waiting = new FairQueue<>();
 
+    /** The tenant of each join. */
     @GuardedBy("this")
-    private int inProgress;
+    private final List<String> inProgress = new ArrayList<>();
 
     /** Completes on the connection's thread: with true when it is the join's turn, which must then {@link #end}, or with false after the timeout. */
     CompletableFuture<Boolean> awaitTurn(String tenant, ConnectionThread thread, Duration timeout) {
-        CompletableFuture<Boolean> turn = new CompletableFuture<>();
+        Waiting join = new Waiting(tenant, new CompletableFuture<>());
         synchronized (this) {
-            if (inProgress < MAX_IN_PROGRESS) {
-                inProgress++;
+            if (hasRoomFor(tenant)) {
+                inProgress.add(tenant);
                 return CompletableFuture.completedFuture(true);
             }
-            waiting.add(turn, Priority.NEW, tenant, millis(thread));
+            waiting.add(join, Priority.NEW, tenant, millis(thread));
         }
-        Runnable cancel = thread.schedule(timeout, () -> giveUp(turn));
+        Runnable cancel = thread.schedule(timeout, () -> giveUp(join));
         // A task of its own, or joins that end at once would pass the turn on until the stack overflows.
-        return turn.whenCompleteAsync((begins, failure) -> cancel.run(), task -> {
+        return join.turn().whenCompleteAsync((begins, failure) -> cancel.run(), task -> {
             var unused = thread.schedule(Duration.ZERO, task);
         });
     }
@@ -49,27 +58,31 @@ final class FoundingJoins {
         return TimeUnit.NANOSECONDS.toMillis(thread.nanoTime());
     }
 
-    private void giveUp(CompletableFuture<Boolean> turn) {
+    private void giveUp(Waiting join) {
         boolean waited;
         synchronized (this) {
-            waited = waiting.remove(turn);
+            waited = waiting.remove(join);
         }
         if (waited) {
-            turn.complete(false);
+            join.turn().complete(false);
         }
     }
 
     /** Passes a join's turn on. */
-    void end() {
-        CompletableFuture<Boolean> next = next();
-        if (next != null) {
-            next.complete(true);
+    void end(String tenant) {
+        Waiting next;
+        synchronized (this) {
+            inProgress.remove(tenant);
+            next = waiting.poll(this::hasRoomFor);
+            if (next == null) {
+                return;
+            }
+            inProgress.add(next.tenant());
         }
+        next.turn().complete(true);
     }
 
-    private synchronized @Nullable CompletableFuture<Boolean> next() {
-        CompletableFuture<Boolean> next = waiting.poll();
-        inProgress -= next == null ? 1 : 0;
-        return next;
+    private synchronized boolean hasRoomFor(String tenant) {
+        return inProgress.size() < MAX_IN_PROGRESS && Collections.frequency(inProgress, tenant) < MAX_PER_TENANT;
     }
 }

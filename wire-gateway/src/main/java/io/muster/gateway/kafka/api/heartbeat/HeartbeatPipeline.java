@@ -97,10 +97,10 @@ final class HeartbeatPipeline {
                     CompletableFuture<ApiMessage> answer = CompletableFuture.completedFuture(join)
                             .thenCompose(same -> authorize(same, session, deadlineNanos));
                     if (coordinator.owns(join.command().groupId())) {
-                        joins.end(); // the rest of a large group joins in one batch
+                        joins.end(join.command().tenant()); // the rest of a large group joins in one batch
                         return answer;
                     }
-                    return answer.whenComplete((response, failure) -> joins.end());
+                    return answer.whenComplete((response, failure) -> joins.end(join.command().tenant()));
                 });
     }
 

@@ -1,6 +1,6 @@
 package io.muster.gateway.kafka.api.heartbeat;
 
-import static io.muster.gateway.kafka.api.heartbeat.FoundingJoins.MAX_IN_PROGRESS;
+import static io.muster.gateway.kafka.api.heartbeat.FoundingJoins.MAX_PER_TENANT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.gateway.kafka.order.VirtualThread;
@@ -17,7 +17,7 @@ final class FoundingJoinsTest {
 
     @BeforeEach
     void takeAllTurns() {
-        for (int i = 0; i < MAX_IN_PROGRESS; i++) {
+        for (int i = 0; i < MAX_PER_TENANT; i++) {
             assertThat(join("a")).isCompletedWithValue(true);
         }
     }
@@ -36,6 +36,7 @@ final class FoundingJoinsTest {
 
     @Test
     void join_ofAnotherTenant_passesTheRestOfABurst() {
+        takeTheRest();
         CompletableFuture<Boolean> first = join("a");
         CompletableFuture<Boolean> second = join("a");
         CompletableFuture<Boolean> other = join("b");
@@ -74,8 +75,28 @@ final class FoundingJoinsTest {
         assertThat(joins.backlogMillis(thread)).isZero();
     }
 
+    @Test
+    void tenant_whoseJoinsHang_leavesPlacesToTheOthers() {
+        CompletableFuture<Boolean> own = join("a");
+        takeTheRest();
+        CompletableFuture<Boolean> other = join("c");
+        assertThat(other).isNotDone();
+
+        joins.end("c");
+        thread.advance(Duration.ZERO);
+
+        assertThat(other).isCompletedWithValue(true);
+        assertThat(own).isNotDone();
+    }
+
+    private void takeTheRest() {
+        for (int i = MAX_PER_TENANT; i < FoundingJoins.MAX_IN_PROGRESS; i++) {
+            assertThat(join("c")).isCompletedWithValue(true);
+        }
+    }
+
     private void end() {
-        joins.end();
+        joins.end("a");
         thread.advance(Duration.ZERO);
     }
 

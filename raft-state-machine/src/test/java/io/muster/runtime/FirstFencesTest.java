@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** When a new leader of many groups fences them. */
-final class ClaimCheckPacerTest {
+final class FirstFencesTest {
     private static final int GROUPS = 50;
     private static final String LAST = "g149";
 
@@ -24,25 +24,25 @@ final class ClaimCheckPacerTest {
     }
 
     @Test
-    void fences_waitForTheFirstHeartbeats_andAreSpread() {
-        shard.run(ClaimCheckPacer.PAUSE_MILLIS - 100);
-        assertThat(shard.fenced()).hasSize(ClaimCheckPacer.MAX_IMMEDIATE);
-
-        shard.run(100 + ClaimCheckPacer.GAP_MILLIS * GROUPS / 2);
-        assertThat(shard.fenced()).hasSizeBetween(ClaimCheckPacer.MAX_IMMEDIATE + 1, GROUPS - 1);
+    void fences_thatNobodyWaitsFor_areSpread() {
+        shard.run(900);
+        assertThat(shard.fenced()).hasSize(LoadedGroups.CLAIM_CHECKS_PER_SECOND);
 
         shard.run(1_000);
+        assertThat(shard.fenced()).hasSize(2 * LoadedGroups.CLAIM_CHECKS_PER_SECOND);
+
+        shard.run(2_000);
         assertThat(shard.fenced()).hasSize(GROUPS).doesNotHaveDuplicates();
     }
 
+    /** The member may have a standing admission of the last leader. */
     @Test
-    void handOver_getsItsFenceAtOnce_andNoSecondOneFollows() {
+    void removal_getsItsFenceAtOnce_andNoSecondOneFollows() {
         shard.ask(beat(LAST, "m", -1));
-
-        assertThat(shard.joined(LAST, "n").assignment()).isEqualTo(Partitions.none());
-
         assertThat(shard.fenced()).contains(LAST);
-        shard.run(2 * ClaimCheckPacer.PAUSE_MILLIS);
+
+        shard.joined(LAST, "n");
+        shard.run(10_000);
         assertThat(shard.fenced()).containsOnlyOnce(LAST);
     }
 
@@ -52,6 +52,6 @@ final class ClaimCheckPacerTest {
 
         shard.lead();
 
-        assertThat(shard.fenced()).hasSize(2 * ClaimCheckPacer.MAX_IMMEDIATE);
+        assertThat(shard.fenced()).hasSize(2 * LoadedGroups.CLAIM_CHECKS_PER_SECOND);
     }
 }
