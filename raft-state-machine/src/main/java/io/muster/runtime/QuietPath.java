@@ -107,6 +107,9 @@ final class QuietPath {
     /** Renews the sender's session. */
     private boolean answerKeepAlive(GroupMailbox mailbox, PendingCommand pending) {
         CachedKeepAlive last = mailbox.lastKeepAlive(KeepAlives.memberOf(pending.command()));
+        if (last != null && pending.command() instanceof MemberHeartbeat next) {
+            last = last.withMinInterval(next.delivery().minIntervalMillis());
+        }
         if (last == null || !mailbox.letsKeepAlivesPass() || !KeepAlives.isRepeatedBy(last.heartbeat(), pending.command())) {
             return false;
         }
@@ -115,6 +118,7 @@ final class QuietPath {
             return false;
         }
         last.session().recordHeartbeat(pending.arrivedAtMillis());
+        mailbox.keep(last);
         count(last, 1);
         unconfirmed.add(new Unconfirmed(pending, pacer.pace(mailbox, last, false)));
         return true;

@@ -41,7 +41,6 @@ final class FirstFencesTest {
         shard.ask(beat(LAST, "m", -1));
         assertThat(shard.fenced()).contains(LAST);
 
-        shard.joined(LAST, "n");
         shard.run(10_000);
         assertThat(shard.fenced()).containsOnlyOnce(LAST);
     }

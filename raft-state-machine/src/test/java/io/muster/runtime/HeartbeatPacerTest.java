@@ -92,10 +92,10 @@ final class HeartbeatPacerTest {
 
         addMembers("large", 500);
         assertThat(interval(owner(), JAVA)).isEqualTo(1_000);
-        addMembers("larger", 500);
+        addMembers("larger", 1_500);
         assertThat(interval(owner(), JAVA)).isEqualTo(CONFIGURED);
         shard.ask(beat("large", "m0", -1));
-        assertThat(interval(owner(), JAVA)).isEqualTo(1_000);
+        assertThat(interval(owner(), JAVA)).isEqualTo(2_000);
     }
 
     @Test

@@ -106,7 +106,7 @@ public final class ShardMeters {
                 .forEach((outcome, count) -> meters.with("outcome", outcome)
                         .counter(
                                 "muster.coordinator.heartbeats",
-                                "Heartbeats that the leader checked",
+                                "Heartbeats that the leader checked or was told of",
                                 () -> counters.get(count)));
         Map.of("granted", Count.GRANTED_ADMISSIONS, "refused", Count.REFUSED_ADMISSIONS)
                 .forEach((outcome, count) -> meters.with("outcome", outcome)

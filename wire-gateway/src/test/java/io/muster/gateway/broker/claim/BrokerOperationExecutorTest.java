@@ -193,7 +193,7 @@ class BrokerOperationExecutorTest {
     }
 
     @Test
-    void claims_ofAHundredGroups_doNotPauseByDefault() {
+    void claims_ofAHundredGroups_doNotWaitByDefault() {
         try (BrokerOperationExecutor claims = claims(500)) {
             IntStream.range(0, 100).forEach(i -> start(claims, "g" + i, new BrokerOperation.Join(60_000, true)));
 
@@ -202,18 +202,18 @@ class BrokerOperationExecutorTest {
     }
 
     @Test
-    void claims_ofABurst_pauseUnlessTheyArePrioritized() {
+    void claims_ofABurst_leaveHalfOfTheConnectionsToPrioritizedOnes() {
         // Given
         try (BrokerOperationExecutor claims = claims(64)) {
             IntStream.range(0, 40).forEach(i -> start(claims, "g" + i, new BrokerOperation.Join(60_000, true)));
             awaitOutcomes(40);
-            awaitJoins(16);
+            awaitJoins(32);
 
             // When
             start(claims, "g39", new BrokerOperation.Prioritize());
 
             // Then
-            awaitJoins(17);
+            awaitJoins(33);
             assertThat(joined).endsWith("g39");
         }
     }

@@ -32,8 +32,9 @@ final class HeartbeatPipeline {
     /** A refusal may quote several of the client's strings, and must still fit into one. */
     private static final int MAX_MESSAGE_LENGTH = 10_000;
 
+    /** After any other retriable error, each client would first ask a broker for its coordinator. */
     private static final Response OVERLOADED = new Response.Refused(
-            GroupError.COORDINATOR_NOT_AVAILABLE,
+            GroupError.COORDINATOR_LOAD_IN_PROGRESS,
             ServiceLimit.OVERLOAD.refusal("Many new groups are starting, and this one has not had its turn yet"));
 
     /** By broker id, so that a hung broker holds up only its own groups. */

@@ -1,0 +1,105 @@
+package io.muster.runtime;
+
+import java.util.List;
+import io.muster.runtime.port.LeaseGrants;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import io.muster.core.message.MemberRequest;
+import io.muster.core.message.CommitCommand;
+import org.junit.jupiter.api.Test;
+import java.util.ArrayList;
+import io.muster.core.message.Response;
+import io.muster.runtime.port.LeaseRenewals;
+import io.muster.core.message.BrokerOperation;
+import static io.muster.runtime.SampleHeartbeats.beat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** What a leader leaves to a member's gateway: standing admissions and leases. */
+final class SteadyMembersTest extends RunningGroupFixture {
+    private static final int SESSION_MILLIS = CONFIG.consumer().sessionTimeoutMillis();
+
+    @Test
+    void standingAdmission_coversAllPartitionsOfItsMember_andHasNoTimeout() {
+        liveFor(10_000);
+        int fences = claims.fenced().size();
+
+        assertThat(standsFor(submit(standing("one", 0)))).containsExactlyInAnyOrder(0, 1, 2);
+        liveFor(120_000);
+
+        assertThat(claims.fenced()).hasSize(fences);
+    }
+
+    @Test
+    void standingAdmission_isFencedBeforeAnotherConnectionCommitsAnyOfThem() {
+        admit(standing("one", 0));
+        liveFor(10_000);
+        admit(standing("one", 0));
+        claims.hold(BrokerOperation.Fence.class);
+
+        CompletableFuture<Response> next = submit(standing("two", 1));
+        shard.run(1_000);
+        assertThat(next).isNotDone();
+
+        claims.release();
+        shard.run(10);
+        assertAdmitted(next);
+    }
+
+    @Test
+    void admission_doesNotStand_forAnOlderGateway_orBesideTransactions() {
+        assertThat(standsFor(submit(commit("g", "one", 0)))).isEmpty();
+
+        admitAndSettle(commit("g", "producer", new CommitCommand.Committer("m", "", epoch, "txn"), 1));
+
+        assertThat(standsFor(submit(standing("one", 0)))).isEmpty();
+    }
+
+    @Test
+    void lease_endsHalfASessionAfterTheHeartbeat_andTheSessionCountsFromThatToo() {
+        liveFor(10_000);
+        shard.run(10_000);
+
+        assertThat(renew("one", epoch, 2_000).leaseMillis()).isEqualTo(SESSION_MILLIS / 2 - 2_000);
+
+        shard.run(SESSION_MILLIS - 2_100);
+        assertThat(shard.members("g")).containsExactly("m");
+        shard.run(200);
+        assertThat(shard.members("g")).isEmpty();
+    }
+
+    @Test
+    void lease_isRefused_forAnotherConnectionOrEpoch_andAfterAChange() {
+        liveFor(10_000);
+        assertThat(renew("two", epoch, 0).leaseMillis()).isZero();
+        assertThat(renew("one", epoch + 1, 0).leaseMillis()).isZero();
+        assertThat(renew("one", epoch, 0).leaseMillis()).isPositive();
+
+        shard.joined("g", "n");
+
+        assertThat(renew("one", epoch, 0).leaseMillis()).isZero();
+    }
+
+    private LeaseGrants.Member renew(String connectionId, int atEpoch, int silentMillis) {
+        List<LeaseGrants> grants = new ArrayList<>();
+        var member = new LeaseRenewals.Member("g", "m", connectionId, atEpoch, silentMillis, 1);
+        shard.leader().renewLeases(new LeaseRenewals(0, 0, List.of(member)), grants::add);
+        shard.run(5);
+        return grants.get(0).members().get(0);
+    }
+
+    private void liveFor(int millis) {
+        for (int passed = 0; passed < millis; passed += 5_000) {
+            shard.run(5_000);
+            shard.ask(beat("g", "m", epoch).withConnection(MemberRequest.Connection.justOpened("one")));
+        }
+    }
+
+    private CommitCommand.Admit standing(String connection, int partition) {
+        CommitCommand.Admit single = commit("g", connection, partition);
+        return single.covering(single.partitions(), true);
+    }
+
+    private static Stream<Integer> standsFor(CompletableFuture<Response> answer) {
+        return ((Response.CommitAdmitted) answer.getNow(null)).standsFor().stream().map(CommitCommand.TopicPartition::partition);
+    }
+}
