@@ -174,6 +174,7 @@ final class DecisionRounds {
         mailbox.leaveWaiting(waiting(replies), decision.topicsNeeded());
         if (!decision.records().isEmpty()) {
             GroupBatch batch = new GroupBatch(mailbox.groupId(), mailbox.token(), decision.records());
+            quietPath.remember(mailbox, replies);
             groups.beginProposal(mailbox);
             roundEndsMillis = changing.isEmpty() ? clock.monotonicMillis() + MAX_ROUND_MILLIS : roundEndsMillis;
             if (mailbox.priority() == Priority.RUNNING

@@ -59,7 +59,7 @@ final class QuietPath {
         this.counters = counters;
     }
 
-    /** Keeps the reusable replies of a decision whose timers have been applied. */
+    /** Replaces what is kept for the members that a decision answers. If a reply is reusable, the decision's timers must be applied. */
     void remember(GroupMailbox mailbox, PendingReplies replies) {
         for (Decision.Reply reply : replies.decision().replies()) {
             PendingCommand pending = replies.commands().get(reply.arrival());

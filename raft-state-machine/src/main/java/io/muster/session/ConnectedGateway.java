@@ -28,6 +28,11 @@ public interface ConnectedGateway {
     /** Whether the gateway's ping is overdue, so that its process may have stopped. It gets work only if no other can take it. */
     boolean isIdle();
 
+    /** Whether it is in this process, so that a message to it costs nothing. */
+    default boolean isLocal() {
+        return false;
+    }
+
     /** Who leads a shard: for every shard at the start, then on each change. */
     void leadership(ShardLeadership leadership);
 

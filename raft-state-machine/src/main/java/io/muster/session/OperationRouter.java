@@ -42,6 +42,9 @@ final class OperationRouter implements BrokerOperations {
     /** How long the members of a lost gateway may take to show at another: a dead machine's connections end by a request timeout. */
     private static final long RECONNECT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
+    /** The node's own gateway takes so many operations before others help, because each costs them several messages. */
+    private static final int LOCAL_LEAD = 250;
+
     private static final BrokerOutcome TOO_LATE = new BrokerOutcome.Unavailable("the gateway did not report in time");
 
     private final List<ConnectedGateway> gateways;
@@ -288,7 +291,7 @@ question, Requester.UNKNOWN,
                 .min(Comparator.comparing(ConnectedGateway::isIdle)
                         .thenComparing(missesBrokers::test)
                         .thenComparing(gateway -> operationsOf(gateway).isSlow(timer.nanoTime()))
-                        .thenComparing(gateway -> operationsOf(gateway).all.size())
+                        .thenComparing(gateway -> operationsOf(gateway).all.size() - (gateway.isLocal() ? LOCAL_LEAD : 0))
                         .thenComparing(ConnectedGateway::gatewayId));
     }
 

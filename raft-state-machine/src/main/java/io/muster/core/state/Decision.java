@@ -1,5 +1,7 @@
 package io.muster.core.state;
 
+import io.muster.core.message.CommonRecord;
+import io.muster.core.value.claim.Claim;
 import io.muster.core.message.Effect;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.Response;
@@ -56,5 +58,13 @@ public record Decision(
         public Reply(int arrival, Response response) {
             this(arrival, response, LeaderMemory.NEVER);
         }
+    }
+
+    /** Whether its records only say how commits reach the broker, so that they change no response to a reconciled member. */
+    public boolean changesOnlyCommitsOf(Group before) {
+        return after.typed() == before.typed()
+                && !(before.claim() instanceof Claim.Lost)
+                && after.claim() instanceof Claim.Held
+                && records.stream().allMatch(record -> record instanceof CommonRecord.ClaimSet || record instanceof CommonRecord.CommitConnectionSet);
     }
 }

@@ -52,14 +52,15 @@ public record LeaderMemory(
             DeletedTopics.NONE);
 
     /**
-     * Whether the two differ only in what the keep-alive of a reconciled member ignores: commits, connections, derived values, the seek,
+     * Whether the two differ only in what the keep-alive of a reconciled member ignores: commits, connections, the claim's operations,
+     * derived values, the seek,
      * producers, unconfirmed assignments and deleted topics. The turnover's delay changes only with the group epoch.
      */
     public boolean answersKeepAlivesLike(LeaderMemory other) {
-        return other.equals(new LeaderMemory(
+        return claim.locked() == other.claim.locked() && other.equals(new LeaderMemory(
                 other.commits,
                 other.connections,
-                claim,
+                other.claim,
                 streams,
                 patterns,
                 largeTarget,

@@ -25,17 +25,7 @@ public final class SendQueue<T> {
     /** Queues an item. Thread-safe; items from one thread keep their order. */
     public void add(T item) {
         items.add(item);
-        flush();
-    }
-
-    /** Queues an item that leaves with the next {@link #add} or {@link #flush}. */
-    public void addWithoutSending(T item) {
-        items.add(item);
-    }
-
-    /** Has all that is queued sent. */
-    public void flush() {
-        if (!items.isEmpty() && !scheduled.get() && scheduled.compareAndSet(false, true)) {
+        if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
             thread.execute(this::run);
         }
     }

@@ -279,7 +279,9 @@ public final class GroupMailbox {
 
     /** The decision's records are applied. */
     public void applied(Decision decision, Token next) {
-        dropKeepAlives();
+        if (!decision.changesOnlyCommitsOf(group()) || !decision.memory().answersKeepAlivesLike(memory)) {
+            dropKeepAlives();
+        }
         group = decision.after();
         groupTopics = topicsOf(group);
         token = next;

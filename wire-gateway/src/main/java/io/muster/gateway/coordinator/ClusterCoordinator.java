@@ -45,7 +45,7 @@ import java.util.function.Consumer;
 
 /** Talks to the coordinator nodes: calls the one of its own process directly, and all others over gRPC. */
 public final class ClusterCoordinator implements Coordinator, AutoCloseable {
-    private static final long TICK_MILLIS = 50;
+    private static final long TICK_MILLIS = 200;
     /** For an answer that the leader has decided at the last moment, which may need an entry of the log. */
     private static final long MIN_WAY_BACK_NANOS = 1_500_000_000;
 
@@ -100,13 +100,8 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         this.leases = new HeartbeatLeases(timer::nanoTime);
         transport.connect(NodeEventListener::new);
         timer.every(LeaseRenewals.PERIOD_MILLIS, leases::renew);
-        timer.every(TICK_MILLIS, this::tick);
+        timer.every(TICK_MILLIS, () -> routing.expire(timer.nanoTime()));
         timer.every(GatewayPresence.INTERVAL.toMillis(), this::report);
-    }
-
-    private void tick() {
-        routing.expire(timer.nanoTime());
-        transport.sessions().forEach(NodeSession::flush);
     }
 
     private void report() {
@@ -379,6 +374,11 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         @Override
         public int supportedFeatureLevel() {
             return FeatureLevel.SUPPORTED;
+        }
+
+        @Override
+        public boolean isLocal() {
+            return true;
         }
 
         @Override

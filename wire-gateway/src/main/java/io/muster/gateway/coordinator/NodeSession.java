@@ -19,9 +19,6 @@ interface NodeSession {
     /** Sends a request; nothing happens if the session has ended. Its answer goes to the {@link Listener}, maybe before this returns. */
     void send(PendingRequest request);
 
-    /** Sends the requests that have waited for another one to travel with. */
-    default void flush() {}
-
     GatewayReports reports();
 
     /** Shows the node that this process runs. A gateway that announces its presence need not. */

@@ -100,28 +100,9 @@ final class NodeStream
         if (bytes > GatewayFrames.MAX_REQUEST_BYTES) {
             listener.onUnsendable(request.number(), tooLarge(message));
         } else {
-            boolean full = unsentBytes.addAndGet(bytes) >= FULL_FRAME_BYTES;
-            requests.addWithoutSending(message);
-            if (full || !canWait(request)) {
-                requests.flush();
-            }
+            unsentBytes.addAndGet(bytes);
+            requests.add(message);
         }
-    }
-
-    /**
-     * The end of a plain commit is not worth a message of its own. What could depend on it comes from the same client connection, and so
-     * takes it along.
-     */
-    private static boolean canWait(PendingRequest request) {
-        return request.question() instanceof PendingRequest.Question.Decide decide
-                && decide.command() instanceof CommitCommand.Settled settled
-                && !settled.claimRefused()
-                && settled.producer().isEmpty();
-    }
-
-    @Override
-    public void flush() {
-        requests.flush();
     }
 
     private void sendRequests() {

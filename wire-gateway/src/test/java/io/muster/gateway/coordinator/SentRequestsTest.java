@@ -16,49 +16,14 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** When a request leaves for a remote leader, and which timeout it carries. */
+/** Which timeout a request carries to a remote leader. */
 final class SentRequestsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(100);
-    private static final Command SETTLED = new Settled("g", "plain", false);
     private static final Command OTHER = new GroupCommand.Delete("g");
 
     private final RecordedStream stream = new RecordedStream();
     private final ClusterCoordinator coordinator =
             new ClusterCoordinator(config(1), stream, new OperationRecorder(), new WatcherRecorder());
-
-    @Test
-    void plainSettled_beforeAnotherRequest_leavesInItsFrame_andAheadOfIt() {
-        stream.lead();
-
-        submit(SETTLED);
-        assertThat(stream.frames).isEmpty();
-
-        submit(OTHER);
-        assertThat(sent()).isEqualTo(List.of(List.of(SETTLED, OTHER)));
-    }
-
-    @Test
-    void plainSettled_withoutAnotherRequest_leavesWithTheNextTick() {
-        stream.lead();
-        submit(SETTLED);
-
-        stream.tick();
-
-        assertThat(sent()).isEqualTo(List.of(List.of(SETTLED)));
-    }
-
-    @Test
-    void settled_ofARefusedIdentityOrAProducer_leavesAtOnce() {
-        Command refused = new Settled("g", "refused", true);
-        Command transactional =
-                new Settled("g", "transactional", false, Optional.of(new TransactionalProducer("m", "t", 1, 1, 0)));
-        stream.lead();
-
-        submit(refused);
-        submit(transactional);
-
-        assertThat(sent()).isEqualTo(List.of(List.of(refused), List.of(transactional)));
-    }
 
     @Test
     void request_thatWaitedForALeader_carriesWhatIsLeftOfItsTime() {
@@ -92,14 +57,6 @@ final class SentRequestsTest {
 
     private void submit(Command command) {
         var unused = coordinator.submit(command);
-    }
-
-    private List<List<Command>> sent() {
-        return stream.frames.stream()
-                .map(frame -> frame.stream()
-                        .map(request -> CommandCodec.decode(request.getCommand()))
-                        .toList())
-                .toList();
     }
 
     private static CoordinatorClientConfig config(int port) {
