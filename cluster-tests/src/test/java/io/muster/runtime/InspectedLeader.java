@@ -21,13 +21,6 @@ public final class InspectedLeader {
         return leader.leadership().map(Leadership::term).orElse(0L);
     }
 
-    /** Whether a new leader is still behind with its groups. */
-    public static boolean isCatchingUp(ShardLeader leader) {
-        return leader.leadership()
-                .filter(current -> current.backlog().isCatchingUp())
-                .isPresent();
-    }
-
     /** The group as the leader has it in memory; empty if it is not there, or a change of it is on its way. */
     public static Optional<Group> settledGroup(ShardLeader leader, String groupId) {
         return mailbox(leader, groupId)

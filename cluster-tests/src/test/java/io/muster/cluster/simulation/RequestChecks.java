@@ -101,6 +101,15 @@ final class RequestChecks {
         }
     }
 
+    /** The age of the oldest command that the process has not answered; 0 if there is none. */
+    long longestWaitMillis(ShardProcess process) {
+        return asked.stream()
+                .filter(each -> each.process() == process && !each.answer().isDone())
+                .mapToLong(each -> time.now() - each.atMillis())
+                .findFirst()
+                .orElse(0);
+    }
+
     /** The log refused an entry. */
     void refused(LogEntry entry) {
         refused.add(entry.token());

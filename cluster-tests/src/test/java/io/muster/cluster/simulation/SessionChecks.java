@@ -34,6 +34,8 @@ final class SessionChecks {
      */
     private static final int MAX_PARTS = 8;
 
+    private static final long BEHIND_MILLIS = 500;
+    private static final long FIRST_REQUESTS_MILLIS = 10_000;
     private static final long MAX_CATCH_UP_MILLIS = 300_000;
 
     private final VirtualTime time;
@@ -49,6 +51,7 @@ final class SessionChecks {
 
     private long allReloadedAt;
     private long caughtUpAt;
+    private long promptAt;
 
     SessionChecks(VirtualTime time, long sessionTimeoutMillis) {
         this.time = time;
@@ -87,8 +90,13 @@ final class SessionChecks {
         gatewayLosses.add(time.now());
     }
 
-    void onCatchingUp(long leadsSince) {
-        caughtUpAt = Math.min(time.now(), leadsSince + MAX_CATCH_UP_MILLIS);
+    /** A leader has caught up for good once it answers promptly after the first requests. */
+    void onBacklog(long leadsSince, long longestWaitMillis) {
+        if (longestWaitMillis >= BEHIND_MILLIS && promptAt < leadsSince + FIRST_REQUESTS_MILLIS) {
+            caughtUpAt = Math.min(time.now(), leadsSince + MAX_CATCH_UP_MILLIS);
+        } else if (longestWaitMillis < BEHIND_MILLIS) {
+            promptAt = time.now();
+        }
     }
 
     void mayReloadAll() {

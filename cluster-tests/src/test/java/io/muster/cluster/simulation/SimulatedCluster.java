@@ -244,9 +244,7 @@ final class SimulatedCluster {
             leadsSince = time.now();
         }
         leading.ifPresent(leadership -> {
-            if (InspectedLeader.isCatchingUp(leadership.process().shard())) {
-                checks.sessions().onCatchingUp(leadsSince);
-            }
+            checks.sessions().onBacklog(leadsSince, checks.requests().longestWaitMillis(leadership.process()));
             long since = Math.max(leadsSince, leadership.process().node().undisturbedSince());
             for (String groupId : groupIds) {
                 checks.sessions().check(groupId, checks.groups().membersOf(groupId), since);
