@@ -21,7 +21,9 @@ final class Checks {
         CONNECTIONS_RESET_AS_STALE,
         CLOSED_CONNECTIONS_REPORTED,
         REQUESTS_THAT_WAITED_FOR_EARLIER_ONES,
-        COMMITS_THAT_SHARED_AN_ADMISSION
+        LEASE_FRAMES_LOST,
+        LEASE_FRAMES_DELAYED,
+        LEASE_FRAMES_REPEATED
     }
 
     private final Map<Reached, Integer> reached = new EnumMap<>(Reached.class);
@@ -29,6 +31,7 @@ final class Checks {
     private final GroupChecks groups;
     private final LogChecks log;
     private final SessionChecks sessions;
+    private final SteadyChecks steady;
     private final OffsetChecks offsets;
     private final RequestChecks requests;
     private final EvictionChecks evictions = new EvictionChecks();
@@ -45,6 +48,7 @@ final class Checks {
         this.sessions = new SessionChecks(time, sessionTimeoutMillis);
         this.migrations = new MigrationChecks(sessions);
         this.groups = new GroupChecks(time, topics, claims, migrations);
+        this.steady = new SteadyChecks(time, groups, sessions, sessionTimeoutMillis);
         this.log = new LogChecks(groups);
         this.offsets = new OffsetChecks(groups, migrations);
         this.connections = new ConnectionChecks(time, groups, sessions);
@@ -74,6 +78,10 @@ final class Checks {
 
     SessionChecks sessions() {
         return sessions;
+    }
+
+    SteadyChecks steady() {
+        return steady;
     }
 
     OffsetChecks offsets() {
@@ -117,6 +125,8 @@ final class Checks {
                 Map.entry("entries too large with several groups", requests.splitEntries()),
                 Map.entry("commands refused as too large", requests.refusedCommands())));
         seen.putAll(elections.seen());
+        seen.putAll(steady.seen("consumer"));
+        seen.putAll(steady.seen("Streams"));
         seen.putAll(offsets.seen());
         Stream.of(Reached.values())
                 .forEach(situation -> seen.put(label(situation), reached.getOrDefault(situation, 0)));

@@ -30,6 +30,7 @@ final class CommandChecks {
     private final Set<String> deferred = new HashSet<>();
 
     private final Map<Class<?>, Integer> arrivals = new HashMap<>();
+    private int fences;
 
     CommandChecks(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -53,6 +54,10 @@ final class CommandChecks {
     /** How many commands of this kind have reached a node. */
     int arrivals(Class<? extends Command> kind) {
         return arrivals.getOrDefault(kind, 0);
+    }
+
+    int fences() {
+        return fences;
     }
 
     private Consumer<Response> checkOf(ShardProcess process, Command command) {
@@ -123,6 +128,7 @@ final class CommandChecks {
     /** A leader starts a broker operation. Returns what takes its outcomes. */
     Consumer<BrokerOutcome> onOperation(String groupId, BrokerOperation operation) {
         time.trace("the leader of %s starts %s", groupId, operation);
+        fences += operation instanceof BrokerOperation.Fence ? 1 : 0;
         checks.migrations().started(groupId, operation);
         if (operation instanceof BrokerOperation.Prioritize) {
             checks.claims().count(ClaimChecks.Reached.DEFERRED_JOINS_PRIORITIZED);

@@ -1,5 +1,6 @@
 package io.muster.cluster.simulation;
 
+import org.jspecify.annotations.Nullable;
 import io.muster.cluster.simulation.broker.BrokerModel;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberRequest;
@@ -71,7 +72,7 @@ final class GatewayConnection implements ClientSession, ClientUpstream {
     private boolean reset;
     private boolean draining;
     private boolean closed;
-    private boolean routing;
+    private @Nullable ApiMessage routing;
     private boolean clientHungUp;
 
     /** Must be made on the gateway's loop. */
@@ -236,9 +237,9 @@ final class GatewayConnection implements ClientSession, ClientUpstream {
             if (key.mayChangeGroups()) {
                 offsets.endAdmissions(key.groups());
             }
-            routing = true;
+            routing = body;
             Route route = dispatcher.apiOf(request).route(request, GatewayConnection.this);
-            routing = false;
+            routing = null;
             if (route instanceof Route.Forward pass) {
                 tracked.written().run();
                 return answerWith(
@@ -283,8 +284,8 @@ final class GatewayConnection implements ClientSession, ClientUpstream {
 
     @Override
     public CompletableFuture<ApiMessage> call(ApiKeys api, short version, ApiMessage request) {
-        if (routing && request instanceof OffsetCommitRequestData commit && MusterMembers.isOurs(commit.memberId())) {
-            cluster.checks().count(Checks.Reached.COMMITS_THAT_SHARED_AN_ADMISSION);
+        if (routing instanceof OffsetCommitRequestData asked && request instanceof OffsetCommitRequestData commit && MusterMembers.isOurs(commit.memberId())) {
+            cluster.checks().steady().onReusedAdmission(asked.groupId(), asked.memberId());
         }
         CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
         loop.execute(() -> {

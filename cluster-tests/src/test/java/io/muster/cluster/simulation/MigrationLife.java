@@ -51,7 +51,9 @@ final class MigrationLife {
             Files.createDirectories(directory);
             MigrationLife life = new MigrationLife(seed, directory, safeguards);
             QuietThreads.run(life::run);
-            return life.cluster.checks().migrations().seen();
+            Map<String, Integer> seen = life.cluster.checks().steady().seen("classic");
+            seen.putAll(life.cluster.checks().migrations().seen());
+            return seen;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {

@@ -26,7 +26,31 @@ enum Safeguard {
     /** Without it, a leader whose disk hangs keeps leading. */
     HUNG_DISK_HAND_OVER,
     /** Without it, a leader serves running groups and new ones in the order of their arrival (ADR 30). */
-    PRIORITIES;
+    PRIORITIES,
+
+    /** Without it, no recall of a lease reaches a gateway (ADR 6). */
+    RECALL,
+
+    /** Without it, leases are granted though no leader has seen the reported heartbeats. */
+    REPORTS_RENEW_SESSIONS,
+
+    /** Without it, each report says that its member has sent a heartbeat just now. */
+    TRUE_SILENCE,
+
+    /** Without it, a lease lasts until a leader ends it. */
+    LEASE_TIMEOUT,
+
+    /** Without it, a gateway keeps its leases when it learns of a new leader. */
+    NEW_LEADER_ENDS_LEASES,
+
+    /** Without it, an admission is settled only after the heartbeat that has ended it (ADR 4). */
+    SETTLING_FIRST,
+
+    /** Without it, a leader overlooks the admissions of a member that it removes. */
+    FENCE_AFTER_REMOVAL,
+
+    /** Without it, a new leader that removes a member assumes that its predecessor has admitted nothing. */
+    FENCE_AFTER_REMOVAL_BY_NEW_LEADER;
 
     static Set<Safeguard> all() {
         return EnumSet.allOf(Safeguard.class);

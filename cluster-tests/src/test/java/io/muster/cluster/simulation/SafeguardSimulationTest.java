@@ -1,5 +1,6 @@
 package io.muster.cluster.simulation;
 
+import java.util.function.Consumer;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
@@ -62,6 +63,50 @@ final class SafeguardSimulationTest {
         assertThatThrownBy(() ->
                         OverloadLife.live(1, directory, Safeguard.allBut(Safeguard.PRIORITIES), OverloadLife::burst))
                 .hasMessageContainingAll("missed goals", "a burst");
+    }
+
+    @Test
+    void withoutRecalls_aRebalanceIsLate() {
+        assertFinds("a rebalance is late", storyWithout(Safeguard.RECALL, SteadyLife::rebalance));
+    }
+
+    @Test
+    void withoutReportsThatRenewSessions_aLiveMemberExpires() {
+        assertFinds("whose session has expired", storyWithout(Safeguard.REPORTS_RENEW_SESSIONS, SteadyLife::loseRecalls));
+    }
+
+    @Test
+    void withoutTheTrueSilence_aDeadMemberExpiresLate() {
+        assertFinds("expires late", storyWithout(Safeguard.TRUE_SILENCE, SteadyLife::expire));
+    }
+
+    @Test
+    void withoutALeaseTimeout_aGatewayReassuresAnExpiredMember() {
+        assertFinds("a gateway reassures", storyWithout(Safeguard.LEASE_TIMEOUT, SteadyLife::loseAllLeaseFrames));
+    }
+
+    @Test
+    void withoutEndingOldLeases_aNewLeaderRebalancesLate() {
+        assertFinds("a rebalance is late", storyWithout(Safeguard.NEW_LEADER_ENDS_LEASES, SteadyLife::rebalanceUnderNewLeader));
+    }
+
+    @Test
+    void withoutSettlingFirst_aRebalanceNeedsAFence() {
+        assertFinds("needs no fence", storyWithout(Safeguard.SETTLING_FIRST, SteadyLife::rebalance));
+    }
+
+    @Test
+    void withoutTheFenceAfterARemoval_theMemberStillCommits() {
+        assertFinds("commits of a removed member", storyWithout(Safeguard.FENCE_AFTER_REMOVAL, SteadyLife::expire));
+    }
+
+    @Test
+    void withoutTheFenceAfterANewLeadersRemoval_theMemberStillCommits() {
+        assertFinds("commits of a removed member", storyWithout(Safeguard.FENCE_AFTER_REMOVAL_BY_NEW_LEADER, SteadyLife::removeUnderNewLeader));
+    }
+
+    private LongConsumer storyWithout(Safeguard missing, Consumer<SteadyLife> story) {
+        return seed -> SteadyLife.live(seed, directory, Safeguard.allBut(missing), story);
     }
 
     private LongConsumer lifeWithout(Safeguard missing, LastingFault fault) {

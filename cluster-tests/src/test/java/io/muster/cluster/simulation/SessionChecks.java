@@ -58,7 +58,7 @@ final class SessionChecks {
         this.sessionTimeoutMillis = sessionTimeoutMillis;
     }
 
-    /** A request of the member reached some node, or was answered: the leader counts from when it decided on it. */
+    /** A request of the member reached some node, or was answered by a node or under a lease. A gateway's report is no sign. */
     void sign(String groupId, String memberId) {
         signs.put(groupId + "/" + memberId, time.now());
     }

@@ -1,5 +1,6 @@
 package io.muster.cluster.simulation;
 
+import io.muster.core.message.CommitCommand;
 import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.port.LeaseGrants;
 import java.util.function.Consumer;
@@ -118,6 +119,10 @@ final class ShardSessions implements LocalShards, Executor {
 
     @Override
     public CompletableFuture<Response> submit(Command command, long timeoutMillis) {
+        if (command instanceof CommitCommand.Settled && !cluster.has(Safeguard.SETTLING_FIRST)) {
+            process.after(1_000, () -> process.node().submit(command));
+            return CompletableFuture.completedFuture(new Response.Done());
+        }
         return process.submit(command, timeoutMillis);
     }
 

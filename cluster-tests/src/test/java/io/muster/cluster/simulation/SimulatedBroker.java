@@ -1,5 +1,6 @@
 package io.muster.cluster.simulation;
 
+import org.apache.kafka.common.message.HeartbeatRequestData;
 import io.muster.cluster.simulation.broker.BrokerModel;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.MusterMembers;
@@ -44,6 +45,7 @@ final class SimulatedBroker {
     private final List<String> groupIds;
     private final int brokers;
     private long awayUntil;
+    private boolean deniesRead;
 
     SimulatedBroker(
             VirtualTime time,
@@ -80,7 +82,9 @@ final class SimulatedBroker {
 
     /** Responds, or drops the connection. */
     void handle(ApiMessage request, short version, long writtenAtMillis, Runnable drop, Consumer<ApiMessage> respond) {
-        if (time.isCalm() || time.now() >= awayUntil) {
+        if (deniesRead && request instanceof HeartbeatRequestData probe && probe.memberId().isEmpty()) {
+            respond.accept(BrokerModel.uniformResponse(request, version, Errors.GROUP_AUTHORIZATION_FAILED));
+        } else if (time.isCalm() || time.now() >= awayUntil) {
             observe(request, time.now() - writtenAtMillis > ON_TIME_MILLIS);
             Consumer<ApiMessage> observed = response -> {
                 time.trace("the broker answers %s with %s", request, response);
@@ -189,6 +193,11 @@ final class SimulatedBroker {
     }
 
     // ---- faults
+
+    /** Only the gateways' checks of READ on a group notice it. */
+    void denyRead() {
+        deniesRead = true;
+    }
 
     void goAway(long millis) {
         time.trace("the broker is away for %d ms", millis);

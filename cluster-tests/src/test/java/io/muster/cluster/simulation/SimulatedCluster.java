@@ -1,5 +1,8 @@
 package io.muster.cluster.simulation;
 
+import io.muster.core.state.CommitLedger;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.ClaimRules;
 import io.muster.core.GroupEngine;
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.consumer.ConsumerGroupLogic;
@@ -38,6 +41,7 @@ final class SimulatedCluster {
     private final Network network;
     private final CommitPrompts prompts = new CommitPrompts();
     private final SimulatedBroker broker;
+    private final LeaseFaults leaseFaults;
     private final CommandChecks commandChecks;
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final List<SimulatedGateway> gateways = new ArrayList<>();
@@ -46,6 +50,7 @@ final class SimulatedCluster {
     private Optional<Leadership> lastLeadership = Optional.empty();
     private long leadsSince;
     private int gatewayStarts;
+    private boolean checksLoadedClaims = true;
 
     SimulatedCluster(VirtualTime time, Path directory, List<String> groupIds, Set<Safeguard> safeguards) {
         this(time, directory, groupIds, safeguards, Deployment.RANDOM_GATEWAY);
@@ -64,6 +69,7 @@ final class SimulatedCluster {
         this.checks = new Checks(time, topics, config.consumer().sessionTimeoutMillis());
         this.network = new Network(time, links);
         this.broker = new SimulatedBroker(time, checks, prompts, groupIds, deployment.brokers(), has(Safeguard.FENCE));
+        this.leaseFaults = new LeaseFaults(this);
         this.commandChecks = new CommandChecks(this);
         for (int id = 0; id < NODES; id++) {
             nodes.add(new SimulatedNode(id, this, time, directory.resolve("node-" + id)));
@@ -115,6 +121,10 @@ final class SimulatedCluster {
         return broker;
     }
 
+    LeaseFaults leaseFaults() {
+        return leaseFaults;
+    }
+
     CommandChecks commandChecks() {
         return commandChecks;
     }
@@ -161,7 +171,26 @@ final class SimulatedCluster {
         return new GroupEngine(
                 SlowLogic.of(new ConsumerGroupLogic(claims), node::work),
                 SlowLogic.of(new StreamsGroupLogic(claims), node::work),
-                SlowLogic.of(claims, node.speed()));
+                SlowLogic.of(Interceptor.wrap(ClaimRules.class, claims, this::aroundClaimRules), node.speed()));
+    }
+
+    /** From now on, a new leader does not get round to the claims that it inherits, as if it had thousands. */
+    void putOffClaimChecks() {
+        checksLoadedClaims = false;
+    }
+
+    private Object aroundClaimRules(String method, Object[] arguments, Interceptor.Call call) throws Throwable {
+        if (method.equals("conclude") && arguments[0] instanceof GroupDraft draft && overlooksAdmissions(draft)) {
+            draft.remember(draft.memory().withCommits(CommitLedger.EMPTY));
+        }
+        return method.equals("onLoaded") && !checksLoadedClaims ? Void.TYPE : call.proceed();
+    }
+
+    private boolean overlooksAdmissions(GroupDraft draft) {
+        Safeguard rule = draft.memory().commits().known()
+                ? Safeguard.FENCE_AFTER_REMOVAL
+                : Safeguard.FENCE_AFTER_REMOVAL_BY_NEW_LEADER;
+        return !has(rule) && !draft.removedMembers().isEmpty();
     }
 
     // ---- who leads

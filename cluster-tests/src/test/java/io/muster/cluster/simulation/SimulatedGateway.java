@@ -77,12 +77,16 @@ final class SimulatedGateway {
         List<CoordinatorClientConfig.NodeAddress> nodes = cluster.nodes().stream()
                 .map(node -> new CoordinatorClientConfig.NodeAddress(String.valueOf(node.id()), "node", 0))
                 .toList();
-        this.coordinator = DrivenTransport.coordinator(
+        Coordinator product = DrivenTransport.coordinator(
                 new CoordinatorClientConfig(
                         SimulatedConfig.IDENTITY, name, nodes, FAILOVER_TIMEOUT, REQUEST_TIMEOUT, null),
                 timers,
                 this::dial,
                 this::startOperation);
+        if (!cluster.has(Safeguard.NEW_LEADER_ENDS_LEASES)) {
+            DrivenTransport.hideLeasesFromNewLeaders(product);
+        }
+        this.coordinator = cluster.checks().steady().watch(product);
         this.brokers = new VirtualBrokers(
                 host, SimulatedServing.BASE_PORT, id -> CompletableFuture.completedFuture(null), warnings -> {});
         this.dispatcher = ApiRegistry.all(

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** The gRPC call between a gateway and a node. Both of its ends are the product's. */
 final class SimulatedStream {
     private final StreamObserver<Wire.NodeFrame> gatewayEnd;
+    private final LeaseFaults faults;
     private final Pipe toNode;
     private final Pipe toGateway;
     private final Optional<StreamObserver<Wire.GatewayFrame>> nodeEnd;
@@ -26,6 +27,7 @@ final class SimulatedStream {
             ClientResponseObserver<Wire.GatewayFrame, Wire.NodeFrame> gatewayEnd,
             SimulatedNode node) {
         Optional<ShardProcess> process = node.process();
+        this.faults = cluster.leaseFaults();
         this.gatewayEnd = gatewayEnd;
         this.toGateway = new Pipe(cluster, Links.node(node.id()), gatewayHost, gateway);
         this.toNode = new Pipe(
@@ -57,6 +59,10 @@ final class SimulatedStream {
     private final class GatewaySide extends ClientCallStreamObserver<Wire.GatewayFrame> {
         @Override
         public void onNext(Wire.GatewayFrame frame) {
+            faults.toNode(frame, this::send, new NodeSide()::onNext);
+        }
+
+        private void send(Wire.GatewayFrame frame) {
             nodeEnd.ifPresent(end -> toNode.send(() -> {
                 if (!closedByNode) {
                     end.onNext(frame);
@@ -100,7 +106,7 @@ final class SimulatedStream {
     private final class NodeSide extends ServerCallStreamObserver<Wire.NodeFrame> {
         @Override
         public void onNext(Wire.NodeFrame frame) {
-            toGateway.send(() -> gatewayEnd.onNext(frame));
+            faults.toGateway(frame, sent -> toGateway.send(() -> gatewayEnd.onNext(sent)));
         }
 
         @Override

@@ -5,8 +5,6 @@ import io.muster.core.message.Command;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.state.ClaimRules;
 import io.muster.core.state.GroupDraft;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.util.function.BiConsumer;
 
 /** The core's rules, made to take their time. */
@@ -36,15 +34,12 @@ final class SlowLogic {
     }
 
     private static <T> T observed(Class<T> type, T target, BiConsumer<String, Object[]> afterCall) {
-        return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-                    try {
-                        return method.invoke(target, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    } finally {
-                        afterCall.accept(method.getName(), arguments);
-                    }
-                }));
+        return Interceptor.wrap(type, target, (method, arguments, call) -> {
+            try {
+                return call.proceed();
+            } finally {
+                afterCall.accept(method, arguments);
+            }
+        });
     }
 }

@@ -1,5 +1,7 @@
 package io.muster.cluster.simulation;
 
+import java.util.EnumSet;
+import java.util.Set;
 import io.muster.core.message.CommitCommand;
 import io.muster.gateway.kafka.ClientSoftware;
 import java.util.ArrayList;
@@ -33,6 +35,8 @@ final class TimedConsumer {
 
     /** By the time at which a commit succeeded: how long it took, with the attempts that failed before it. */
     private final NavigableMap<Long, Long> commits = new TreeMap<>();
+
+    private final Set<Errors> errors = EnumSet.noneOf(Errors.class);
 
     private List<ConsumerGroupHeartbeatResponseData.TopicPartitions> owned = List.of();
     private OptionalLong commitDueSince = OptionalLong.empty();
@@ -110,6 +114,19 @@ final class TimedConsumer {
                 response -> {});
     }
 
+    /** Its connection stays open, and its commits go on. */
+    void stopHeartbeats() {
+        left = true;
+    }
+
+    int intervalMillis() {
+        return intervalMillis;
+    }
+
+    Set<Errors> heartbeatErrors() {
+        return errors;
+    }
+
     void stopCommitting() {
         commitsNoMore = true;
     }
@@ -173,6 +190,7 @@ final class TimedConsumer {
 
     private void onError(Errors error, boolean nextIsFull) {
         time.trace("%s of %s gets %s", memberId, groupId, error);
+        errors.add(error);
         if (error == Errors.UNKNOWN_MEMBER_ID || error == Errors.FENCED_MEMBER_EPOCH) {
             fenced = true;
             epoch = 0;

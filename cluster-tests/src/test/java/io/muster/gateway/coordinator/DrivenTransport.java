@@ -1,5 +1,8 @@
 package io.muster.gateway.coordinator;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Collection;
+import java.lang.reflect.Field;
 import io.grpc.Status;
 import io.grpc.stub.ClientResponseObserver;
 import io.muster.cluster.KnownNodes;
@@ -42,6 +45,25 @@ public final class DrivenTransport implements NodeTransport {
     public static Coordinator coordinator(
             CoordinatorClientConfig config, Timers timers, Dialer dialer, OperationExecutor claims) {
         return new ClusterCoordinator(config, new DrivenTransport(config, timers, dialer), claims, new NoTopics());
+    }
+
+    /** No frame can do this, because routing needs the same announcement. Only a new leader's first word reads the map's values. */
+    @SuppressWarnings("serial")
+    public static void hideLeasesFromNewLeaders(Coordinator coordinator) {
+        try {
+            Field leases = ClusterCoordinator.class.getDeclaredField("leases");
+            Field map = HeartbeatLeases.class.getDeclaredField("leases");
+            leases.setAccessible(true);
+            map.setAccessible(true);
+            map.set(leases.get(coordinator), new ConcurrentHashMap<Object, Object>() {
+                @Override
+                public Collection<Object> values() {
+                    return List.of();
+                }
+            });
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("the gateway's leases have changed", e);
+        }
     }
 
     @Override
