@@ -172,13 +172,15 @@ final class SimulatedGateway {
         });
     }
 
-    /** While members commit under a provisional identity, the broker may forget it, or the leader may die. */
+    /** While members commit under a provisional identity, the broker may forget it, the leader may die, or both. */
     private void strikeBeforeTheJoinEnds(String groupId) {
         cluster.prompts().prompt(groupId);
-        if (time.chance(30)) {
+        boolean forgets = time.chance(40);
+        if (forgets) {
             cluster.broker().reload();
             cluster.broker().maybeOthersCome(groupId);
-        } else if (time.chance(40)) {
+        }
+        if (time.chance(forgets ? 70 : 40)) {
             cluster.leader().ifPresent(leader -> cluster.crash(leader.node()));
         }
     }
