@@ -329,4 +329,8 @@ final class CoordinatorNode implements AutoCloseable {
         }
         return root.getMessage() == null ? root.toString() : root.getMessage();
     }
+
+    boolean leads() {
+        return !shards.led().isEmpty();
+    }
 }

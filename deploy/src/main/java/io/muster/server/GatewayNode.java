@@ -182,8 +182,8 @@ final class GatewayNode implements AutoCloseable {
         operations.close();
     }
 
-    /** Returns when the clients have gone. Their last requests may still be on their way. */
-    void drain() {
-        gateway.drain(drainTimeout);
+    /** Returns when the clients have gone, with whether there were any. Their last requests may still be on their way. */
+    boolean drain() {
+        return gateway.drain(drainTimeout);
     }
 }

@@ -48,6 +48,9 @@ import org.slf4j.spi.LoggingEventBuilder;
 public final class MusterServer {
     private static final Logger LOG = LoggerFactory.getLogger(MusterServer.class);
 
+    /** A member that commits on its new connection within this time needs no fence from the next leader. */
+    private static final Duration RECONNECT_TIME = Duration.ofSeconds(2);
+
     /** How long the gateway waits for a coordinator that is still starting, as when it waits for other nodes. */
     private static final Duration GATEWAY_DELAY = Duration.ofSeconds(10);
 
@@ -270,15 +273,15 @@ public final class MusterServer {
 
     /** Lets the clients go to other gateways while there is a leader to take them on, then hands the shards over and closes the rest. */
     public void stop() {
-        stop(CoordinatorNode::handOver);
+        stop(CoordinatorNode::handOver, config.cluster().nodes().size() > 1 ? RECONNECT_TIME : Duration.ZERO);
     }
 
     /** For nodes that all stop together. A hand-over would wait in vain for a successor. */
     public void stopWithoutHandOver() {
-        stop(node -> {});
+        stop(node -> {}, Duration.ZERO);
     }
 
-    private synchronized void stop(Consumer<CoordinatorNode> handOver) {
+    private synchronized void stop(Consumer<CoordinatorNode> handOver, Duration reconnectTime) {
         running = false;
         if (dying.get() || stopped.getCount() == 0) {
             return;
@@ -286,7 +289,12 @@ public final class MusterServer {
         try {
             expiryTimer.close();
             summary.ifPresent(StartSummary::close);
-            gateway.ifPresent(GatewayNode::drain);
+            if (gateway.map(GatewayNode::drain).orElse(false)
+                    && coordinator.filter(CoordinatorNode::leads).isPresent()) {
+                new CompletableFuture<>()
+                        .completeOnTimeout(true, reconnectTime.toMillis(), TimeUnit.MILLISECONDS)
+                        .join();
+            }
             coordinator.ifPresent(handOver);
             gateway.ifPresent(GatewayNode::close);
             console.ifPresent(ConsoleServer::close);

@@ -1,8 +1,5 @@
 package io.muster.node;
 
-import io.muster.runtime.port.LeaseRenewals;
-import io.muster.runtime.port.LeaseGrants;
-import java.util.function.Consumer;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.admin.LocalNode;
 import io.muster.capacity.DiskReading;
@@ -29,6 +26,8 @@ import io.muster.runtime.log.AppliedGroups;
 import io.muster.runtime.log.LeadershipListener;
 import io.muster.runtime.port.Clock;
 import io.muster.runtime.port.IdSource;
+import io.muster.runtime.port.LeaseGrants;
+import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.port.ShardPorts;
 import io.muster.runtime.port.TopicReport;
 import io.muster.runtime.query.ClaimCounts;
@@ -55,6 +54,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;

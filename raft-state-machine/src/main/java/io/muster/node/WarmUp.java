@@ -1,6 +1,8 @@
 package io.muster.node;
 
 import io.muster.core.collection.Partitions;
+import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberRequest.Connection;
@@ -12,6 +14,7 @@ import io.muster.support.Scheduler;
 import io.muster.wire.CommandCodec;
 import io.muster.wire.ResponseCodec;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import org.slf4j.Logger;
@@ -54,6 +57,7 @@ public final class WarmUp {
                     consumerEpochs[group] = rehearse(shard, consumerEpochs[group], epoch -> consumer(number, epoch));
                     streamsEpochs[group] = rehearse(shard, streamsEpochs[group], epoch -> streams(number, epoch));
                 }
+                commit(shard, consumer(0, consumerEpochs[0]));
             }
         } finally {
             background.shutdownNow();
@@ -71,12 +75,32 @@ public final class WarmUp {
         return send(shard, full.apply(epoch).asKeepAlive());
     }
 
-    /** Sends a heartbeat as another node's gateway would; returns the member's epoch. */
-    private static int send(ScratchShard shard, MemberHeartbeat heartbeat) {
-        Response decided = shard.submit(CommandCodec.decode(CommandCodec.encode(heartbeat.withConnection(CONNECTION))))
+    private static void commit(ScratchShard shard, MemberHeartbeat member) {
+        var committer = new CommitCommand.Committer(member.memberId(), "", member.memberEpoch());
+        var unused = ask(
+                shard,
+                new CommitCommand.Admit(
+                        member.groupId(),
+                        "warm-up",
+                        CONNECTION,
+                        committer,
+                        CommitCommand.Kind.PLAIN,
+                        9,
+                        Set.of(new CommitCommand.TopicPartition(TOPICS.get(0), 0)),
+                        true));
+    }
+
+    /** Asks as another node's gateway would. */
+    private static Response ask(ScratchShard shard, Command command) {
+        Response decided = shard.submit(CommandCodec.decode(CommandCodec.encode(command)))
                 .orTimeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .join();
-        Response response = ResponseCodec.decode(ResponseCodec.encode(decided));
+        return ResponseCodec.decode(ResponseCodec.encode(decided));
+    }
+
+    /** Returns the member's epoch. */
+    private static int send(ScratchShard shard, MemberHeartbeat heartbeat) {
+        Response response = ask(shard, heartbeat.withConnection(CONNECTION));
         if (response instanceof Response.ConsumerHeartbeatResponse answer) {
             return answer.memberEpoch();
         }

@@ -1,7 +1,5 @@
 package io.muster.rpc;
 
-import io.muster.runtime.port.LeaseGrants;
-import io.muster.wire.LeaseCodec;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -18,6 +16,7 @@ import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.SendQueue;
 import io.muster.runtime.ShardLeader;
+import io.muster.runtime.port.LeaseGrants;
 import io.muster.runtime.port.TopicReport;
 import io.muster.security.RefusedPeerLog;
 import io.muster.session.ConnectedGateway;
@@ -32,6 +31,7 @@ import io.muster.session.Reach;
 import io.muster.session.ShardLeadership;
 import io.muster.wire.CommandCodec;
 import io.muster.wire.InvalidFrameException;
+import io.muster.wire.LeaseCodec;
 import io.muster.wire.LimitsCodec;
 import io.muster.wire.NodeFrames;
 import io.muster.wire.OperationCodec;

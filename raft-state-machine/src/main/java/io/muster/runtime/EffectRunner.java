@@ -1,9 +1,5 @@
 package io.muster.runtime;
 
-import io.muster.runtime.port.Requester;
-import io.muster.core.value.claim.Claim;
-import io.muster.core.state.Group;
-import io.muster.core.state.Decision;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Effect;
@@ -11,8 +7,12 @@ import io.muster.core.message.InternalCommand;
 import io.muster.core.message.InternalCommand.BrokersAnswered;
 import io.muster.core.message.InternalCommand.TargetComputed;
 import io.muster.core.message.TargetComputation.ComputedTarget;
+import io.muster.core.state.Decision;
+import io.muster.core.state.Group;
 import io.muster.core.value.assignment.AssignorException;
+import io.muster.core.value.claim.Claim;
 import io.muster.runtime.port.CustomAssignor;
+import io.muster.runtime.port.Requester;
 import io.muster.runtime.port.ShardPorts;
 import io.muster.support.LogThrottle;
 import java.time.Duration;
@@ -41,7 +41,8 @@ final class EffectRunner {
     void startAll(Decision decision) {
         Group group = decision.after();
         boolean running = group.typed().migration().isUnderWay()
-                || (group.claim() instanceof Claim.Held && decision.memory().commits().known());
+                || (group.claim() instanceof Claim.Held
+                        && decision.memory().commits().known());
         decision.effects().forEach(effect -> start(effect, new Requester(group.tenant(), running)));
     }
 

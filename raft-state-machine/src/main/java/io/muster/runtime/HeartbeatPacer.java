@@ -1,6 +1,5 @@
 package io.muster.runtime;
 
-import io.muster.runtime.mailbox.CachedKeepAlive;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.ConsumerHeartbeatResponse;
@@ -12,6 +11,7 @@ import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.LeaderMemory;
 import io.muster.core.state.TypedGroup;
 import io.muster.core.value.CoordinatorConfig;
+import io.muster.runtime.mailbox.CachedKeepAlive;
 import io.muster.runtime.mailbox.GroupMailbox;
 import io.muster.runtime.mailbox.PendingReplies;
 import io.muster.runtime.port.Clock;
@@ -83,7 +83,13 @@ final class HeartbeatPacer {
                 .map(reply -> replies.commands().get(reply.arrival()).command() instanceof MemberHeartbeat heartbeat
                         ? new Decision.Reply(
                                 reply.arrival(),
-                                pace(mailbox, decision.after(), decision.memory(), heartbeat, reply.response(), RESTING_PER_SECOND))
+                                pace(
+                                        mailbox,
+                                        decision.after(),
+                                        decision.memory(),
+                                        heartbeat,
+                                        reply.response(),
+                                        RESTING_PER_SECOND))
                         : reply)
                 .toList();
         return new PendingReplies(decision.withReplies(paced), replies.commands());
@@ -100,13 +106,24 @@ final class HeartbeatPacer {
     Response pace(GroupMailbox mailbox, CachedKeepAlive last, boolean leased) {
         Response response = last.reply().response();
         return last.heartbeat() instanceof MemberHeartbeat heartbeat
-                ? pace(mailbox, mailbox.group(), mailbox.memory(), heartbeat, response, leased ? LEASED_PER_SECOND : RESTING_PER_SECOND)
+                ? pace(
+                        mailbox,
+                        mailbox.group(),
+                        mailbox.memory(),
+                        heartbeat,
+                        response,
+                        leased ? LEASED_PER_SECOND : RESTING_PER_SECOND)
                 : response;
     }
 
     /** The group and its memory are as the response shows them. */
     private Response pace(
-            GroupMailbox mailbox, Group group, LeaderMemory memory, MemberHeartbeat heartbeat, Response response, int perSecond) {
+            GroupMailbox mailbox,
+            Group group,
+            LeaderMemory memory,
+            MemberHeartbeat heartbeat,
+            Response response,
+            int perSecond) {
         if (!GroupConfigs.allowsShortInterval(group, heartbeat, config, featureLevel.getAsInt())
                 || backlog.isBehind()) {
             return response;

@@ -1,10 +1,5 @@
 package io.muster.runtime;
 
-import java.util.ArrayList;
-import io.muster.runtime.port.LeaseRenewals;
-import io.muster.core.state.PatternRequest;
-import io.muster.runtime.port.LeaseGrants;
-import java.util.function.Consumer;
 import io.muster.core.GroupEngine;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.claim.ClaimStatus;
@@ -12,6 +7,7 @@ import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
+import io.muster.core.state.PatternRequest;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.TimerKey;
@@ -26,6 +22,8 @@ import io.muster.runtime.mailbox.GroupMailboxes;
 import io.muster.runtime.mailbox.GroupWatchers;
 import io.muster.runtime.mailbox.PendingCommand;
 import io.muster.runtime.port.Clock;
+import io.muster.runtime.port.LeaseGrants;
+import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.port.ShardPorts;
 import io.muster.runtime.query.ClaimCounts;
 import io.muster.runtime.query.GroupCounts;
@@ -38,11 +36,13 @@ import io.muster.runtime.query.ShardCounters;
 import io.muster.runtime.timer.GatewayLosses;
 import io.muster.runtime.timer.GroupTimers;
 import io.muster.runtime.topic.ShardTopics;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -107,10 +107,10 @@ final class Leadership {
         groups = new LoadedGroups(engine, ports, mailboxes, timers, topics, directory, watchers, owned, budget);
         EffectRunner effects = new EffectRunner(failing, ports, term::deliver);
         backlog = new Backlog(clock);
-        DecisionOutcomes outcomes =
-                new DecisionOutcomes(term, mailboxes, groups, timers, effects, failing, counters);
+        DecisionOutcomes outcomes = new DecisionOutcomes(term, mailboxes, groups, timers, effects, failing, counters);
         proposals = new Proposals(term, ports.log(), logicalClock, outcomes, counters);
-        changes = new ShardChanges(ports.groups(), proposals, () -> mailboxes.all().forEach(GroupMailbox::dropKeepAlives));
+        changes = new ShardChanges(
+                ports.groups(), proposals, () -> mailboxes.all().forEach(GroupMailbox::dropKeepAlives));
         decider = new GroupDecider(engine, config, ports, topics, changes, logicalClock);
         HeartbeatPacer pacer = new HeartbeatPacer(config, clock, changes::featureLevel, timers::sessions, backlog);
         quietPath = new QuietPath(clock, timers, decider, pacer, proposals, counters);

@@ -18,7 +18,6 @@ import io.muster.runtime.mailbox.PendingReplies;
 import io.muster.runtime.port.ShardPorts;
 import io.muster.runtime.query.GroupDirectory;
 import io.muster.runtime.timer.GroupTimers;
-import io.muster.runtime.timer.TimerId;
 import io.muster.runtime.timer.TimerQueue;
 import io.muster.runtime.topic.ShardTopics;
 import java.util.List;

@@ -1,14 +1,10 @@
 package io.muster.runtime;
 
-import io.muster.runtime.port.LeaseRenewals;
-import io.muster.runtime.port.LeaseGrants;
-import io.muster.core.message.MemberRequest;
-import org.jspecify.annotations.Nullable;
-import io.muster.core.message.KeepAlives;
 import io.muster.core.claim.RoutineCommits;
 import io.muster.core.message.CommitCommand;
-import io.muster.core.message.GroupCommand;
+import io.muster.core.message.KeepAlives;
 import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.MemberRequest;
 import io.muster.core.message.MemberRequest.Connection;
 import io.muster.core.message.Response;
 import io.muster.core.state.Decision;
@@ -17,6 +13,8 @@ import io.muster.runtime.mailbox.GroupMailbox;
 import io.muster.runtime.mailbox.PendingCommand;
 import io.muster.runtime.mailbox.PendingReplies;
 import io.muster.runtime.port.Clock;
+import io.muster.runtime.port.LeaseGrants;
+import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.query.ShardCounters;
 import io.muster.runtime.query.ShardCounters.Count;
 import io.muster.runtime.timer.GroupTimers;
@@ -24,6 +22,7 @@ import io.muster.runtime.timer.TimerQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The quiet path (ADR 6): answers a keep-alive that equals the member's last one without a decision, in constant time, and so the
@@ -69,7 +68,8 @@ final class QuietPath {
             }
             mailbox.dropKeepAlive(memberId, request.connection().id());
             if (pending.arrivedAtMillis() < reply.reusableUntilMillis()) {
-                MemberRequest kept = request.withConnection(Connection.justOpened(request.connection().id()));
+                MemberRequest kept = request.withConnection(
+                        Connection.justOpened(request.connection().id()));
                 if (kept instanceof MemberHeartbeat heartbeat) {
                     kept = heartbeat.withSender(mailbox.group().intern(heartbeat.sender()));
                 }
@@ -110,7 +110,9 @@ final class QuietPath {
         if (last != null && pending.command() instanceof MemberHeartbeat next) {
             last = last.withMinInterval(next.delivery().minIntervalMillis());
         }
-        if (last == null || !mailbox.letsKeepAlivesPass() || !KeepAlives.isRepeatedBy(last.heartbeat(), pending.command())) {
+        if (last == null
+                || !mailbox.letsKeepAlivesPass()
+                || !KeepAlives.isRepeatedBy(last.heartbeat(), pending.command())) {
             return false;
         }
         long now = clock.monotonicMillis();
@@ -129,7 +131,8 @@ final class QuietPath {
      * leaves its member the other half to reach the leader.
      */
     LeaseGrants.Member renew(@Nullable GroupMailbox mailbox, LeaseRenewals.Member member, long arrivedAtMillis) {
-        TimerQueue.Armed session = timers.onReportedHeartbeat(member.groupId(), member.memberId(), arrivedAtMillis - member.silentMillis());
+        TimerQueue.Armed session = timers.onReportedHeartbeat(
+                member.groupId(), member.memberId(), arrivedAtMillis - member.silentMillis());
         CachedKeepAlive last = mailbox == null ? null : mailbox.lastKeepAlive(member.memberId());
         if (mailbox == null
                 || last == null
@@ -139,10 +142,16 @@ final class QuietPath {
                 || KeepAlives.epochOf(last.heartbeat()) != member.epoch()) {
             return new LeaseGrants.Member(member.groupId(), member.memberId(), 0, 0);
         }
-        long endsMillis = Math.min(last.reply().reusableUntilMillis(), arrivedAtMillis - member.silentMillis() + last.session().delayMillis() / 2);
+        long endsMillis = Math.min(
+                last.reply().reusableUntilMillis(),
+                arrivedAtMillis - member.silentMillis() + last.session().delayMillis() / 2);
         count(last, member.repeats());
         mailbox.onLeased();
-        return new LeaseGrants.Member(member.groupId(), member.memberId(), (int) Math.max(0, endsMillis - arrivedAtMillis), KeepAlives.intervalOf(pacer.pace(mailbox, last, true)));
+        return new LeaseGrants.Member(
+                member.groupId(),
+                member.memberId(),
+                (int) Math.max(0, endsMillis - arrivedAtMillis),
+                KeepAlives.intervalOf(pacer.pace(mailbox, last, true)));
     }
 
     private void count(CachedKeepAlive last, int heartbeats) {

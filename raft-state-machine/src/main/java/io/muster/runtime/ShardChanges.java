@@ -18,7 +18,6 @@ final class ShardChanges {
     /** The cached feature level; 0 if it must be read from the store. */
     private int featureLevel;
 
-
     /** @param onChange runs whenever the feature level may have changed */
     ShardChanges(AppliedGroups groups, Proposals proposals, Runnable onChange) {
         this.onChange = onChange;

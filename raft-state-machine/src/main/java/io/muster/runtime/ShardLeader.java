@@ -1,7 +1,5 @@
 package io.muster.runtime;
 
-import io.muster.runtime.port.LeaseRenewals;
-import io.muster.runtime.port.LeaseGrants;
 import io.muster.core.GroupEngine;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.message.Command;
@@ -22,6 +20,8 @@ import io.muster.runtime.log.TenantLimit;
 import io.muster.runtime.mailbox.GroupWatchers;
 import io.muster.runtime.mailbox.PendingCommand;
 import io.muster.runtime.mailbox.PendingReplies;
+import io.muster.runtime.port.LeaseGrants;
+import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.port.ShardPorts;
 import io.muster.runtime.port.TopicReport;
 import io.muster.runtime.query.ClaimCounts;

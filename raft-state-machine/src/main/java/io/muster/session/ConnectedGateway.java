@@ -1,10 +1,10 @@
 package io.muster.session;
 
-import io.muster.runtime.port.Requester;
-import io.muster.runtime.port.LeaseGrants;
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.value.claim.ClaimMarks;
+import io.muster.runtime.port.LeaseGrants;
+import io.muster.runtime.port.Requester;
 import java.util.List;
 import java.util.Set;
 
@@ -89,7 +89,8 @@ public interface ConnectedGateway {
             long term,
             long timeoutMillis,
             BrokerOperation operation,
-            ClaimMarks marks, Requester requester) {}
+            ClaimMarks marks,
+            Requester requester) {}
 
     /**
      * A change of the topics that the gateway watches for a shard. A lease begins with none; a higher lease of a shard replaces all lower ones.

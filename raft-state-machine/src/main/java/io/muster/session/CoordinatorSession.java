@@ -1,11 +1,11 @@
 package io.muster.session;
 
-import io.muster.runtime.port.LeaseRenewals;
 import io.muster.cluster.ShardRouter;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
+import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.port.TopicReport;
 import java.util.List;
 import java.util.Set;

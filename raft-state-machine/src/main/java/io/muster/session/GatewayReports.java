@@ -1,7 +1,7 @@
 package io.muster.session;
 
-import io.muster.runtime.port.LeaseRenewals;
 import io.muster.core.message.BrokerOutcome;
+import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.port.TopicReport;
 import java.util.List;
 import java.util.Set;

@@ -1,17 +1,17 @@
 package io.muster.session;
 
-import io.muster.runtime.port.LeaseRenewals;
-import io.muster.runtime.port.LeaseGrants;
-import java.util.function.Consumer;
 import io.muster.capacity.MemoryPlan;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.claim.ClaimMarks;
+import io.muster.runtime.port.LeaseGrants;
+import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.port.TopicReport;
 import io.muster.runtime.query.GroupSummary;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** The services' view of this node's shards. Thread-safe and non-blocking. */

@@ -1,6 +1,5 @@
 package io.muster.session;
 
-import io.muster.runtime.port.Requester;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.cluster.ShardRouter;
 import io.muster.core.message.BrokerOperation;
@@ -9,6 +8,7 @@ import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.ObservedGroup;
 import io.muster.core.value.claim.ClaimMarks;
 import io.muster.runtime.port.BrokerOperations;
+import io.muster.runtime.port.Requester;
 import io.muster.session.ConnectedGateway.RequestedOperation;
 import io.muster.support.Timers;
 import java.util.Comparator;
@@ -174,7 +174,11 @@ final class OperationRouter implements BrokerOperations {
 
     /** @param asked the gateways that have had the operation */
     private synchronized boolean tryStart(
-            String groupId, BrokerOperation operation, Requester requester, List<ConnectedGateway> asked, Consumer<BrokerOutcome> report) {
+            String groupId,
+            BrokerOperation operation,
+            Requester requester,
+            List<ConnectedGateway> asked,
+            Consumer<BrokerOutcome> report) {
         // An older gateway would misread the mark of a claim that names topics, and report the claim as another
         // cluster's.
         int levelOfClaims = shards.claimMarks(shardOf(groupId)).namesTopics()
@@ -188,7 +192,8 @@ final class OperationRouter implements BrokerOperations {
         chosen.ifPresent(gateway -> send(
                 gateway,
                 groupId,
-                operation, requester,
+                operation,
+                requester,
                 operation instanceof BrokerOperation.FenceProducer fence
                         ? orAskNext(
                                 groupId,
@@ -231,7 +236,8 @@ final class OperationRouter implements BrokerOperations {
             send(
                     gateway,
                     groupId,
-question, Requester.UNKNOWN,
+                    question,
+                    Requester.UNKNOWN,
                     outcome -> one.complete(
                             outcome instanceof BrokerOutcome.Observed seen ? seen.group() : ObservedGroup.UNKNOWN));
             all = all.thenCombine(one, ObservedGroup::plus);
@@ -240,7 +246,11 @@ question, Requester.UNKNOWN,
     }
 
     private synchronized void send(
-            ConnectedGateway gateway, String groupId, BrokerOperation operation, Requester requester, Consumer<BrokerOutcome> report) {
+            ConnectedGateway gateway,
+            String groupId,
+            BrokerOperation operation,
+            Requester requester,
+            Consumer<BrokerOutcome> report) {
         long operationId = ++lastOperationId;
         long timeoutMillis = timeoutMillis(operation);
         ClaimMarks marks = shards.claimMarks(shardOf(groupId));
@@ -271,7 +281,8 @@ question, Requester.UNKNOWN,
     }
 
     /** Only the gateway that holds the join can move it ahead. It may never report, so the operation ends with the join. */
-    private synchronized void prioritize(String groupId, BrokerOperation operation, Requester requester, Consumer<BrokerOutcome> report) {
+    private synchronized void prioritize(
+            String groupId, BrokerOperation operation, Requester requester, Consumer<BrokerOutcome> report) {
         for (ConnectedGateway gateway : gateways) {
             Long joinId = operationsOf(gateway).joins.get(groupId);
             if (joinId != null) {
@@ -291,7 +302,8 @@ question, Requester.UNKNOWN,
                 .min(Comparator.comparing(ConnectedGateway::isIdle)
                         .thenComparing(missesBrokers::test)
                         .thenComparing(gateway -> operationsOf(gateway).isSlow(timer.nanoTime()))
-                        .thenComparing(gateway -> operationsOf(gateway).all.size() - (gateway.isLocal() ? LOCAL_LEAD : 0))
+                        .thenComparing(
+                                gateway -> operationsOf(gateway).all.size() - (gateway.isLocal() ? LOCAL_LEAD : 0))
                         .thenComparing(ConnectedGateway::gatewayId));
     }
 

@@ -173,7 +173,8 @@ public final class CommandCodec {
                         message.getTransactionalId()),
                 kind,
                 message.getApiVersion(),
-                decode(message.getPartitions()), message.getStanding());
+                decode(message.getPartitions()),
+                message.getStanding());
     }
 
     private static SortedMap<String, SortedSet<String>> decode(Wire.PatternsResolved message) {

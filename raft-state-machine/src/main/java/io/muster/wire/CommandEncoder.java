@@ -241,7 +241,8 @@ record CommandEncoder(Wire.Command.Builder message)
                             case TRANSACTIONAL -> Wire.AdmitCommit.Kind.KIND_TRANSACTIONAL;
                         })
                 .setApiVersion(admit.apiVersion())
-                .setPartitions(encode(admit.partitions())).setStanding(admit.standing())
+                .setPartitions(encode(admit.partitions()))
+                .setStanding(admit.standing())
                 .build();
     }
 

@@ -1,6 +1,5 @@
 package io.muster.wire;
 
-import io.muster.runtime.port.Requester;
 import io.muster.cluster.NodeDirectory;
 import io.muster.codec.NodeDirectoryCodec;
 import io.muster.codec.UnknownRecordException;
@@ -8,6 +7,7 @@ import io.muster.codec.ValueCodec;
 import io.muster.codec.proto.Values;
 import io.muster.core.collection.SafeCopies;
 import io.muster.rpc.proto.Wire;
+import io.muster.runtime.port.Requester;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.OwnedChange;
@@ -86,7 +86,9 @@ public final class NodeFrames {
                 .setTerm(task.term())
                 .setPatienceMillis(task.timeoutMillis())
                 .setOperation(OperationCodec.encode(task.operation()))
-                .setTenant(task.requester().tenant()).setRunning(task.requester().running()).setMarks(OperationCodec.encode(task.marks()))
+                .setTenant(task.requester().tenant())
+                .setRunning(task.requester().running())
+                .setMarks(OperationCodec.encode(task.marks()))
                 .build();
     }
 
@@ -98,7 +100,8 @@ public final class NodeFrames {
                 message.getTerm(),
                 message.getPatienceMillis(),
                 OperationCodec.decode(message.getOperation()),
-                OperationCodec.decode(message.getMarks()), new Requester(message.getTenant(), message.getRunning()));
+                OperationCodec.decode(message.getMarks()),
+                new Requester(message.getTenant(), message.getRunning()));
     }
 
     public static Wire.TopicLease encode(LeasedWatch watch) {

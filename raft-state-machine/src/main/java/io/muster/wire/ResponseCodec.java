@@ -36,7 +36,8 @@ public final class ResponseCodec {
             message.setCommitAdmitted(Wire.CommitAdmitted.newBuilder()
                     .setIdentity(ValueCodec.encode(admitted.identity()))
                     .setRecreated(CommandEncoder.encode(admitted.recreated()))
-                    .setStandsFor(CommandEncoder.encode(admitted.standsFor())).setObsolete(ValueCodec.encodeIds(admitted.obsolete())));
+                    .setStandsFor(CommandEncoder.encode(admitted.standsFor()))
+                    .setObsolete(ValueCodec.encodeIds(admitted.obsolete())));
         } else if (response instanceof Response.CommitRefused refused) {
             message.setCommitRefused(Wire.CommitRefused.newBuilder()
                     .setError(refused.error().name())
@@ -90,7 +91,8 @@ public final class ResponseCodec {
                 new Response.CommitAdmitted(
                         ValueCodec.decode(message.getCommitAdmitted().getIdentity()),
                         CommandCodec.decode(message.getCommitAdmitted().getRecreated()),
-                        ValueCodec.decodeIds(message.getCommitAdmitted().getObsolete()), CommandCodec.decode(message.getCommitAdmitted().getStandsFor()));
+                        ValueCodec.decodeIds(message.getCommitAdmitted().getObsolete()),
+                        CommandCodec.decode(message.getCommitAdmitted().getStandsFor()));
             case TOPICS_ALLOWED ->
                 new Response.TopicsAllowed(
                         new TreeSet<>(message.getTopicsAllowed().getValuesList()));

@@ -1,6 +1,5 @@
 package io.muster.node;
 
-import io.muster.runtime.port.LeaseGrants;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -20,6 +19,7 @@ import io.muster.raft.StandaloneNodes;
 import io.muster.raft.apply.FatalHandler;
 import io.muster.raft.config.RaftConfig;
 import io.muster.raft.config.RaftMember;
+import io.muster.runtime.port.LeaseGrants;
 import io.muster.session.ConnectedGateway;
 import io.muster.session.CoordinatorSession;
 import io.muster.session.GatewayPresence;

@@ -1,6 +1,5 @@
 package io.muster.runtime;
 
-import io.muster.runtime.port.Requester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cluster.ClusterIdentity;
@@ -8,6 +7,7 @@ import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Effect;
 import io.muster.core.message.InternalCommand;
+import io.muster.runtime.port.Requester;
 import io.muster.runtime.port.ShardPorts;
 import io.muster.runtime.query.ShardCounters;
 import io.muster.runtime.query.ShardHealth;

@@ -3,7 +3,6 @@ package io.muster.runtime;
 import static io.muster.runtime.SampleHeartbeats.beat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.collection.Partitions;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

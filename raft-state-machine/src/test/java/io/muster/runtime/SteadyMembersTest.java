@@ -1,18 +1,20 @@
 package io.muster.runtime;
 
-import java.util.List;
-import io.muster.runtime.port.LeaseGrants;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
-import io.muster.core.message.MemberRequest;
-import io.muster.core.message.CommitCommand;
-import org.junit.jupiter.api.Test;
-import java.util.ArrayList;
-import io.muster.core.message.Response;
-import io.muster.runtime.port.LeaseRenewals;
-import io.muster.core.message.BrokerOperation;
 import static io.muster.runtime.SampleHeartbeats.beat;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.CommitCommand;
+import io.muster.core.message.ConsumerHeartbeat;
+import io.muster.core.message.MemberRequest;
+import io.muster.core.message.Response;
+import io.muster.runtime.port.LeaseGrants;
+import io.muster.runtime.port.LeaseRenewals;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** What a leader leaves to a member's gateway: standing admissions and leases. */
 final class SteadyMembersTest extends RunningGroupFixture {
@@ -31,7 +33,6 @@ final class SteadyMembersTest extends RunningGroupFixture {
 
     @Test
     void standingAdmission_isFencedBeforeAnotherConnectionCommitsAnyOfThem() {
-        admit(standing("one", 0));
         liveFor(10_000);
         admit(standing("one", 0));
         claims.hold(BrokerOperation.Fence.class);
@@ -52,6 +53,30 @@ final class SteadyMembersTest extends RunningGroupFixture {
         admitAndSettle(commit("g", "producer", new CommitCommand.Committer("m", "", epoch, "txn"), 1));
 
         assertThat(standsFor(submit(standing("one", 0)))).isEmpty();
+    }
+
+    @Test
+    void admission_doesNotStand_forAPartitionThatAnotherMemberWaitsFor() {
+        shard.joined("g", "n");
+        var revocation = (Response.ConsumerHeartbeatResponse) shard.ask(beat("g", "m", epoch));
+        var confirmation =
+                new ConsumerHeartbeat(beat("g", "m", epoch).sender(), null, null, null, revocation.assignment());
+        epoch = ((Response.ConsumerHeartbeatResponse) shard.ask(confirmation)).memberEpoch();
+
+        assertThat(standsFor(submit(standing("one", 0, 1, 2)))).isEmpty();
+    }
+
+    @Test
+    void lease_outlastsAFence() {
+        liveFor(10_000);
+        int fences = claims.fenced().size();
+        admit(standing("one", 0));
+        CompletableFuture<Response> next = submit(standing("two", 0));
+        shard.run(1_000);
+
+        assertAdmitted(next);
+        assertThat(claims.fenced()).hasSize(fences + 1);
+        assertThat(renew("one", epoch, 0).leaseMillis()).isPositive();
     }
 
     @Test
@@ -94,12 +119,13 @@ final class SteadyMembersTest extends RunningGroupFixture {
         }
     }
 
-    private CommitCommand.Admit standing(String connection, int partition) {
-        CommitCommand.Admit single = commit("g", connection, partition);
+    private CommitCommand.Admit standing(String connection, int... partitions) {
+        CommitCommand.Admit single = commit("g", connection, partitions);
         return single.covering(single.partitions(), true);
     }
 
     private static Stream<Integer> standsFor(CompletableFuture<Response> answer) {
-        return ((Response.CommitAdmitted) answer.getNow(null)).standsFor().stream().map(CommitCommand.TopicPartition::partition);
+        return ((Response.CommitAdmitted) answer.getNow(null))
+                .standsFor().stream().map(CommitCommand.TopicPartition::partition);
     }
 }

@@ -358,9 +358,13 @@ public final class Gateway implements AutoCloseable {
     /**
      * Closes the ports, and then each connection between two requests. The connections end one by one, within half of {@code timeout}, so
      * that their clients do not queue up at the other gateways. Returns when all are closed, or after {@code timeout}.
+     *
+     * @return whether there were any
      */
-    public void drain(Duration timeout) {
+    public boolean drain(Duration timeout) {
+        boolean hasClients = !unfinished.isEmpty();
         drain(timeout, DRAIN_STEP);
+        return hasClients;
     }
 
     /** @param maxStep the longest time between the ends of two connections */

@@ -19,7 +19,7 @@ final class FleetScenario implements BenchmarkScenario {
     private static final int MEMBERS_PER_GROUP = 10;
     private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(5);
 
-    /** What Muster tells the members of a shard with 1,000 of them. */
+    /** What Muster tells the members of a shard with 3,000 of them. */
     private static final Duration RESTING_INTERVAL = Duration.ofSeconds(1);
 
     private static final Duration WINDOW = Duration.ofSeconds(10);
@@ -36,23 +36,24 @@ final class FleetScenario implements BenchmarkScenario {
 
     @Override
     public ResultTable measure(ScenarioRun run) throws Exception {
-        int few = run.effort().largeGroup();
+        int members = 3 * run.effort().largeGroup();
         ResultTable table = new ResultTable(
-                ("Simulated consumers in groups of %d have a connection each, and commit every 5 s. They send a heartbeat every 5 s, but every second"
-                                + " to a Muster with 1,000 members. They use a follower's gateway. A round lasts %d s.%s")
+                ("Simulated consumers in groups of %d have a connection each, and commit every 5 s. They send a heartbeat every 5 s, but with short"
+                                + " intervals every second to Muster. They use a follower's gateway. A round lasts %d s.%s")
                         .formatted(MEMBERS_PER_GROUP, WINDOW.toSeconds(), Bystander.CONDITIONS),
                 Bystander.figuresAfter(
                         Figure.of("all CPU, ms per s", Contender.ONE_BROKER),
                         Figure.of("Muster's"),
                         Figure.of("the broker's")));
-        compare(run, table, 3 * few, DEFAULT_INTERVAL, 2);
-        compare(run, table, few, RESTING_INTERVAL, 0);
+        compare(run, table, members, DEFAULT_INTERVAL, 2);
+        compare(run, table, members, RESTING_INTERVAL, 0);
         return table;
     }
 
     private static void compare(ScenarioRun run, ResultTable table, int members, Duration musterInterval, int warmUps)
             throws Exception {
-        String section = ResultTable.format(members);
+        String section =
+                ResultTable.format(members) + (musterInterval.equals(DEFAULT_INTERVAL) ? "" : ", short intervals");
         MeasuredKafka kafka = run.testbed().oneBroker();
         LoadTopic topic = kafka.createTopic(2 * MEMBERS_PER_GROUP);
         Contender broker = kafka.contender();
@@ -85,8 +86,9 @@ final class FleetScenario implements BenchmarkScenario {
     }
 
     private static Reading atRest(GroupLoad load, Contender contender, Contender broker, Bystander bystander) {
-        // The members were silent during the other turn, so Muster stores that they are back.
-        load.consumeFor(DEFAULT_INTERVAL, DEFAULT_INTERVAL);
+        // The members were silent during the other turn, so Muster stores that they are back. Their next heartbeats get
+        // the leases.
+        load.consumeFor(DEFAULT_INTERVAL.multipliedBy(2), DEFAULT_INTERVAL);
         bystander.startClock();
         long startNanos = System.nanoTime();
         Duration contenderBefore = contender.cpuTime();

@@ -147,6 +147,9 @@ class LateCommitTest {
             // Given
             int epoch = first.join("m");
             assertThat(commit(first, epoch, 10)).isEqualTo(Errors.NONE);
+            if (place == Place.ADMITTED_AND_NOT_SENT) {
+                assertThat(first.endAdmission("m", epoch)).isEqualTo(Errors.NONE);
+            }
             Late late = stopDuring(
                     stopped,
                     name,

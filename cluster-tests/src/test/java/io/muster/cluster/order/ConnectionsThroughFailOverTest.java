@@ -73,6 +73,8 @@ class ConnectionsThroughFailOverTest {
         for (Member member : staying) {
             assertThat(member.commit(2)).isEqualTo(Errors.NONE);
             assertThat(member.heartbeat()).isEqualTo(Errors.NONE);
+            assertThat(member.connection().endAdmission("m", member.epoch())).isEqualTo(Errors.NONE);
+            assertThat(member.commit(3)).isEqualTo(Errors.NONE);
         }
         assertResetOnlyAfterAPause(moved, restarted);
         assertResetOnlyAfterAPause(staying, muster.others(killed).get(1));

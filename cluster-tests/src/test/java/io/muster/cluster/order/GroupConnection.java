@@ -193,4 +193,11 @@ public record GroupConnection(RawKafka raw, String group, String topic, Uuid top
     public void close() {
         raw.close();
     }
+
+    /** A heartbeat that lists owned partitions, so that the member's next commit needs a new admission. */
+    public Errors endAdmission(String member, int epoch) {
+        Sending heartbeat = heartbeat(member, epoch);
+        ((ConsumerGroupHeartbeatRequestData) heartbeat.request()).setTopicPartitions(List.of());
+        return errorOf(callTogether(heartbeat).get(0));
+    }
 }

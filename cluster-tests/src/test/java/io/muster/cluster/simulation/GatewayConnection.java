@@ -1,6 +1,5 @@
 package io.muster.cluster.simulation;
 
-import org.jspecify.annotations.Nullable;
 import io.muster.cluster.simulation.broker.BrokerModel;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberRequest;
@@ -40,6 +39,7 @@ import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.MessageUtil;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A gateway's end of a client's connection. It stands in for the Netty handler: it hands each request to the product's freshness check,
@@ -284,7 +284,9 @@ final class GatewayConnection implements ClientSession, ClientUpstream {
 
     @Override
     public CompletableFuture<ApiMessage> call(ApiKeys api, short version, ApiMessage request) {
-        if (routing instanceof OffsetCommitRequestData asked && request instanceof OffsetCommitRequestData commit && MusterMembers.isOurs(commit.memberId())) {
+        if (routing instanceof OffsetCommitRequestData asked
+                && request instanceof OffsetCommitRequestData commit
+                && MusterMembers.isOurs(commit.memberId())) {
             cluster.checks().steady().onReusedAdmission(asked.groupId(), asked.memberId());
         }
         CompletableFuture<ApiMessage> answer = new CompletableFuture<>();

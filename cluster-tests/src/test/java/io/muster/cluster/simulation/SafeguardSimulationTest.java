@@ -1,9 +1,9 @@
 package io.muster.cluster.simulation;
 
-import java.util.function.Consumer;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,7 +72,8 @@ final class SafeguardSimulationTest {
 
     @Test
     void withoutReportsThatRenewSessions_aLiveMemberExpires() {
-        assertFinds("whose session has expired", storyWithout(Safeguard.REPORTS_RENEW_SESSIONS, SteadyLife::loseRecalls));
+        assertFinds(
+                "whose session has expired", storyWithout(Safeguard.REPORTS_RENEW_SESSIONS, SteadyLife::loseRecalls));
     }
 
     @Test
@@ -87,7 +88,9 @@ final class SafeguardSimulationTest {
 
     @Test
     void withoutEndingOldLeases_aNewLeaderRebalancesLate() {
-        assertFinds("a rebalance is late", storyWithout(Safeguard.NEW_LEADER_ENDS_LEASES, SteadyLife::rebalanceUnderNewLeader));
+        assertFinds(
+                "a rebalance is late",
+                storyWithout(Safeguard.NEW_LEADER_ENDS_LEASES, SteadyLife::rebalanceUnderNewLeader));
     }
 
     @Test
@@ -102,7 +105,9 @@ final class SafeguardSimulationTest {
 
     @Test
     void withoutTheFenceAfterANewLeadersRemoval_theMemberStillCommits() {
-        assertFinds("commits of a removed member", storyWithout(Safeguard.FENCE_AFTER_REMOVAL_BY_NEW_LEADER, SteadyLife::removeUnderNewLeader));
+        assertFinds(
+                "commits of a removed member",
+                storyWithout(Safeguard.FENCE_AFTER_REMOVAL_BY_NEW_LEADER, SteadyLife::removeUnderNewLeader));
     }
 
     private LongConsumer storyWithout(Safeguard missing, Consumer<SteadyLife> story) {

@@ -1,7 +1,5 @@
 package io.muster.cluster.simulation;
 
-import io.muster.runtime.port.Requester;
-import io.muster.runtime.port.BrokerOperations;
 import io.muster.cluster.simulation.RaftDisk.Entry;
 import io.muster.cluster.simulation.RaftDisk.Proposal;
 import io.muster.codec.LogEntryCodec;
@@ -25,6 +23,8 @@ import io.muster.runtime.log.ProposalOutcome.TooLarge;
 import io.muster.runtime.log.ProposalOutcome.Unknown;
 import io.muster.runtime.log.ProposalOutcome.Verdict;
 import io.muster.runtime.log.ReplicatedLog;
+import io.muster.runtime.port.BrokerOperations;
+import io.muster.runtime.port.Requester;
 import io.muster.runtime.port.ShardPorts;
 import io.muster.runtime.port.TimerService;
 import java.io.IOException;
@@ -167,7 +167,8 @@ final class ShardProcess implements ReplicatedLog, TimerService, RaftPeer.Host {
         }
 
         @Override
-        public void start(String groupId, BrokerOperation operation, Requester requester, Consumer<BrokerOutcome> report) {
+        public void start(
+                String groupId, BrokerOperation operation, Requester requester, Consumer<BrokerOutcome> report) {
             Consumer<BrokerOutcome> check = cluster.commandChecks().onOperation(groupId, operation);
             sessions.gateways().brokerOperations().start(groupId, operation, requester, check.andThen(report));
         }

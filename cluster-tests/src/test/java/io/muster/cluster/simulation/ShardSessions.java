@@ -1,11 +1,8 @@
 package io.muster.cluster.simulation;
 
-import io.muster.core.message.CommitCommand;
-import io.muster.runtime.port.LeaseRenewals;
-import io.muster.runtime.port.LeaseGrants;
-import java.util.function.Consumer;
 import io.grpc.stub.StreamObserver;
 import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.Response;
 import io.muster.core.value.claim.ClaimMarks;
@@ -13,6 +10,8 @@ import io.muster.raft.apply.StoredGroups;
 import io.muster.rpc.CoordinatorService;
 import io.muster.rpc.proto.Wire;
 import io.muster.runtime.InspectedLeader;
+import io.muster.runtime.port.LeaseGrants;
+import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.port.TopicReport;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.session.ConnectedGateways;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** A node's side of its sessions with the gateways: the product's, over the process's one shard. */

@@ -1,6 +1,5 @@
 package io.muster.cluster.simulation;
 
-import org.apache.kafka.common.message.HeartbeatRequestData;
 import io.muster.cluster.simulation.broker.BrokerModel;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.MusterMembers;
@@ -18,6 +17,7 @@ import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
@@ -82,7 +82,9 @@ final class SimulatedBroker {
 
     /** Responds, or drops the connection. */
     void handle(ApiMessage request, short version, long writtenAtMillis, Runnable drop, Consumer<ApiMessage> respond) {
-        if (deniesRead && request instanceof HeartbeatRequestData probe && probe.memberId().isEmpty()) {
+        if (deniesRead
+                && request instanceof HeartbeatRequestData probe
+                && probe.memberId().isEmpty()) {
             respond.accept(BrokerModel.uniformResponse(request, version, Errors.GROUP_AUTHORIZATION_FAILED));
         } else if (time.isCalm() || time.now() >= awayUntil) {
             observe(request, time.now() - writtenAtMillis > ON_TIME_MILLIS);

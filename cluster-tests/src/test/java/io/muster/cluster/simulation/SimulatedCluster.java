@@ -1,14 +1,14 @@
 package io.muster.cluster.simulation;
 
-import io.muster.core.state.CommitLedger;
-import io.muster.core.state.GroupDraft;
-import io.muster.core.state.ClaimRules;
 import io.muster.core.GroupEngine;
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.consumer.ConsumerGroupLogic;
 import io.muster.core.consumer.InspectedConsumers;
 import io.muster.core.message.Command;
+import io.muster.core.state.ClaimRules;
+import io.muster.core.state.CommitLedger;
 import io.muster.core.state.Group;
+import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupWeight;
 import io.muster.core.streams.StreamsGroupLogic;
 import io.muster.core.value.CoordinatorConfig;

@@ -1,8 +1,8 @@
 package io.muster.cluster.simulation;
 
-import io.muster.core.message.GroupCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.message.GroupCommand;
 import io.muster.raft.apply.DrivenStateMachine;
 import java.nio.file.Path;
 import java.util.List;
@@ -118,8 +118,10 @@ final class SteadyLife {
     /** The gateway asks once a minute. This story must be the last. */
     void withdrawRead() {
         cluster.broker().denyRead();
-        await("a withdrawn permission goes unnoticed", 60_000 + 2L * member.intervalMillis(), () -> member.heartbeatErrors()
-                .contains(Errors.GROUP_AUTHORIZATION_FAILED));
+        await(
+                "a withdrawn permission goes unnoticed",
+                60_000 + 2L * member.intervalMillis(),
+                () -> member.heartbeatErrors().contains(Errors.GROUP_AUTHORIZATION_FAILED));
     }
 
     private void outliveSession() {
@@ -153,7 +155,9 @@ final class SteadyLife {
     private void assertFencedAndReplace() {
         long fencedBy = time.now() + PROMPT_MILLIS;
         time.run(2_000);
-        assertThat(member.commitsSince(fencedBy)).as("commits of a removed member").isZero();
+        assertThat(member.commitsSince(fencedBy))
+                .as("commits of a removed member")
+                .isZero();
         member.stopCommitting();
         member = join();
         rest();

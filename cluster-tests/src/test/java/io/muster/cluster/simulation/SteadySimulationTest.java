@@ -11,17 +11,19 @@ final class SteadySimulationTest {
 
     @Test
     void steadyMember_needsOnlyItsGateway() {
-        Seeds.forEach(1, seed -> SteadyLife.live(seed, directory, Safeguard.all(), life -> {
-            life.rebalance();
-            life.killLeader();
-            life.loseQuorum(true);
-            life.loseQuorum(false);
-            life.loseRecalls();
-            life.loseAllLeaseFrames();
-            life.rebalanceUnderNewLeader();
-            life.expire();
-            life.removeUnderNewLeader();
-            life.withdrawRead();
-        }));
+        Seeds.forEach(
+                1,
+                seed -> SteadyLife.live(seed, directory, Safeguard.all(), life -> {
+                    life.rebalance();
+                    life.killLeader();
+                    life.loseQuorum(true);
+                    life.loseQuorum(false);
+                    life.loseRecalls();
+                    life.loseAllLeaseFrames();
+                    life.rebalanceUnderNewLeader();
+                    life.expire();
+                    life.removeUnderNewLeader();
+                    life.withdrawRead();
+                }));
     }
 }

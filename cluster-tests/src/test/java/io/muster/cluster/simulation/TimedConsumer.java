@@ -1,13 +1,13 @@
 package io.muster.cluster.simulation;
 
-import java.util.EnumSet;
-import java.util.Set;
 import io.muster.core.message.CommitCommand;
 import io.muster.gateway.kafka.ClientSoftware;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;

@@ -1,8 +1,5 @@
 package io.muster.gateway.coordinator;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Collection;
-import java.lang.reflect.Field;
 import io.grpc.Status;
 import io.grpc.stub.ClientResponseObserver;
 import io.muster.cluster.KnownNodes;
@@ -13,10 +10,13 @@ import io.muster.gateway.coordinator.CoordinatorClientConfig.NodeAddress;
 import io.muster.rpc.proto.Wire;
 import io.muster.runtime.port.TopicReport;
 import io.muster.support.Timers;
+import java.lang.reflect.Field;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 

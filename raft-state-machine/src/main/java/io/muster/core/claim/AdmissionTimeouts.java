@@ -2,7 +2,6 @@ package io.muster.core.claim;
 
 import io.muster.core.message.CommitCommand;
 import io.muster.core.state.ClaimProgress.Wanted;
-import io.muster.core.state.CommitLedger;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.value.TimerChange;
 import io.muster.core.value.TimerKey;

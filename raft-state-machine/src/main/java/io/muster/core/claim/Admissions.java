@@ -1,7 +1,5 @@
 package io.muster.core.claim;
 
-import java.util.HashSet;
-import java.util.stream.Stream;
 import io.muster.core.collection.Partitions;
 import io.muster.core.group.CommitValidation;
 import io.muster.core.message.CommitCommand;
@@ -15,10 +13,11 @@ import io.muster.core.state.GroupMember;
 import io.muster.core.state.LeaderMemory;
 import io.muster.core.state.MemberConnections;
 import io.muster.core.value.claim.Claim;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Reads and changes the {@link CommitLedger} of a draft. */
 final class Admissions {
@@ -36,7 +35,8 @@ final class Admissions {
                 commit.memberId(),
                 commit.isExclusive() ? EXCLUSIVE : commit.connection().id(),
                 nowMillis,
-                commit.partitions(), commit.standing());
+                commit.partitions(),
+                commit.standing());
     }
 
     /**
@@ -53,11 +53,15 @@ final class Admissions {
                         && memory.deletedTopics().unchecked().isEmpty()
                         && !MemberConnections.hasProducer(group, member.id()))
                 .map(member -> {
-                    Set<TopicPartition> all = new HashSet<>(asked.partitions());
+                    Set<TopicPartition> all = new HashSet<>();
                     member.forEachInput(group, (topic, number) -> all.add(new TopicPartition(topic, number)));
-                    return asked.covering(all, !all.isEmpty());
+                    // Standing for a partition that another member waits for would undo each fence.
+                    boolean hasOthers = all.addAll(asked.partitions());
+                    return asked.covering(
+                            all, !all.isEmpty() && (!hasOthers || group.typed().isReconciled()));
                 })
-                .filter(wide -> CommitValidation.validate(group, memory, wide).isEmpty()
+                .filter(wide -> wide.standing()
+                        && CommitValidation.validate(group, memory, wide).isEmpty()
                         && CommitValidation.recreated(group, memory, wide).isEmpty())
                 .orElseGet(() -> asked.covering(asked.partitions(), false));
     }
@@ -101,7 +105,8 @@ final class Admissions {
     /** Whether this decision removed a member that still has an admission, or may have one of an earlier leader. */
     static boolean hasAdmissionOfRemovedMember(GroupDraft draft) {
         CommitLedger ledger = draft.memory().commits();
-        return draft.removedMembers().stream().anyMatch(id -> !ledger.known() || ledger.byMember().containsKey(id));
+        return draft.removedMembers().stream()
+                .anyMatch(id -> !ledger.known() || ledger.byMember().containsKey(id));
     }
 
     /** The time of the latest admission that the commit must wait for: its member's on another connection, or any if one is exclusive. */
@@ -128,7 +133,10 @@ final class Admissions {
 
     /** Of the admissions that time out. */
     static OptionalLong oldestAt(GroupDraft draft) {
-        return all(draft).filter(admission -> !admission.standing()).mapToLong(Admission::admittedAtMillis).min();
+        return all(draft)
+                .filter(admission -> !admission.standing())
+                .mapToLong(Admission::admittedAtMillis)
+                .min();
     }
 
     static OptionalLong newestAt(GroupDraft draft) {

@@ -293,8 +293,8 @@ public final class ClaimLogic implements ClaimRules {
             }
             MemberConnections.record(draft, admit);
             if (!admit.standing()) {
-AdmissionTimeouts.arm(draft);
-}
+                AdmissionTimeouts.arm(draft);
+            }
             Admissions.add(draft, admit);
             draft.reply(index, Admissions.response(draft.group(), draft.memory(), admit));
             return;

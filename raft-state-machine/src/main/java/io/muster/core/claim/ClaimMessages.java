@@ -64,7 +64,9 @@ final class ClaimMessages {
     static String describe(Group group, LeaderMemory memory) {
         StringBuilder text = new StringBuilder(state(group.claim(), memory.claim()));
         memory.claim().operation().ifPresent(operation -> text.append("; ").append(underWay(operation)));
-        int inFlight = memory.commits().inFlight().size();
+        long inFlight = memory.commits().inFlight().values().stream()
+                .filter(admission -> !admission.standing())
+                .count();
         if (inFlight > 0) {
             text.append("; ")
                     .append(inFlight)

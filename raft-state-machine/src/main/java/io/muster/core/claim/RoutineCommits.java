@@ -46,7 +46,9 @@ public final class RoutineCommits {
             return Optional.of(
                     new Result(new Response.Done(), memory.commits().without(settled.admissionId()), List.of()));
         }
-        if (command instanceof CommitCommand.AdmitFetch fetch && group.exists() && CommitValidation.validate(group.typed(), fetch).isEmpty()) {
+        if (command instanceof CommitCommand.AdmitFetch fetch
+                && group.exists()
+                && CommitValidation.validate(group.typed(), fetch).isEmpty()) {
             return Optional.of(new Result(new Response.Done(), memory.commits(), List.of()));
         }
         return Optional.empty();

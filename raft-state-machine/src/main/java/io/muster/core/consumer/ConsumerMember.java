@@ -1,6 +1,5 @@
 package io.muster.core.consumer;
 
-import java.util.function.BiConsumer;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.ConsumerGroupRecord.CurrentSet;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**

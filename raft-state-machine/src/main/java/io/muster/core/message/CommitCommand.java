@@ -53,7 +53,14 @@ public sealed interface CommitCommand extends Command {
         }
 
         /** For one commit. */
-        public Admit(String groupId, String admissionId, MemberRequest.Connection connection, Committer committer, Kind kind, int apiVersion, Set<TopicPartition> partitions) {
+        public Admit(
+                String groupId,
+                String admissionId,
+                MemberRequest.Connection connection,
+                Committer committer,
+                Kind kind,
+                int apiVersion,
+                Set<TopicPartition> partitions) {
             this(groupId, admissionId, connection, committer, kind, apiVersion, partitions, false);
         }
 

@@ -243,7 +243,11 @@ public sealed interface Response
      * @param obsolete what the member has yet to give up; its client gets no error if those topics are deleted
      * @param standsFor the partitions that the member may go on committing under this admission; empty if it is for one commit
      */
-    record CommitAdmitted(ClaimIdentity identity, Set<TopicPartition> recreated, Partitions<UUID> obsolete, Set<TopicPartition> standsFor)
+    record CommitAdmitted(
+            ClaimIdentity identity,
+            Set<TopicPartition> recreated,
+            Partitions<UUID> obsolete,
+            Set<TopicPartition> standsFor)
             implements Response {
         public CommitAdmitted {
             recreated = SafeCopies.setOf(recreated);

@@ -30,10 +30,12 @@ public record CommitLedger(
     private static final int INDEX_BYTES_PER_PARTITION = 90;
 
     /** The ledger of a new leader, whose predecessor may have admitted anything. */
-    public static final CommitLedger UNKNOWN = new CommitLedger(false, PersistentMap.empty(), PersistentMap.empty(), PersistentMap.empty(), 0);
+    public static final CommitLedger UNKNOWN =
+            new CommitLedger(false, PersistentMap.empty(), PersistentMap.empty(), PersistentMap.empty(), 0);
 
     /** The ledger after a fence. */
-    public static final CommitLedger EMPTY = new CommitLedger(true, PersistentMap.empty(), PersistentMap.empty(), PersistentMap.empty(), 0);
+    public static final CommitLedger EMPTY =
+            new CommitLedger(true, PersistentMap.empty(), PersistentMap.empty(), PersistentMap.empty(), 0);
 
     /**
      * A member's permission to commit these partitions on one connection.
@@ -43,7 +45,11 @@ public record CommitLedger(
      * @param standing whether it covers any number of commits, and so has no timeout
      */
     public record Admission(
-            String memberId, String connectionId, long admittedAtMillis, Set<TopicPartition> partitions, boolean standing) {
+            String memberId,
+            String connectionId,
+            long admittedAtMillis,
+            Set<TopicPartition> partitions,
+            boolean standing) {
         public Admission {
             partitions = SafeCopies.setOf(partitions);
         }
@@ -53,10 +59,18 @@ public record CommitLedger(
     public CommitLedger with(String id, Admission admission) {
         CommitLedger others = without(id);
         var index = others.byPartition;
+        var alone = PersistentMap.<String, Admission>empty().with(id, admission);
         for (TopicPartition partition : admission.partitions()) {
-            index = adding(index, partition, id, admission);
+            index = index.containsKey(partition)
+                    ? adding(index, partition, id, admission)
+                    : index.with(partition, alone);
         }
-        return new CommitLedger(known, inFlight.with(id, admission), index, adding(others.byMember, admission.memberId(), id, admission), others.heapBytes + weigh(admission));
+        return new CommitLedger(
+                known,
+                inFlight.with(id, admission),
+                index,
+                adding(others.byMember, admission.memberId(), id, admission),
+                others.heapBytes + weigh(admission));
     }
 
     /** Removes an admission; an unknown id changes nothing. */
@@ -69,7 +83,12 @@ public record CommitLedger(
         for (TopicPartition partition : admission.get().partitions()) {
             index = removing(index, partition, id);
         }
-        return new CommitLedger(known, inFlight.without(id), index, removing(byMember, admission.get().memberId(), id), heapBytes - weigh(admission.get()));
+        return new CommitLedger(
+                known,
+                inFlight.without(id),
+                index,
+                removing(byMember, admission.get().memberId(), id),
+                heapBytes - weigh(admission.get()));
     }
 
     private static <K extends Comparable<? super K>> PersistentMap<K, PersistentMap<String, Admission>> adding(
@@ -90,11 +109,20 @@ public record CommitLedger(
         return beyondMembers <= 0 || beyondMembers <= USUAL_BYTES * group.partitionCount();
     }
 
+    /** The partitions of a standing admission share their names, and mostly their entry in the index. */
     private static long weigh(Admission admission) {
         return ADMISSION_BYTES
                 + HeapBytes.of(admission.memberId())
-                + HeapBytes.ofTopicPartitions(admission.partitions())
+                + (admission.standing() ? namesOf(admission) : HeapBytes.ofTopicPartitions(admission.partitions()))
                 + (long) INDEX_BYTES_PER_PARTITION * admission.partitions().size();
+    }
+
+    private static long namesOf(Admission admission) {
+        return admission.partitions().stream()
+                .map(TopicPartition::topic)
+                .distinct()
+                .mapToLong(HeapBytes::of)
+                .sum();
     }
 
     /** The admissions that include this partition. */

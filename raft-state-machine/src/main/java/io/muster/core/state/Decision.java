@@ -1,11 +1,11 @@
 package io.muster.core.state;
 
 import io.muster.core.message.CommonRecord;
-import io.muster.core.value.claim.Claim;
 import io.muster.core.message.Effect;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.Response;
 import io.muster.core.value.TimerChange;
+import io.muster.core.value.claim.Claim;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
@@ -65,6 +65,8 @@ public record Decision(
         return after.typed() == before.typed()
                 && !(before.claim() instanceof Claim.Lost)
                 && after.claim() instanceof Claim.Held
-                && records.stream().allMatch(record -> record instanceof CommonRecord.ClaimSet || record instanceof CommonRecord.CommitConnectionSet);
+                && records.stream()
+                        .allMatch(record -> record instanceof CommonRecord.ClaimSet
+                                || record instanceof CommonRecord.CommitConnectionSet);
     }
 }

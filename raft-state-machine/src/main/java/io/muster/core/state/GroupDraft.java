@@ -1,13 +1,12 @@
 package io.muster.core.state;
 
-import io.muster.core.message.KeepAlives;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.Effect;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupRecord;
-import io.muster.core.message.MemberHeartbeat;
+import io.muster.core.message.KeepAlives;
 import io.muster.core.message.Response;
 import io.muster.core.state.Decision.Reply;
 import io.muster.core.value.GroupError;
@@ -313,8 +312,8 @@ public final class GroupDraft {
                 && group.typed() == before.typed()
                 && effects.isEmpty()
                 && arrivals.stream()
-                        .allMatch(arrival -> arrival.command() instanceof CommitCommand
-                                || KeepAlives.isOne(arrival.command()))
+                        .allMatch(arrival ->
+                                arrival.command() instanceof CommitCommand || KeepAlives.isOne(arrival.command()))
                 && timers.stream()
                         .map(timer -> timer.key().kind())
                         .allMatch(kind -> kind == TimerKey.Kind.SESSION || kind == TimerKey.Kind.CLAIM_SETTLE)

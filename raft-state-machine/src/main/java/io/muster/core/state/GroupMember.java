@@ -1,6 +1,5 @@
 package io.muster.core.state;
 
-import java.util.function.BiConsumer;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.CurrentAssignment;
@@ -15,6 +14,7 @@ import io.muster.core.value.member.MemberOrigin;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /** The view of a member that is common to all group types. */
@@ -75,7 +75,7 @@ public interface GroupMember {
         return false;
     }
 
-    /** Visits the topic and the number of each partition that it is assigned to read. */
+    /** Visits the topic and the number of each partition that it is assigned, if no other member can be waiting for it. */
     void forEachInput(Group group, BiConsumer<String, Integer> visitor);
 
     /** The partitions that a consumer has yet to give up. */

@@ -57,19 +57,20 @@ public record LeaderMemory(
      * producers, unconfirmed assignments and deleted topics. The turnover's delay changes only with the group epoch.
      */
     public boolean answersKeepAlivesLike(LeaderMemory other) {
-        return claim.locked() == other.claim.locked() && other.equals(new LeaderMemory(
-                other.commits,
-                other.connections,
-                other.claim,
-                streams,
-                patterns,
-                largeTarget,
-                other.derived,
-                other.seek,
-                other.producers,
-                other.turnover,
-                other.unconfirmed,
-                other.deletedTopics));
+        return claim.locked() == other.claim.locked()
+                && other.equals(new LeaderMemory(
+                        other.commits,
+                        other.connections,
+                        other.claim,
+                        streams,
+                        patterns,
+                        largeTarget,
+                        other.derived,
+                        other.seek,
+                        other.producers,
+                        other.turnover,
+                        other.unconfirmed,
+                        other.deletedTopics));
     }
 
     /** Whether nothing is under way or wanted, and only the {@code TimerKey.RELEASE} timer is awaited. */

@@ -10,7 +10,10 @@ public record CachedKeepAlive(MemberRequest heartbeat, Decision.Reply reply, Tim
     /** The shortest interval changes only whether a response is held, and this one was not. */
     public CachedKeepAlive withMinInterval(int millis) {
         if (heartbeat instanceof MemberHeartbeat last && last.delivery().minIntervalMillis() != millis) {
-            return new CachedKeepAlive(last.withDelivery(new MemberHeartbeat.Delivery(last.connection(), last.repeated(), millis)), reply, session);
+            return new CachedKeepAlive(
+                    last.withDelivery(new MemberHeartbeat.Delivery(last.connection(), last.repeated(), millis)),
+                    reply,
+                    session);
         }
         return this;
     }

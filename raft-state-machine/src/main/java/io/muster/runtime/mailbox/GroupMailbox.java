@@ -1,10 +1,9 @@
 package io.muster.runtime.mailbox;
 
-import io.muster.core.message.InternalCommand;
-import io.muster.core.message.KeepAlives;
-import java.util.function.Consumer;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.message.CommitCommand;
+import io.muster.core.message.InternalCommand;
+import io.muster.core.message.KeepAlives;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.state.ClaimProgress.FirstJoin;
 import io.muster.core.state.Decision;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,5 @@
 package io.muster.runtime.mailbox;
 
-import java.util.function.Consumer;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.InternalCommand;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 

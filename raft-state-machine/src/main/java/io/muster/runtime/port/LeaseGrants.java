@@ -1,6 +1,7 @@
 package io.muster.runtime.port;
 
 import java.util.List;
+
 /**
  * Answers {@link LeaseRenewals}.
  *

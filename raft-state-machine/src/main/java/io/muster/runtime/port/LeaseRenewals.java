@@ -1,6 +1,7 @@
 package io.muster.runtime.port;
 
 import java.util.List;
+
 /**
  * A gateway reports its members' last heartbeats to a shard's leader, and asks to answer the next ones itself (ADR 6). It may be lost,
  * late or repeated.
@@ -20,5 +21,6 @@ public record LeaseRenewals(int shard, long sentAtNanos, List<Member> members) {
      * @param silentMillis since its last one
      * @param repeats how many of them the gateway has answered since its last report
      */
-    public record Member(String groupId, String memberId, String connectionId, int epoch, int silentMillis, int repeats) {}
+    public record Member(
+            String groupId, String memberId, String connectionId, int epoch, int silentMillis, int repeats) {}
 }

@@ -1,6 +1,5 @@
 package io.muster.runtime.timer;
 
-import org.jspecify.annotations.Nullable;
 import io.muster.core.value.TimerChange;
 import io.muster.core.value.TimerKey;
 import io.muster.runtime.port.Clock;
@@ -9,6 +8,7 @@ import io.muster.support.ThreadOwner;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The timers of a shard's groups, on the leader's clock. After a pause of the machine or process, every timer restarts in full, because
@@ -100,7 +100,8 @@ public final class GroupTimers {
 
     /** Renews a session for a heartbeat that a gateway has answered. Returns the session, or null if there is none. */
     public TimerQueue.@Nullable Armed onReportedHeartbeat(String groupId, String memberId, long atMillis) {
-        TimerQueue.Armed session = timers.find(TimerId.session(groupId, memberId)).orElse(null);
+        TimerQueue.Armed session =
+                timers.find(TimerId.session(groupId, memberId)).orElse(null);
         if (session != null) {
             session.onEarlierHeartbeat(atMillis);
         }

@@ -64,7 +64,8 @@ class ClaimedCommitTest {
         story.pass(20_000);
         story.accept(commit("c2", "a", P0));
         assertThat(first.timers())
-                .containsExactly(new TimerChange.ArmUnlessArmed(new TimerKey(TimerKey.Kind.CLAIM_SETTLE, ""), 30_000, 0));
+                .containsExactly(
+                        new TimerChange.ArmUnlessArmed(new TimerKey(TimerKey.Kind.CLAIM_SETTLE, ""), 30_000, 0));
 
         // When
         story.pass(10_000);
@@ -192,7 +193,8 @@ class ClaimedCommitTest {
 
         // Then
         assertThat(admitted.timers())
-                .containsExactly(new TimerChange.ArmUnlessArmed(new TimerKey(TimerKey.Kind.CLAIM_SETTLE, ""), 30_000, 0));
+                .containsExactly(
+                        new TimerChange.ArmUnlessArmed(new TimerKey(TimerKey.Kind.CLAIM_SETTLE, ""), 30_000, 0));
         story.pass(29_999);
         story.fires(TimerKey.Kind.CLAIM_SETTLE);
         assertThat(story.asked()).containsExactly(new BrokerOperation.Fence(FIRST, SESSION_MILLIS));

@@ -1,7 +1,5 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.runtime.port.LeaseRenewals;
-import io.muster.runtime.port.LeaseGrants;
 import io.muster.cluster.KnownNodes;
 import io.muster.cluster.NodeDirectory;
 import io.muster.core.message.BrokerOperation;
@@ -17,6 +15,8 @@ import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.member.ShardTime;
 import io.muster.gateway.coordinator.PendingRequest.Question;
+import io.muster.runtime.port.LeaseGrants;
+import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.OwnedChange;

@@ -1,15 +1,16 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.core.message.Command;
-import java.util.function.LongSupplier;
-import java.util.concurrent.TimeUnit;
-import io.muster.runtime.port.LeaseRenewals;
-import io.muster.runtime.port.LeaseGrants;
-import io.muster.core.message.Response;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.muster.core.message.MemberRequest;
-import org.jspecify.annotations.Nullable;
+import io.muster.core.message.Command;
 import io.muster.core.message.KeepAlives;
+import io.muster.core.message.MemberRequest;
+import io.muster.core.message.Response;
+import io.muster.runtime.port.LeaseGrants;
+import io.muster.runtime.port.LeaseRenewals;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
 /** A member's last keep-alive that the leader has answered, and until when the gateway may repeat that response. Thread-safe. */
 final class HeartbeatLease {
     private final int shard;
@@ -58,7 +59,9 @@ final class HeartbeatLease {
      */
     synchronized @Nullable Response repeat(Command command, long recalledNanos) {
         long now = nanoClock.getAsLong();
-        if (now - endsNanos >= 0 || recalledNanos - confirmedNanos >= 0 || !KeepAlives.isRepeatedBy(keepAlive, command)) {
+        if (now - endsNanos >= 0
+                || recalledNanos - confirmedNanos >= 0
+                || !KeepAlives.isRepeatedBy(keepAlive, command)) {
             endBy(now);
             return null;
         }
@@ -79,7 +82,13 @@ final class HeartbeatLease {
         }
         int repeats = unreportedRepeats;
         unreportedRepeats = 0;
-        return new LeaseRenewals.Member(keepAlive.groupId(), KeepAlives.memberOf(keepAlive), keepAlive.connection().id(), KeepAlives.epochOf(keepAlive), (int) silentMillis(nowNanos), repeats);
+        return new LeaseRenewals.Member(
+                keepAlive.groupId(),
+                KeepAlives.memberOf(keepAlive),
+                keepAlive.connection().id(),
+                KeepAlives.epochOf(keepAlive),
+                (int) silentMillis(nowNanos),
+                repeats);
     }
 
     /** Ignores the answers to older renewals, and so also those that were about an earlier response. */

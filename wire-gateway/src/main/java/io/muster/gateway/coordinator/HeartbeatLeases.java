@@ -1,24 +1,25 @@
 package io.muster.gateway.coordinator;
 
-import java.util.concurrent.atomic.AtomicLongArray;
-import io.muster.session.ShardLeadership;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
+import io.muster.core.message.Command;
+import io.muster.core.message.KeepAlives;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberRequest;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.TimeUnit;
-import io.muster.runtime.port.LeaseGrants;
-import java.util.List;
-import io.muster.core.message.KeepAlives;
-import io.muster.core.message.Command;
-import java.util.ArrayList;
-import io.muster.runtime.port.LeaseRenewals;
 import io.muster.core.message.Response;
-import java.util.Map;
+import io.muster.runtime.port.LeaseGrants;
+import io.muster.runtime.port.LeaseRenewals;
+import io.muster.session.ShardLeadership;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.function.LongSupplier;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
 /** Answers the keep-alives of steady members without their leader, and reports them to it in batches (ADR 6). Thread-safe. */
 final class HeartbeatLeases {
     /** With these two, a message stays far below the largest that a node takes. Members with longer ids get no lease. */
@@ -33,7 +34,14 @@ final class HeartbeatLeases {
 
     private static final long MAX_SPREAD_MILLIS = 10_000;
 
-    private record Key(String groupId, String memberId) {}
+    /** Comparable, so that a hash map stays fast when a client chooses ids that collide. */
+    private record Key(String groupId, String memberId) implements Comparable<Key> {
+        @Override
+        public int compareTo(Key other) {
+            int order = groupId.compareTo(other.groupId);
+            return order == 0 ? memberId.compareTo(other.memberId) : order;
+        }
+    }
 
     private record Leader(NodeSession session, long term) {}
 
@@ -88,7 +96,8 @@ final class HeartbeatLeases {
         leases.forEach((key, lease) -> {
             LeaseRenewals.Member renewal = ready.containsKey(lease.shard()) ? lease.takeRenewal(now) : null;
             if (renewal != null) {
-                byShard.computeIfAbsent(lease.shard(), shard -> new ArrayList<>()).add(renewal);
+                byShard.computeIfAbsent(lease.shard(), shard -> new ArrayList<>())
+                        .add(renewal);
             }
             if (lease.silentMillis(now) > FORGET_AFTER_MILLIS) {
                 leases.remove(key, lease);
@@ -97,7 +106,10 @@ final class HeartbeatLeases {
         ready.forEach((shard, leader) -> {
             List<LeaseRenewals.Member> all = byShard.getOrDefault(shard, List.of());
             for (int from = 0; from < all.size(); from += MAX_BATCH) {
-                leader.session().reports().renewLeases(new LeaseRenewals(shard, now, all.subList(from, Math.min(all.size(), from + MAX_BATCH))));
+                leader.session()
+                        .reports()
+                        .renewLeases(new LeaseRenewals(
+                                shard, now, all.subList(from, Math.min(all.size(), from + MAX_BATCH))));
             }
         });
     }

@@ -1,18 +1,16 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.runtime.port.LeaseRenewals;
-import io.muster.wire.LeaseCodec;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.muster.core.limit.MessageSizeLimits;
 import io.muster.core.limit.ServiceLimit;
 import io.muster.core.message.BrokerOutcome;
-import io.muster.core.message.CommitCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.SendQueue;
+import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.port.TopicReport;
 import io.muster.security.RefusedPeerLog;
 import io.muster.session.GatewayPresence;
@@ -21,6 +19,7 @@ import io.muster.session.LimitUse;
 import io.muster.session.ReachReport;
 import io.muster.session.RefusalTally;
 import io.muster.wire.InvalidFrameException;
+import io.muster.wire.LeaseCodec;
 import io.muster.wire.LimitsCodec;
 import io.muster.wire.NodeFrames;
 import io.muster.wire.OperationCodec;
@@ -195,7 +194,9 @@ final class NodeStream
 
     @Override
     public void renewLeases(LeaseRenewals renewals) {
-        send(Wire.GatewayFrame.newBuilder().setRequests(Wire.Requests.getDefaultInstance()).setLeaseRenewals(LeaseCodec.encode(renewals)));
+        send(Wire.GatewayFrame.newBuilder()
+                .setRequests(Wire.Requests.getDefaultInstance())
+                .setLeaseRenewals(LeaseCodec.encode(renewals)));
     }
 
     @Override

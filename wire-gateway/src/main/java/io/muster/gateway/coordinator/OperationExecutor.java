@@ -1,9 +1,9 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.runtime.port.Requester;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.ClaimMarks;
+import io.muster.runtime.port.Requester;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 

@@ -1,7 +1,7 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.runtime.port.LeaseRenewals;
 import io.muster.core.message.BrokerOutcome;
+import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.port.TopicReport;
 import io.muster.session.GatewayPresence;
 import io.muster.session.GatewayReports;

@@ -9,7 +9,6 @@ import io.muster.session.ShardLeadership;
 import io.muster.support.Timers;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +19,6 @@ final class RecordedStream extends ClientCallStreamObserver<Wire.GatewayFrame>
     /** The requests of each frame that had some. */
     final List<List<Wire.Request>> frames = new ArrayList<>();
 
-    private final TreeMap<Long, Runnable> byPeriod = new TreeMap<>();
     private NodeStream stream;
     private NodeSession.Listener listener;
     private long nowMillis;
@@ -33,11 +31,6 @@ final class RecordedStream extends ClientCallStreamObserver<Wire.GatewayFrame>
 
     void pass(long millis) {
         nowMillis += millis;
-    }
-
-    /** Runs the gateway's most frequent task. */
-    void tick() {
-        byPeriod.firstEntry().getValue().run();
     }
 
     @Override
@@ -67,7 +60,6 @@ final class RecordedStream extends ClientCallStreamObserver<Wire.GatewayFrame>
 
     @Override
     public Future<?> every(long periodMillis, Runnable task) {
-        byPeriod.put(periodMillis, task);
         return new CompletableFuture<>();
     }
 

@@ -3,14 +3,11 @@ package io.muster.gateway.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.Command;
-import io.muster.core.message.CommitCommand.Settled;
 import io.muster.core.message.GroupCommand;
-import io.muster.core.value.claim.TransactionalProducer;
 import io.muster.gateway.coordinator.CoordinatorClientConfig.NodeAddress;
 import io.muster.rpc.proto.Wire;
 import io.muster.runtime.ShardLeader;
 import io.muster.support.Scheduler;
-import io.muster.wire.CommandCodec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,5 @@
 package io.muster.core.streams.state;
 
-import java.util.function.BiConsumer;
-import io.muster.core.value.topic.TopicInfo;
-import io.muster.core.value.topology.Topology;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.MemberHeartbeat;
@@ -17,9 +14,12 @@ import io.muster.core.state.HistoryMessages;
 import io.muster.core.topology.IndexedTopology;
 import io.muster.core.value.assignment.MemberAssignments;
 import io.muster.core.value.assignment.TaskAssignment;
+import io.muster.core.value.topic.TopicInfo;
+import io.muster.core.value.topology.Topology;
 import io.muster.core.versions.VersionedGroup;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -90,13 +90,21 @@ public record StreamsMember(MemberSet profile, CurrentSet current, TaskAssignmen
 
     @Override
     public void forEachInput(Group group, BiConsumer<String, Integer> visitor) {
+        if (StreamsGroup.of(group).topologies().areMany() && !group.typed().isReconciled()) {
+            return; // a pattern of another version may match the same topics
+        }
         Topology topology = StreamsGroup.of(group).indexedTopologyOf(profile).topology();
-        current.assigned().active().byKey().forEach((id, numbers) -> topology.find(id).stream()
-                .flatMap(subtopology -> subtopology.allSources().stream())
-                .forEach(topic -> {
-                    TopicInfo known = group.topicBasis().get(topic);
-                    int count = known == null ? 0 : known.partitions();
-                    numbers.stream().takeWhile(number -> number < count).forEach(number -> visitor.accept(topic, number));
-                }));
+        current.assigned()
+                .active()
+                .byKey()
+                .forEach((id, numbers) -> topology.find(id).stream()
+                        .flatMap(subtopology -> subtopology.allSources().stream())
+                        .forEach(topic -> {
+                            TopicInfo known = group.topicBasis().get(topic);
+                            int count = known == null ? 0 : known.partitions();
+                            numbers.stream()
+                                    .takeWhile(number -> number < count)
+                                    .forEach(number -> visitor.accept(topic, number));
+                        }));
     }
 }

@@ -1,12 +1,12 @@
 package io.muster.gateway.broker.claim;
 
-import io.muster.runtime.port.Requester;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.ClaimMarks;
 import io.muster.gateway.broker.UpstreamException;
 import io.muster.gateway.coordinator.OperationExecutor;
+import io.muster.runtime.port.Requester;
 import io.muster.support.Futures;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;

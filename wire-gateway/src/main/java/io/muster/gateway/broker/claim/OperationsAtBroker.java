@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.protocol.Errors;
@@ -58,7 +57,7 @@ final class OperationsAtBroker {
         this.joins = new ConnectionPool(shared.network(), broker, shared.joinConnections());
         this.others = new ConnectionPool(shared.network(), broker, OTHER_CONNECTIONS);
         this.inspector = new GroupInspector(shared.network(), broker);
-        this.window = new ClaimWindow(shared.network(), shared.joinConnections());
+        this.window = new ClaimWindow(shared.network(), shared.network()::nanoTime, shared.joinConnections());
     }
 
     /** Gives the end of the operation, or fails if the broker did not answer. */
@@ -145,12 +144,14 @@ final class OperationsAtBroker {
     /** A restarted broker has forgotten all provisional members. Their fences are first joins, which must not hold up other fences. */
     private CompletableFuture<BrokerOutcome> fence(OperationTask task, BrokerOperation.Fence fence) {
         String memberId = fence.replaced().memberId();
-        return window.fence(task.requester(), () -> others.use(connection -> unlessForeignClaim(
-                        task,
-                        memberId,
-                        group -> GroupInspector.isVacant(group)
-                                ? completedFuture(new BrokerOutcome.Vacant(OffsetsDigest.UNKNOWN))
-                                : fenceClassicGroup(calls(connection, task), fence, group))))
+        return window.fence(
+                        task.requester(),
+                        () -> others.use(connection -> unlessForeignClaim(
+                                task,
+                                memberId,
+                                group -> GroupInspector.isVacant(group)
+                                        ? completedFuture(new BrokerOutcome.Vacant(OffsetsDigest.UNKNOWN))
+                                        : fenceClassicGroup(calls(connection, task), fence, group))))
                 .thenCompose(outcome -> outcome instanceof BrokerOutcome.Vacant
                         ? onJoinConnection(
                                 task,
@@ -226,8 +227,10 @@ final class OperationsAtBroker {
                 : inspector.offsets(task.groupId());
         return offsets.thenCompose(digest -> {
             task.report(new BrokerOutcome.Vacant(digest));
-            return window.join(task.prioritized().thenApply(OperationTask::requester),
-                    whenIdle -> joins.use(connection -> joinUnlessOvertaken(connection, task, sessionTimeoutMillis, whenIdle)));
+            return window.join(
+                    task.prioritized().thenApply(OperationTask::requester),
+                    whenIdle -> joins.use(
+                            connection -> joinUnlessOvertaken(connection, task, sessionTimeoutMillis, whenIdle)));
         });
     }
 
@@ -244,7 +247,11 @@ final class OperationsAtBroker {
 
     /** A provisional identity costs requests and a log entry, so only a join that somebody waits for reports one. */
     private CompletableFuture<BrokerOutcome> joinVacant(
-            BrokerConnection connection, OperationTask task, int sessionTimeoutMillis, DescribedGroup group, Runnable whenIdle) {
+            BrokerConnection connection,
+            OperationTask task,
+            int sessionTimeoutMillis,
+            DescribedGroup group,
+            Runnable whenIdle) {
         CompletableFuture<BrokerOutcome> join = calls(connection, task).join(sessionTimeoutMillis, group);
         // A broker that has deleted the group counts its generations from 0 again.
         int pastGeneration = task.operation() instanceof BrokerOperation.Join asked && !GroupInspector.isDead(group)
@@ -254,7 +261,9 @@ final class OperationsAtBroker {
         if (!task.prioritized().isDone()) {
             whenIdle.run();
         }
-        var unused = task.prioritized().thenCompose(request -> waiting.reportIdentity(sessionTimeoutMillis, request::report)).whenComplete((done, failure) -> whenIdle.run());
+        var unused = task.prioritized()
+                .thenCompose(request -> waiting.reportIdentity(sessionTimeoutMillis, request::report))
+                .whenComplete((done, failure) -> whenIdle.run());
         return join;
     }
 

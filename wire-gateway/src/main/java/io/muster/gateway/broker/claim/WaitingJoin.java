@@ -1,10 +1,10 @@
 package io.muster.gateway.broker.claim;
 
-import java.util.concurrent.CompletableFuture;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.gateway.broker.BrokerConnection;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -31,11 +31,13 @@ record WaitingJoin(
     CompletableFuture<Void> reportIdentity(int sessionTimeoutMillis, Consumer<BrokerOutcome> report) {
         return broker.inspector()
                 .await(task.groupId(), group -> broker.ourMemberIn(group).isPresent(), join::isDone)
-                .thenCompose(group ->
-                        group.flatMap(broker::ourMemberIn).map(id -> onListed(id, sessionTimeoutMillis, report)).orElseGet(() -> CompletableFuture.completedFuture(null)));
+                .thenCompose(group -> group.flatMap(broker::ourMemberIn)
+                        .map(id -> onListed(id, sessionTimeoutMillis, report))
+                        .orElseGet(() -> CompletableFuture.completedFuture(null)));
     }
 
-    private CompletableFuture<Void> onListed(String memberId, int sessionTimeoutMillis, Consumer<BrokerOutcome> report) {
+    private CompletableFuture<Void> onListed(
+            String memberId, int sessionTimeoutMillis, Consumer<BrokerOutcome> report) {
         return broker.findGeneration(task, new ClaimIdentity(memberId, pastGeneration))
                 .thenAcceptBoth(broker.inspector().offsets(task.groupId()), (identity, offsets) -> {
                     if (identity.isPresent() && !join.isDone()) {

@@ -1,8 +1,7 @@
 package io.muster.gateway.kafka.offsets;
 
-import io.muster.core.message.Response;
 import io.muster.core.message.CommitCommand;
-import io.muster.core.value.claim.ClaimIdentity;
+import io.muster.core.message.Response;
 import io.muster.core.value.claim.TransactionalProducer;
 import java.util.Optional;
 

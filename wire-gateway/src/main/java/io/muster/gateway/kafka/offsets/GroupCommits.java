@@ -1,6 +1,5 @@
 package io.muster.gateway.kafka.offsets;
 
-import java.util.concurrent.TimeUnit;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.OffsetCommitResponseData;

@@ -1,22 +1,25 @@
 package io.muster.gateway.broker.claim;
 
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.Deque;
-import java.util.ArrayDeque;
-import java.util.stream.IntStream;
-import java.io.IOException;
-import org.junit.jupiter.api.Test;
-import io.muster.runtime.port.Requester;
-import java.util.ArrayList;
 import static io.muster.gateway.broker.claim.ClaimWindow.SIZE;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.muster.runtime.port.Requester;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 final class ClaimWindowTest {
     private static final int CONNECTIONS = 20;
     private static final Requester CROWD = new Requester("crowd", false);
 
-    private final ClaimWindow window = new ClaimWindow(Runnable::run, CONNECTIONS);
+    private final AtomicLong nanos = new AtomicLong();
+    private final ClaimWindow window = new ClaimWindow(Runnable::run, nanos::get, CONNECTIONS);
     private final List<String> begun = new ArrayList<>();
     private final Deque<Runnable> answers = new ArrayDeque<>();
 
@@ -52,6 +55,19 @@ final class ClaimWindowTest {
         last.complete(CROWD);
 
         assertThat(begun).hasSize(CONNECTIONS / 2 + 1).endsWith("last");
+    }
+
+    @Test
+    void timeout_ofASilentBroker_failsAllThatWaits() {
+        IntStream.range(0, 100).forEach(i -> fence("crowd", CROWD));
+        CompletableFuture<Void> last = window.join(new CompletableFuture<>(), whenIdle -> new CompletableFuture<>());
+
+        nanos.addAndGet(ClaimWindow.SILENCE.toNanos());
+        answers.remove().run();
+        fence("next", CROWD);
+
+        assertThat(last).isCompletedExceptionally();
+        assertThat(begun).hasSize(SIZE + 1).endsWith("next");
     }
 
     /** It ends with a failure, which must free its place too. */

@@ -234,8 +234,8 @@ class GroupCommitsTest extends GroupCommitsFixture {
         CompletableFuture<OffsetCommitResponseData> answer = commit(200);
 
         // When
-        coordinator.answerOne(
-                new Response.CommitAdmitted(OLD, Set.of(new CommitCommand.TopicPartition("t", 0)), Partitions.none(), Set.of()));
+        coordinator.answerOne(new Response.CommitAdmitted(
+                OLD, Set.of(new CommitCommand.TopicPartition("t", 0)), Partitions.none(), Set.of()));
         upstream.answerAll();
 
         // Then

@@ -1,14 +1,14 @@
 package io.muster.gateway.kafka.offsets;
 
-import io.muster.core.collection.Partitions;
-import io.muster.core.message.Response;
-import io.muster.core.message.CommitCommand;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.collection.Partitions;
+import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.Settled;
+import io.muster.core.message.Response;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.gateway.kafka.order.VirtualThread;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -220,7 +220,11 @@ class StandingAdmissionTest {
     }
 
     private void grant(ClaimIdentity identity) {
-        coordinator.answerOne(new Response.CommitAdmitted(identity, Set.of(), Partitions.none(), Set.of(new CommitCommand.TopicPartition("t", 0), new CommitCommand.TopicPartition("t", 2))));
+        coordinator.answerOne(new Response.CommitAdmitted(
+                identity,
+                Set.of(),
+                Partitions.none(),
+                Set.of(new CommitCommand.TopicPartition("t", 0), new CommitCommand.TopicPartition("t", 2))));
     }
 
     private void commit(OffsetCommitRequestData request) {

@@ -1,16 +1,15 @@
 package io.muster.gateway.kafka.api.heartbeat;
 
-import java.util.Collections;
-import java.util.List;
-import java.util.ArrayList;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.gateway.kafka.order.ConnectionThread;
 import io.muster.support.FairQueue;
 import io.muster.support.Priority;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Bounds the joins of new groups that a gateway has in progress for one broker (ADR 30). The others wait here, before the broker or the

@@ -1,6 +1,5 @@
 package io.muster.gateway.kafka.api.heartbeat;
 
-import java.util.Set;
 import io.muster.core.group.GroupValidation;
 import io.muster.core.group.HeartbeatValidation;
 import io.muster.core.limit.ClientText;
@@ -19,6 +18,7 @@ import io.muster.gateway.kafka.permissions.RememberedMembers;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
@@ -101,7 +101,8 @@ final class HeartbeatPipeline {
                         joins.end(join.command().tenant()); // the rest of a large group joins in one batch
                         return answer;
                     }
-                    return answer.whenComplete((response, failure) -> joins.end(join.command().tenant()));
+                    return answer.whenComplete(
+                            (response, failure) -> joins.end(join.command().tenant()));
                 });
     }
 
