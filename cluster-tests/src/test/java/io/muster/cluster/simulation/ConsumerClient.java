@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A consumer: joins, heartbeats, gives partitions up when told, commits, leaves, falls silent, starts again. Its network loses things. */
 final class ConsumerClient {
-    /** So many commits within a second that they share an admission. */
+    /** A burst of commits under one admission. */
     private static final int BURST = 9;
 
     private final String groupId;

@@ -9,7 +9,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 
 /** An application that sends one kind of request in a loop. */
 enum Neighbour {
-    /** Each connection has a group, and commits just too seldom to share an admission. */
+    /** Each connection has a group, and commits four times a second. */
     COMMITS(16),
     /** Describes all groups. */
     DESCRIBES(2),

@@ -3,9 +3,8 @@ package io.muster.gateway.connection;
 import io.muster.core.value.member.ClientInfo;
 import io.muster.gateway.coordinator.ClientRefusal;
 import io.muster.gateway.coordinator.Coordinator;
-import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.ClientTrait;
-import io.muster.gateway.kafka.ConnectedMember;
 import io.muster.gateway.kafka.api.common.GroupErrors;
 import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.message.KafkaRequest;
@@ -19,7 +18,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -39,22 +37,15 @@ final class OwnResponses {
     private final Channel channel;
     private final Coordinator coordinator;
     private final String host;
-    private final ConnectedMember member;
-    private final Supplier<ClientSoftware> software;
+    private final ClientSession session;
     private final List<GroupErrors.Found> found = new ArrayList<>(0);
     private final GroupErrors errors = new GroupErrors(found::add);
 
-    OwnResponses(
-            Channel channel,
-            Coordinator coordinator,
-            String host,
-            ConnectedMember member,
-            Supplier<ClientSoftware> software) {
-        this.software = software;
+    OwnResponses(Channel channel, Coordinator coordinator, String host, ClientSession session) {
         this.channel = channel;
         this.coordinator = coordinator;
         this.host = host;
-        this.member = member;
+        this.session = session;
     }
 
     /** The whole frame, in a buffer that the channel sends without copying it. */
@@ -62,7 +53,7 @@ final class OwnResponses {
         assert channel.eventLoop().inEventLoop();
         reportErrors(request, body);
         if (body instanceof OffsetFetchResponseData offsets
-                && software.get().sending(request.api(), request.version()).has(ClientTrait.RETRIES_BY_PARTITION)) {
+                && session.software().sending(request.api(), request.version()).has(ClientTrait.RETRIES_BY_PARTITION)) {
             request.decodedBody()
                     .ifPresent(asked -> RetriableOffsetFetch.listPartitions(
                             (OffsetFetchRequestData) asked, request.version(), offsets));
@@ -98,7 +89,9 @@ final class OwnResponses {
 
     private void report(KafkaRequest request, GroupErrors.Found refusal) {
         if (refusal.error() == Errors.NOT_COORDINATOR || refusal.error() == Errors.COORDINATOR_NOT_AVAILABLE) {
-            member.onCoordinatorError();
+            session.member().onCoordinatorError();
+            // The client may leave this connection open, and its first commit on the next one would need a fence.
+            session.offsets().endAdmissions(Set.of(refusal.groupId()));
         }
         ClientInfo client = new ClientInfo(Objects.requireNonNullElse(request.clientId(), ""), host);
         coordinator.recordRefusal(new ClientRefusal(
