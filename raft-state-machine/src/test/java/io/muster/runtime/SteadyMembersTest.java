@@ -67,6 +67,13 @@ final class SteadyMembersTest extends RunningGroupFixture {
     }
 
     @Test
+    void admission_doesNotStand_whereNoHeartbeatWouldSettleIt() {
+        liveFor(5_000);
+
+        assertThat(standsFor(submit(standing("two", 0)))).isEmpty();
+    }
+
+    @Test
     void lease_outlastsAFence() {
         liveFor(10_000);
         int fences = claims.fenced().size();

@@ -41,7 +41,7 @@ final class Admissions {
 
     /**
      * What is granted for a valid commit: if it may stand, all partitions of its member. It may not while Muster itself sets offsets. Nor may
-     * it if the member also commits in transactions, because each of those would need a fence.
+     * it if the member uses other connections, because each revocation or transaction on those would need a fence.
      */
     static CommitCommand.Admit granted(Group group, LeaderMemory memory, CommitCommand.Admit asked) {
         if (!asked.standing()) {
@@ -51,7 +51,7 @@ final class Admissions {
                 .find(asked.memberId())
                 .filter(member -> !group.isSeeking()
                         && memory.deletedTopics().unchecked().isEmpty()
-                        && !MemberConnections.hasProducer(group, member.id()))
+                        && !MemberConnections.usesOthers(group, memory.connections(), asked))
                 .map(member -> {
                     Set<TopicPartition> all = new HashSet<>();
                     member.forEachInput(group, (topic, number) -> all.add(new TopicPartition(topic, number)));

@@ -138,9 +138,17 @@ public final class MemberConnections {
                         .isEmpty();
     }
 
-    /** Whether the log has a connection on which the member commits in transactions. */
-    public static boolean hasProducer(Group group, String memberId) {
-        return recordedOf(group, memberId).byPurpose().keySet().stream().anyMatch(ConnectionUse::isOfProducer);
+    /** Whether the member sends its heartbeats on another connection than this commit's, or also commits in transactions. */
+    public static boolean usesOthers(Group group, KnownConnections known, CommitCommand.Admit commit) {
+        RecordedConnections recorded = recordedOf(group, commit.memberId());
+        return recorded.byPurpose().keySet().stream().anyMatch(ConnectionUse::isOfProducer)
+                || known.ofHeartbeats(commit.memberId())
+                        .map(Newest::id)
+                        .or(() -> recorded.find(ConnectionUse.HEARTBEATS)
+                                .or(() -> recorded.find(ConnectionUse.CLASSIC_JOINS))
+                                .map(RecordedConnection::id))
+                        .filter(id -> !id.equals(commit.connection().id()))
+                        .isPresent();
     }
 
     /** The id of the connection on record, if admitting this commit would replace it. */

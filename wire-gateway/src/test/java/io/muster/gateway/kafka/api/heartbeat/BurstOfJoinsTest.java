@@ -1,6 +1,6 @@
 package io.muster.gateway.kafka.api.heartbeat;
 
-import static io.muster.gateway.kafka.api.heartbeat.FoundingJoins.MAX_IN_PROGRESS;
+import static io.muster.gateway.kafka.api.heartbeat.FoundingJoins.MAX_PER_TENANT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.Command;
@@ -42,10 +42,10 @@ final class BurstOfJoinsTest {
 
     @BeforeEach
     void takeAllTurns() throws MalformedRequestException {
-        for (int i = 0; i < MAX_IN_PROGRESS; i++) {
+        for (int i = 0; i < MAX_PER_TENANT; i++) {
             api.route(join("new-" + i), session);
         }
-        assertThat(submitted).hasSize(MAX_IN_PROGRESS);
+        assertThat(submitted).hasSize(MAX_PER_TENANT);
     }
 
     @Test
@@ -75,12 +75,13 @@ final class BurstOfJoinsTest {
         session.thread.advance(Duration.ofNanos(late.deadlineNanos() / 2 - 1_000));
         assertThat(answer).isNotDone();
         session.thread.advance(Duration.ofNanos(late.deadlineNanos() / 2 - MemberRequests.MIN_WAIT_NANOS + 1_000));
+        session.thread.advance(Duration.ofMillis(700)); // the client repeats this refusal at once, so it is delayed
 
         assertThat(answer.getNow(null))
                 .isInstanceOfSatisfying(
                         ConsumerGroupHeartbeatResponseData.class,
                         response -> assertThat(Errors.forCode(response.errorCode()))
-                                .isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE));
+                                .isEqualTo(Errors.COORDINATOR_LOAD_IN_PROGRESS));
         assertThat(submitted).doesNotContainKey("late");
     }
 
