@@ -225,9 +225,9 @@ public final class MusterServer {
     private void warmUp() {
         try {
             if (config.node().has(Role.COORDINATOR)) {
-                WarmUp.run(this::awaitNoBacklog);
+                WarmUp.run(this::awaitCalm);
             }
-            awaitNoBacklog();
+            awaitCalm();
             gateway.map(GatewayNode::gateway).ifPresent(Gateway::warmUp);
             LOG.info("the warm-up is done");
         } catch (RuntimeException e) {
@@ -235,8 +235,9 @@ public final class MusterServer {
         }
     }
 
-    private void awaitNoBacklog() {
-        while (coordinator.filter(CoordinatorNode::isBehind).isPresent()) {
+    private void awaitCalm() {
+        while (coordinator.filter(CoordinatorNode::isBehind).isPresent()
+                || gateway.filter(node -> node.gateway().isTakingOver()).isPresent()) {
             LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
         }
     }

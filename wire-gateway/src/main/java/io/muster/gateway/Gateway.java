@@ -87,6 +87,15 @@ public final class Gateway implements AutoCloseable {
     private static final long CLOSE_SECONDS = 5;
     private static final Duration DRAIN_STEP = Duration.ofMillis(10);
 
+    /** Covers a drain, and the change of leader after it. */
+    private static final Duration TAKE_OVER = Duration.ofSeconds(8);
+
+    /**
+     * A member's connection to its coordinator ends this much later, when its client has moved the others. It then finds the next gateway
+     * at the first try, and fetches meanwhile.
+     */
+    private static final Duration MEMBERS_LATER = Duration.ofMillis(1_500);
+
     private final GatewayConfig config;
     private final Optional<ClientTls> tls;
     private final GatewayPorts ports;
@@ -349,6 +358,13 @@ public final class Gateway implements AutoCloseable {
         return services.abandoned().sum();
     }
 
+    /** Whether another gateway has just gone, so that its clients may be moving here. */
+    public boolean isTakingOver() {
+        long now = System.nanoTime();
+        return services.upstream().addresses().lostGateways().latestLoss(now).stream()
+                .anyMatch(at -> now - at < TAKE_OVER.toNanos());
+    }
+
     /** Has all gateways send new clients elsewhere. Returns at once, and goes on serving. */
     public void withdraw() {
         serving.withdraw();
@@ -372,9 +388,10 @@ public final class Gateway implements AutoCloseable {
         withdraw();
         ports.stopListening();
         List<ClientConnection> connections = List.copyOf(unfinished);
+        long laterNanos = Math.min(MEMBERS_LATER.toNanos(), timeout.toNanos() / 4);
         for (int i = 0; i < connections.size(); i++) {
-            long stepNanos = Math.min(maxStep.toNanos(), timeout.toNanos() / 2 / connections.size());
-            connections.get(i).drainAfter(Duration.ofNanos(i * stepNanos));
+            long stepNanos = Math.min(maxStep.toNanos(), (timeout.toNanos() / 2 - laterNanos) / connections.size());
+            connections.get(i).drainAfter(Duration.ofNanos(i * stepNanos), Duration.ofNanos(laterNanos));
         }
         var unusedClients = channels.newCloseFuture().awaitUninterruptibly(timeout.toMillis());
     }

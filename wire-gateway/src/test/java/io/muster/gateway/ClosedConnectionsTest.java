@@ -191,6 +191,16 @@ final class ClosedConnectionsTest {
     }
 
     @Test
+    void stoppingGateway_leavesAMemberTimeToMoveItsOtherConnections() throws IOException {
+        long startNanos = System.nanoTime();
+
+        gateway.gateway().drain(LIMIT);
+
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThan(Duration.ofSeconds(1));
+        assertThat(client.isClosed()).isTrue();
+    }
+
+    @Test
     void close_whileTheGatewayHangs_isNotReported() throws IOException {
         // When
         try (HeldLoops paused = new HeldLoops(gateway.gateway().loops())) {

@@ -476,7 +476,12 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     /** After the delay, reads no more requests and closes the connection once those that were read are answered. Any thread. */
-    public void drainAfter(Duration delay) {
+    public void drainAfter(Duration delay, Duration moreForAMember) {
+        phase.compareAndSet(ConnectionPhase.SERVING, ConnectionPhase.DRAIN_DUE);
+        thread.execute(() -> drainAfter(connectedMember.isPresent() ? delay.plus(moreForAMember) : delay));
+    }
+
+    private void drainAfter(Duration delay) {
         phase.compareAndSet(ConnectionPhase.SERVING, ConnectionPhase.DRAIN_DUE);
         var unused = thread.schedule(delay, () -> {
             phase.compareAndSet(ConnectionPhase.DRAIN_DUE, ConnectionPhase.DRAINING);
