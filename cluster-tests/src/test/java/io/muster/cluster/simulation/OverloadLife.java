@@ -29,6 +29,7 @@ final class OverloadLife {
     private static final long START_MILLIS = 3_000;
     private static final long COMMIT_MILLIS = 5_000;
     private static final long SLOW_COMMIT_MILLIS = 1_000;
+    private static final long SLOW_JOIN_MILLIS = 250;
     private static final long CALM_MILLIS = 6_000;
     private static final long MAX_RECOVERY_MILLIS = 120_000;
     private static final int JOB_PERIOD_SECONDS = 30;
@@ -82,10 +83,16 @@ final class OverloadLife {
         watch("a burst", () -> crowd.stream().allMatch(member -> member.commitsSince(0) > 0), 250, 2_000);
     }
 
-    /** At rest the bystander needs no decision, and so no priority. Its commits queue behind these joins, which move no partition. */
+    /** At rest the bystander needs no decision, and so no priority. These joins do, and move no partition. */
     private void addSpareMembers() {
         for (long millis = 2_000; millis <= 8_000; millis += 500) {
-            time.after(millis, new TimedConsumer(BYSTANDER, "spare-" + millis, COMMIT_MILLIS, cluster)::start);
+            TimedConsumer spare = new TimedConsumer(BYSTANDER, "spare-" + millis, COMMIT_MILLIS, cluster);
+            time.after(millis, spare::start);
+            time.after(millis + SLOW_JOIN_MILLIS, () -> {
+                if (!spare.hasJoined()) {
+                    missed.add("a burst holds up a join of the bystander");
+                }
+            });
         }
     }
 

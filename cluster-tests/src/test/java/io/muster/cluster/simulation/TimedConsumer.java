@@ -85,6 +85,10 @@ final class TimedConsumer {
         channel.delayResponses(millis);
     }
 
+    boolean hasJoined() {
+        return epoch > 0;
+    }
+
     int partitions() {
         return owned.stream().mapToInt(topic -> topic.partitions().size()).sum();
     }
