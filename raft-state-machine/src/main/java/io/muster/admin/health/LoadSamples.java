@@ -11,10 +11,8 @@ import io.muster.core.value.GroupType;
 import io.muster.core.value.load.LoadWeights;
 import io.muster.core.value.load.UnitId;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
-import io.muster.rpc.proto.AdminWire.PartitionLag;
 import io.muster.session.LocalShards;
 import io.muster.session.ShardLeadership;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -60,7 +58,8 @@ record LoadSamples(long intervalMillis, LocalShards shards, LagHistory history, 
         if (!history.keepLoad(group.groupId(), load, TrackedLoad.bytes(layout), group.balancesLoad())) {
             return Optional.empty();
         }
-        Map<UnitId, OffsetSample> offsets = offsets(lag, snapshot.group().is(GroupType.STREAMS));
+        Map<UnitId, OffsetSample> offsets =
+                SampledOffsets.of(lag, snapshot.group().is(GroupType.STREAMS));
         LoadWeights stored = snapshot.group().loadPlan().weights();
         LoadAdvice advice =
                 load.tracker.onSample(readMillis, layout, id -> Optional.ofNullable(offsets.get(id)), stored);
@@ -87,30 +86,6 @@ record LoadSamples(long intervalMillis, LocalShards shards, LagHistory history, 
             case UNKNOWN -> lag.getLagMillis() > intervalMillis;
             case KEEPS_UP -> false;
         });
-    }
-
-    static Map<UnitId, OffsetSample> offsets(GroupLagResponse lag, boolean isStreams) {
-        Map<UnitId, OffsetSample> offsets = new HashMap<>();
-        for (PartitionLag each : lag.getPartitionsList()) {
-            if (each.hasEndOffset()) {
-                long committed = committed(each, isStreams);
-                offsets.put(
-                        new UnitId(each.getTopic(), each.getPartition()),
-                        new OffsetSample(committed, PartitionProgress.readableEnd(each, committed), each.getStuck()));
-            }
-        }
-        return offsets;
-    }
-
-    /**
-     * Without a commit nothing moves, because a new owner with {@code auto.offset.reset=latest} would skip records. A Streams task often has
-     * an empty source, which must not pin it, and Streams begins at the earliest offset by default.
-     */
-    private static long committed(PartitionLag lag, boolean isStreams) {
-        if (lag.hasCommittedOffset()) {
-            return Math.max(lag.getCommittedOffset(), lag.getLogStartOffset());
-        }
-        return isStreams && lag.getLogStartOffset() == lag.getEndOffset() ? lag.getEndOffset() : OffsetSample.NONE;
     }
 
     private void submit(GroupSnapshot snapshot, TrackedLoad load, LoadAdvice advice) {

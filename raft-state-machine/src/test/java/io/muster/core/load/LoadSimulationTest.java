@@ -3,6 +3,7 @@ package io.muster.core.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.load.LoadAdvice.Verdict;
+import io.muster.core.load.SimulatedMember.Kind;
 import io.muster.core.value.load.UnitId;
 import java.util.Arrays;
 import java.util.List;
@@ -30,7 +31,7 @@ class LoadSimulationTest {
         SimulatedLoad group() {
             SimulatedLoad group = new SimulatedLoad(1, 24, 6);
             Arrays.fill(group.rates, 1);
-            group.pollRecords = this == JAVA ? 500 : 0;
+            group.kind = this == STREAMS ? Kind.EVEN : Kind.valueOf(name());
             group.commitSeconds = this == STREAMS ? 30 : 5;
             return group;
         }
@@ -38,48 +39,34 @@ class LoadSimulationTest {
 
     static LongStream seeds() {
         long from = Long.getLong("load.from", 0);
-        return LongStream.range(from, from + Integer.getInteger("load.runs", 25));
+        return LongStream.range(from, from + Integer.getInteger("load.runs", 40));
     }
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void randomGroup_endsItsMoves_andIsNoWorseOffThanWithoutThem(long seed) {
-        SimulatedLoad balanced = afterRandomEvents(seed, true).run(HOUR);
-        while (balanced.now - balanced.lastMove() < HOUR) {
-            assertThat(balanced.lastMove()).as("the last move").isLessThan(3 * HOUR);
-            balanced.run(10 * MINUTE);
-        }
-        SimulatedLoad unmoved = afterRandomEvents(seed, false);
-        unmoved.run(balanced.now - unmoved.now);
+        SimulatedLoad balanced = RandomLoads.any(seed).afterEvents().run(90 * MINUTE);
+        RandomLoads twin = RandomLoads.any(seed);
+        twin.group.isSampled = false;
+        SimulatedLoad unmoved = twin.afterEvents().run(90 * MINUTE);
 
+        assertThat(balanced.lastMove()).as("last move of %s", balanced).isLessThan(balanced.now - 15 * MINUTE);
         // A move that was a guess costs its hand-over, and the minutes until it is taken back.
-        double records = Arrays.stream(unmoved.rates).sum() * unmoved.now;
-        assertThat(balanced.waited / records).as("mean delay").isLessThan(1.05 * unmoved.waited / records + 3);
-        assertThat((double) balanced.delay()).as("last delay").isLessThan(1.05 * unmoved.delay() + 30);
+        assertThat(balanced.meanDelay()).as("mean delay of %s", balanced).isLessThan(1.05 * unmoved.meanDelay() + 3);
+        assertThat((double) balanced.delay()).as("last delay of %s", balanced).isLessThan(1.05 * unmoved.delay() + 30);
     }
 
-    private static SimulatedLoad afterRandomEvents(long seed, boolean balances) {
-        Random random = new Random(new Random(seed).nextLong());
-        int members = 2 + random.nextInt(7);
-        SimulatedLoad group =
-                new SimulatedLoad(seed, members * (1 + random.nextInt(5)) + random.nextInt(members), members);
-        double skew = random.nextDouble();
-        Arrays.setAll(group.rates, each -> Math.exp(skew * random.nextGaussian()));
-        Arrays.setAll(group.capacities, each -> random.nextInt(4) == 0 ? 15 + random.nextInt(70) : 50);
-        group.balances = balances;
-        group.commitSeconds = List.of(1, 5, 5, 30, 120).get(random.nextInt(5));
-        group.pollRecords = group.commitSeconds == 5 && random.nextBoolean() ? 500 : 0;
-        group.busy(0.5 + 0.4 * random.nextDouble());
-        for (int minute = 0; minute < 30; minute++) {
-            switch (random.nextInt(20)) {
-                case 0, 1 -> group.burst(random.nextInt(group.rates.length), random.nextInt(2_000));
-                case 2 -> group.restart(random.nextInt(members));
-                case 3 -> group.changeLeader();
-                default -> {}
-            }
-            group.run(MINUTE);
-        }
-        return group;
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void healthyGroup_getsNoWarning_noMove_andNoAdviceToGrow(long seed) {
+        RandomLoads drawn = RandomLoads.healthy(seed);
+        drawn.group.explains = true;
+
+        SimulatedLoad group = drawn.afterEvents().run(10 * MINUTE);
+
+        assertThat(group.warnings).as("warnings of %s", group).isEmpty();
+        assertThat(group.writes).as("plans of %s", group).isZero();
+        assertThat(group.mostNeeded).as("members needed by %s", group).isLessThanOrEqualTo(group.members.size());
     }
 
     private static SimulatedLoad heat(SimulatedLoad group, int member) {
@@ -299,7 +286,7 @@ class LoadSimulationTest {
 
         group.changeLeader();
         for (int member = 0; member < 6; member++) {
-            group.replace(member);
+            group.replace(false, 0);
             group.run(MINUTE);
             assertThat(group.busiest()).isLessThan(0.95);
         }

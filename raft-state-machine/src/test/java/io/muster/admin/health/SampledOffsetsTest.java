@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What the tracker is told of a partition whose log has the offsets from 10 to 50. */
-class LoadSamplesTest {
+class SampledOffsetsTest {
     private final PartitionLag.Builder partition =
             PartitionLag.newBuilder().setTopic("t").setLogStartOffset(10).setEndOffset(50);
 
@@ -49,6 +49,6 @@ class LoadSamplesTest {
     private Optional<OffsetSample> sample(boolean isStreams) {
         GroupLagResponse lag =
                 GroupLagResponse.newBuilder().addPartitions(partition).build();
-        return Optional.ofNullable(LoadSamples.offsets(lag, isStreams).get(new UnitId("t", 0)));
+        return Optional.ofNullable(SampledOffsets.of(lag, isStreams).get(new UnitId("t", 0)));
     }
 }
