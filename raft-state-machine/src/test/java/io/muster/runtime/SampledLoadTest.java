@@ -272,7 +272,8 @@ class SampledLoadTest {
                                         new UnitId("orders", 3 + number), "m" + (members - 1 - number), "fast"))
                                 .toList()),
                 Optional.of(new UnitId("orders", 3)),
-                OptionalInt.of(3));
+                OptionalInt.of(3),
+                true);
     }
 
     private void balance() {

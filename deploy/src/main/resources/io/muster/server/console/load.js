@@ -3,7 +3,7 @@ import {html, nothing} from './lib/lit-html/lit-html.js';
 import {NONE, count, name, number, printable, prose} from './format.js';
 import {Pager, badge, card, note, swatch, table} from './parts.js';
 
-const STATES = {STATE_KEEPS_UP: ['Keeps up', 'good'], STATE_BEHIND: ['Behind', 'warn'], STATE_OVERLOADED: ['Overloaded', 'bad']};
+const STATES = {STATE_KEEPS_UP: ['Keeps up', 'good'], STATE_BEHIND: ['Behind', 'warn'], STATE_OVERLOADED: ['Overloaded', 'bad'], STATE_STUCK: ['Stuck', 'bad']};
 
 export class Load {
   #pagers;
@@ -31,7 +31,7 @@ export class Load {
     const moving = new Set(load.moves.flatMap(move => [move.fromMemberId, move.toMemberId]));
     const places = new Map(members.all().map((member, place) => [member.memberId, place]));
     // Rates change with each sample, so rows that were sorted by them would not hold still.
-    const rank = each => each.state === 'STATE_OVERLOADED' ? 0 : moving.has(each.memberId) ? 1 : 2;
+    const rank = each => ['STATE_OVERLOADED', 'STATE_STUCK'].includes(each.state) ? 0 : moving.has(each.memberId) ? 1 : 2;
     const sorted = load.members.toSorted((a, b) => rank(a) - rank(b) || (places.get(a.memberId) ?? 0) - (places.get(b.memberId) ?? 0));
     const scale = sorted.reduce((most, each) => Math.max(most, each.rate, each.rateAfter, each.capacity ?? each.handled), 0) || 1;
     const rows = this.#pagers.members.slice(sorted).map(each => html`

@@ -62,7 +62,8 @@ record LoadPreview(GroupFacts facts, Layout layout, LoadAdvice advice) {
                 members,
                 new LoadPlan(plan.weights(), moves),
                 advice.culprit(),
-                advice.membersNeeded());
+                advice.membersNeeded(),
+                advice.isCapacityKnown());
         LoadReport report = new LoadReport(facts.snapshot());
         GroupLoad present = report.of(advice, layout.obstacle());
         return report.of(changed, layout.obstacle()).toBuilder()

@@ -42,7 +42,7 @@ public final class LoadReport {
                         GroupLoad.Verdict.valueOf("VERDICT_" + advice.verdict().name()))
                 .setText(said.text())
                 .setAdvice(said.advice())
-                .setCapacityKnown(advice.membersNeeded().isPresent())
+                .setCapacityKnown(advice.isCapacityKnown())
                 .setObstacle(obstacle)
                 .setOmittedMembers(Math.max(0, advice.members().size() - MAX_MEMBERS));
         advice.membersNeeded().ifPresent(load::setMembersNeeded);
@@ -97,6 +97,7 @@ public final class LoadReport {
                             case KEEPS_UP -> GroupLoad.Member.State.STATE_KEEPS_UP;
                             case BEHIND -> GroupLoad.Member.State.STATE_BEHIND;
                             case OVERLOADED -> GroupLoad.Member.State.STATE_OVERLOADED;
+                            case STUCK -> GroupLoad.Member.State.STATE_STUCK;
                         })
                 .setRate(member.rate())
                 .setRateAfter(member.rateAfter())

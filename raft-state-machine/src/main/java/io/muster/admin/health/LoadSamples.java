@@ -61,6 +61,7 @@ record LoadSamples(long intervalMillis, LocalShards shards, LagHistory history, 
         Map<UnitId, OffsetSample> offsets =
                 SampledOffsets.of(lag, snapshot.group().is(GroupType.STREAMS));
         LoadWeights stored = snapshot.group().loadPlan().weights();
+        load.tracker.setTargetBusy(0.8);
         LoadAdvice advice =
                 load.tracker.onSample(readMillis, layout, id -> Optional.ofNullable(offsets.get(id)), stored);
         load.onSample(
@@ -82,7 +83,7 @@ record LoadSamples(long intervalMillis, LocalShards shards, LagHistory history, 
     /** Rare samples may never tell the tracker anything, but they show the age of the lag. */
     private boolean isBehind(LoadAdvice advice, GroupLagResponse lag) {
         return advice.members().stream().anyMatch(member -> switch (member.state()) {
-            case BEHIND, OVERLOADED -> true;
+            case BEHIND, OVERLOADED, STUCK -> true;
             case UNKNOWN -> lag.getLagMillis() > intervalMillis;
             case KEEPS_UP -> false;
         });

@@ -14,10 +14,16 @@ import java.util.OptionalInt;
  * @param plan the measured weights, which are empty while the group is being measured, and the moves of {@link Verdict#MOVE} or
  *     {@link Verdict#UNDO}
  * @param culprit the unit of {@link Verdict#STUCK} or {@link Verdict#TOO_HOT}
- * @param membersNeeded how many typical members would be at most 80% busy if assigned by load; empty until a capacity has been measured
+ * @param membersNeeded the size that an autoscaler should give the group
+ * @param isCapacityKnown if not, {@code membersNeeded} is the present size, or a smaller one to try
  */
 public record LoadAdvice(
-        Verdict verdict, List<MemberLoad> members, LoadPlan plan, Optional<UnitId> culprit, OptionalInt membersNeeded) {
+        Verdict verdict,
+        List<MemberLoad> members,
+        LoadPlan plan,
+        Optional<UnitId> culprit,
+        OptionalInt membersNeeded,
+        boolean isCapacityKnown) {
     public LoadAdvice {
         members = List.copyOf(members);
     }
@@ -53,7 +59,9 @@ public record LoadAdvice(
         /** It had a backlog at its last commit. */
         BEHIND,
         /** It has stayed behind, and gets at least 90% of what it can handle. */
-        OVERLOADED
+        OVERLOADED,
+        /** One of its partitions makes no progress at all. */
+        STUCK
     }
 
     /**

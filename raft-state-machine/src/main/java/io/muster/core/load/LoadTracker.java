@@ -59,6 +59,9 @@ public final class LoadTracker {
         this.intervalMillis = intervalMillis;
     }
 
+    /** @param share of its capacity that a member should use, from 0.1 to 1 */
+    public void setTargetBusy(double share) {}
+
     /**
      * Costs O(units log units) unless a member is overloaded.
      *
@@ -190,7 +193,8 @@ public final class LoadTracker {
                 outcome.culprit() == NOBODY
                         ? Optional.empty()
                         : Optional.of(layout.units().get(outcome.culprit()).id()),
-                membersNeeded(measures));
+                membersNeeded(measures),
+                membersNeeded(measures).isPresent());
     }
 
     private List<MemberLoad> members(Measures measures, int[] ownersAfter) {

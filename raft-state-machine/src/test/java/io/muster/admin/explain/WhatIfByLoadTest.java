@@ -116,7 +116,7 @@ final class WhatIfByLoadTest {
         assertThatThrownBy(() -> WhatIf.of(script.story().snapshot(), request.build(), Optional.empty()))
                 .hasMessageContaining("has not been measured yet");
         assertThatThrownBy(() -> whatIf(new LoadAdvice(
-                        Verdict.MEASURING, List.of(), LoadPlan.NONE, Optional.empty(), OptionalInt.empty())))
+                        Verdict.MEASURING, List.of(), LoadPlan.NONE, Optional.empty(), OptionalInt.empty(), false)))
                 .hasMessageContaining("has not been measured yet");
         request.setAssignor("range");
         assertThatThrownBy(() -> whatIf(advice)).hasMessageContaining("own assignor");
@@ -179,7 +179,8 @@ final class WhatIfByLoadTest {
                                 .map(unit -> new LoadMove(unit, "m1", "m2"))
                                 .toList()),
                 Optional.empty(),
-                OptionalInt.of(3));
+                OptionalInt.of(3),
+                true);
     }
 
     private WhatIfResponse whatIf(LoadAdvice advice) throws WhatIf.InvalidWhatIfException {
