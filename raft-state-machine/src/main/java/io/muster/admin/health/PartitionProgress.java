@@ -10,11 +10,8 @@ import java.util.OptionalLong;
 /** One group's way through one partition, as far as samples have shown it. Times are milliseconds since 1970. Not thread-safe. */
 final class PartitionProgress {
     private static final long NONE = -1;
-    private static final int MAX_ENDS = 12;
 
-    /** The end offsets after {@link #firstWaiting}, and the last one before them. */
-    private final ThinnedSeries ends = new ThinnedSeries(1, MAX_ENDS);
-
+    private final EndOffsets ends = new EndOffsets();
     private final CommitTimer timer = new CommitTimer();
     private final LagTrend trend = new LagTrend();
     private final RetentionWatch retention = new RetentionWatch();
@@ -94,14 +91,7 @@ final class PartitionProgress {
         readableEnd = readable;
         // Without a commit the group may have begun at the end.
         firstWaiting = Math.max(firstWaiting == NONE ? end + 1 : firstWaiting, lag.getLogStartOffset());
-        // The end of a topic that was created anew, or of a late reading, is lower than earlier ones.
-        while (ends.size() > 0 && ends.valueAt(ends.size() - 1, 0) > end) {
-            ends.remove(ends.size() - 1);
-        }
-        ends.add(nowMillis, end);
-        while (ends.size() > 1 && ends.valueAt(1, 0) <= firstWaiting) {
-            ends.remove(0);
-        }
+        ends.add(nowMillis, end, firstWaiting);
         if (end <= firstWaiting) {
             stalledSinceMillis = NONE;
         } else if (stalledSinceMillis == NONE) {
@@ -185,16 +175,9 @@ final class PartitionProgress {
         }
         if (end <= firstWaiting) {
             lag.setLagMillis(0);
-        } else if (ends.valueAt(0, 0) > firstWaiting) {
-            lag.setLagMillis(nowMillis - ends.timeAt(0)).setLagMillisIsLowerBound(true);
         } else {
-            lag.setLagMillis(nowMillis - writtenAtMillis());
+            lag.setLagMillis(nowMillis - ends.writtenAtMillis(firstWaiting))
+                    .setLagMillisIsLowerBound(ends.beginAfter(firstWaiting));
         }
-    }
-
-    /** Assumes that records came evenly between the two samples around the first waiting one. */
-    private long writtenAtMillis() {
-        double share = (double) (firstWaiting + 1 - ends.valueAt(0, 0)) / (ends.valueAt(1, 0) - ends.valueAt(0, 0));
-        return ends.timeAt(0) + Math.round(share * (double) (ends.timeAt(1) - ends.timeAt(0)));
     }
 }
