@@ -6,7 +6,7 @@ metadata:
 spec:
   scaleTargetRef:
     name: orders
-  # A group without members is not measured, so nothing would wake it.
+  # Keep one: while a group has no members, records show only in partitions with a committed offset.
   minReplicaCount: 1
   # At most the partitions, and no more than what the members share can serve.
   maxReplicaCount: 12
@@ -14,8 +14,17 @@ spec:
     - type: prometheus
       metadata:
         serverAddress: http://prometheus-operated.monitoring.svc:9090
-        query: max(last_over_time(muster_group_members_needed{job="muster", group="orders"}[1m]))
+        # The first line that has a value counts:
+        # 1. the present number;
+        # 2. the last one, for a week, while the leader changes or Muster is not scraped;
+        # 3. the present size of a group that has no number, such as a classic one;
+        # 4. one member, to create the group. A wrong name also ends here, so try the first line in Prometheus.
+        query: >-
+          max(last_over_time(muster_group_members_needed{job="muster", group="orders"}[1m]))
+          or clamp_min(last_over_time(max(last_over_time(muster_group_members_needed{job="muster", group="orders"}[1m]))[7d:1m]), 1)
+          or clamp_min(max(muster_group_members{job="muster", group="orders"}), 1)
+          or vector(1)
         # The members in one replica. For Kafka Streams, that is num.stream.threads.
         threshold: "1"
-        # No value is an error, which keeps the replicas as they are. By default it would count as 0.
+        # An empty answer is an error, which keeps the replicas as they are. By default it would count as 0.
         ignoreNullValues: "false"

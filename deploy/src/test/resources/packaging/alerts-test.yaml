@@ -314,14 +314,33 @@ tests:
       - {expr: *keda, eval_time: 2m45s, exp_samples: [{labels: '{}', value: 6000}]}
       - {expr: *keda, eval_time: 6m, exp_samples: []}
 
-  # That of keda-load.yaml has none while a new leader does not know the capacity.
+  # That of keda-load.yaml keeps the latest number through a change of the leader and a long outage.
   - interval: 15s
     input_series:
-      - {series: 'muster_group_members_needed{job="muster",instance="a",group="orders"}', values: 6x8 stale}
-      - {series: 'muster_group_members_needed{job="muster",instance="b",group="orders"}', values: _x20 7x8}
+      - {series: 'muster_group_members_needed{job="muster",instance="a",group="orders"}', values: 9x8 stale}
+      - {series: 'muster_group_members_needed{job="muster",instance="b",group="orders"}', values: _x20 6x8 7 stale}
     promql_expr_test:
-      - expr: &needed 'max(last_over_time(muster_group_members_needed{job="muster", group="orders"}[1m]))'
+      - expr: &needed 'max(last_over_time(muster_group_members_needed{job="muster", group="orders"}[1m])) or clamp_min(last_over_time(max(last_over_time(muster_group_members_needed{job="muster", group="orders"}[1m]))[7d:1m]), 1) or clamp_min(max(muster_group_members{job="muster", group="orders"}), 1) or vector(1)'
         eval_time: 2m30s
-        exp_samples: [{labels: '{}', value: 6}]
-      - {expr: *needed, eval_time: 4m, exp_samples: []}
-      - {expr: *needed, eval_time: 6m, exp_samples: [{labels: '{}', value: 7}]}
+        exp_samples: [{labels: '{}', value: 9}]
+      - {expr: *needed, eval_time: 4m, exp_samples: [{labels: '{}', value: 9}]}
+      - {expr: *needed, eval_time: 6m, exp_samples: [{labels: '{}', value: 6}]}
+      - {expr: *needed, eval_time: 8m20s, exp_samples: [{labels: '{}', value: 7}]}
+      - {expr: *needed, eval_time: 1d, exp_samples: [{labels: '{}', value: 7}]}
+
+  # It is 1 before the group exists, 0 while it rests, more once records wait, and 1 after it has expired.
+  - interval: 15s
+    input_series:
+      - {series: 'muster_group_members_needed{job="muster",instance="a",group="orders"}', values: _x20 0x19 3x19 0x19 stale}
+    promql_expr_test:
+      - {expr: *needed, eval_time: 1m, exp_samples: [{labels: '{}', value: 1}]}
+      - {expr: *needed, eval_time: 7m, exp_samples: [{labels: '{}', value: 0}]}
+      - {expr: *needed, eval_time: 10m, exp_samples: [{labels: '{}', value: 3}]}
+      - {expr: *needed, eval_time: 30m, exp_samples: [{labels: '{}', value: 1}]}
+
+  # A classic group keeps its size.
+  - interval: 15s
+    input_series:
+      - {series: 'muster_group_members{job="muster",instance="a",group="orders"}', values: 5x8}
+    promql_expr_test:
+      - {expr: *needed, eval_time: 1m, exp_samples: [{labels: '{}', value: 5}]}
