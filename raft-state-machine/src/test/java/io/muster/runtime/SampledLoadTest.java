@@ -46,6 +46,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -161,14 +162,15 @@ class SampledLoadTest {
     }
 
     @Test
-    void unreadableOffsets_endTheAdvice_andHideTheMembersNeeded() {
+    void unreadableOffsets_endTheAdvice_andKeepTheMembersNeeded() {
         intervals(12);
+        int needed = health().getMembersNeeded();
 
         brokers.fail = true;
         intervals(2);
 
         assertThat(load().getVerdict()).isEqualTo(Verdict.VERDICT_MEASURING);
-        assertThat(health().hasMembersNeeded()).isFalse();
+        assertThat(health().getMembersNeeded()).isEqualTo(needed);
     }
 
     @Test
@@ -185,14 +187,30 @@ class SampledLoadTest {
     }
 
     @Test
-    void emptyGroup_hasNoLoad() {
+    void emptyGroup_hasNoLoad_andNeedsItsLastSize_unlessNothingWaits() {
         intervals(12);
+        int needed = health().getMembersNeeded();
 
         members.forEach(member -> shard.ask(SampleHeartbeats.beat("g", member.id, MemberHeartbeat.LEAVE_EPOCH)));
-        IntStream.range(0, 4).forEach(tick -> sample());
 
+        assertThat(nextMembersNeeded()).isEqualTo(needed).isGreaterThan(1);
         assertThat(history.adviceOf("g")).isEmpty();
-        assertThat(health().hasMembersNeeded()).isFalse();
+        Arrays.fill(brokers.committed, brokers.end);
+        assertThat(nextMembersNeeded()).isZero();
+        brokers.fail = true;
+        assertThat(nextMembersNeeded()).isEqualTo(needed);
+        shards.term++;
+        assertThat(nextMembersNeeded()).isOne();
+    }
+
+    @Test
+    void groupWithoutRoomForATracker_needsItsPresentSize() {
+        setup = setup(true, 1_000);
+        history = new LagHistory(setup, clock);
+        sampler = sampler();
+
+        assertThat(nextMembersNeeded()).isEqualTo(members.size());
+        assertThat(health().getCapacityKnown()).isFalse();
     }
 
     @ParameterizedTest
@@ -297,6 +315,12 @@ class SampledLoadTest {
 
     private GroupHealth health() {
         return samples.all().get(0).getHealth();
+    }
+
+    private int nextMembersNeeded() {
+        IntStream.range(0, 4).forEach(tick -> sample());
+        assertThat(health().hasMembersNeeded()).isTrue();
+        return health().getMembersNeeded();
     }
 
     private void intervals(int count) {

@@ -28,7 +28,8 @@ final class HealthJson {
                 .put("stuckPartitions", health.getStuckPartitions())
                 .put("lastRebalance", health.hasLastRebalance() ? of(health.getLastRebalance()) : null)
                 .put("rebalancesLastHour", health.getRebalancesLastHour())
-                .put("capacityKnown", health.hasMembersNeeded())
+                // A leader of 0.5 has a number only if it knows the capacity.
+                .put("capacityKnown", health.hasCapacityKnown() ? health.getCapacityKnown() : health.hasMembersNeeded())
                 .put("membersNeeded", health.hasMembersNeeded() ? health.getMembersNeeded() : null)
                 .put("loadMoves", health.getLoadMoves());
     }

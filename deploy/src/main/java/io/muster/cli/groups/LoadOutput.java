@@ -18,13 +18,22 @@ final class LoadOutput {
     private LoadOutput() {}
 
     static Output of(String groupId, GroupLoad load) {
-        String needed = load.hasMembersNeeded()
-                ? load.getMembersNeeded() + ", if assigned by load"
-                : "not known yet, because a capacity shows only while there is a backlog";
         String text = tables(load) + ExplainOutput.wrap("", load.getText()) + advice(load) + NL + NL
                 + "Assigned by load: " + (load.getBalancing() ? "yes" : "no") + NL
-                + "Members needed:   " + needed;
+                + "Members needed:   " + needed(load);
         return new Output(text, json(new Json().put("groupId", groupId), load));
+    }
+
+    private static String needed(GroupLoad load) {
+        if (!load.hasMembersNeeded()) {
+            return "not known yet, because a capacity shows only while there is a backlog";
+        }
+        if (load.getCapacityKnown()) {
+            return load.getMembersNeeded() + ", if assigned by load";
+        }
+        boolean isPresentSize = load.getMembersNeeded() == load.getMembersCount() + load.getOmittedMembers();
+        return load.getMembersNeeded() + (isPresentSize ? ", the present size" : ", a size to try")
+                + " and not a measurement: a capacity shows only with a backlog";
     }
 
     /** For a group whose leader reports no load. The JSON has the same keys. */

@@ -124,16 +124,16 @@ final class GroupMetrics implements MultiCollector {
         return List.of(
                 gauge(
                         "muster_group_members_needed",
-                        "Members or stream threads that would be at most 80% busy if assigned by load",
+                        "Members or stream threads that an autoscaler should run if the group is assigned by load",
                         groups.stream()
                                 .filter(group -> group.getHealth().hasMembersNeeded())
                                 .toList(),
                         group -> group.getHealth().getMembersNeeded()),
                 gauge(
                         "muster_group_capacity_known",
-                        "Whether it is known how many members the group needs",
+                        "Whether the members needed rest on a measured capacity",
                         groups,
-                        group -> group.getHealth().hasMembersNeeded() ? 1 : 0),
+                        group -> group.getHealth().getCapacityKnown() ? 1 : 0),
                 counter(
                         "muster_group_load_moves",
                         "Partitions or tasks that were moved for their load",

@@ -66,9 +66,14 @@ const LEGEND = html`
     <span><span class="gauge sample"><span class="after"></span></span>Rate after the moves</span>
   </div>`;
 
-const needed = ({membersNeeded}, noun) => membersNeeded === undefined
-  ? `The number of ${noun}s needed is not known yet, because a capacity shows only while there is a backlog.`
-  : `Assigned by load, the group needs ${count(membersNeeded, noun)}.`;
+function needed({membersNeeded, capacityKnown, members, omittedMembers = 0}, noun) {
+  if (capacityKnown) return `Assigned by load, the group needs ${count(membersNeeded, noun)}.`;
+  const unknown = `The number of ${noun}s needed is not known yet, because a capacity shows only while there is a backlog.`;
+  if (membersNeeded === undefined) return unknown;
+  return membersNeeded === members.length + omittedMembers
+    ? `${unknown} An autoscaler is told to keep the present size.`
+    : `${unknown} An autoscaler is told to try ${count(membersNeeded, noun)}, which is a trial and not a measurement.`;
+}
 
 const rate = value => number(value < 10 ? Math.round(10 * value) / 10 : Math.round(value));
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.CommandFailure;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
+import io.muster.rpc.proto.AdminWire.GroupHealth;
 import io.muster.rpc.proto.AdminWire.GroupLoad;
 import io.muster.rpc.proto.AdminWire.WhatIfRequest;
 import io.muster.rpc.proto.AdminWire.WhatIfResponse;
@@ -20,7 +21,8 @@ final class LoadOutputTest {
 
     @Test
     void load_tellsAMeasuredCapacityFromALowerBound() throws IOException {
-        Output shown = LoadOutput.of("g", skewed().setMembersNeeded(3).build());
+        Output shown = LoadOutput.of(
+                "g", skewed().setCapacityKnown(true).setMembersNeeded(3).build());
 
         assertThat(shown.text()).isEqualToNormalizingNewlines("""
             MEMBER  CLIENT  STATE       RATE/S  CAPACITY/S  BUSY  BACKLOG  RATE/S THEN  BUSY THEN
@@ -37,6 +39,29 @@ final class LoadOutputTest {
         assertThat(json(shown).at("/members/0/capacity").asInt()).isEqualTo(40);
         assertThat(json(shown).at("/members/1/capacity").isNull()).isTrue();
         assertThat(json(shown).get("membersNeeded").asInt()).isEqualTo(3);
+    }
+
+    @Test
+    void membersNeeded_withoutACapacity_isNotCalledAMeasurement() {
+        assertThat(LoadOutput.of("g", skewed().setMembersNeeded(1).build()).text())
+                .contains("1, a size to try and not a measurement");
+        assertThat(LoadOutput.of("g", skewed().setMembersNeeded(2).build()).text())
+                .contains("2, the present size and not a measurement");
+    }
+
+    @Test
+    void capacityKnown_followsTheNumber_onlyFromAnOlderLeader() throws IOException {
+        GroupHealth.Builder health = GroupHealth.newBuilder().setMembersNeeded(3);
+
+        assertThat(json(new Output("", HealthJson.of(health.build())))
+                        .get("capacityKnown")
+                        .asBoolean())
+                .isTrue();
+        health.setCapacityKnown(false);
+        assertThat(json(new Output("", HealthJson.of(health.build())))
+                        .get("capacityKnown")
+                        .asBoolean())
+                .isFalse();
     }
 
     @Test

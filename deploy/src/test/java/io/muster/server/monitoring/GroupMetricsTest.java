@@ -23,6 +23,7 @@ class GroupMetricsTest {
                 .setStuck(true)
                 .setStuckPartitions(4)
                 .setMembersNeeded(3)
+                .setCapacityKnown(true)
                 .setLoadMoves(6)
                 .setEndedRebalances(5)
                 .setEndedRebalancesMillis(2_500)
@@ -120,7 +121,17 @@ class GroupMetricsTest {
     }
 
     @Test
-    void membersNeeded_withoutAKnownCapacity_isAbsent_notZero() {
+    void membersNeeded_withoutAKnownCapacity_isServed() {
+        groups.add("orders").getHealthBuilder().setMembersNeeded(4);
+
+        assertThat(groups.page())
+                .contains(
+                        "muster_group_capacity_known{group=\"orders\"} 0.0",
+                        "muster_group_members_needed{group=\"orders\"} 4.0");
+    }
+
+    @Test
+    void membersNeeded_withoutANumber_isAbsent_notZero() {
         groups.add("orders");
 
         assertThat(groups.page())

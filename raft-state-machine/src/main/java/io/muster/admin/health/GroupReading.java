@@ -30,6 +30,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
@@ -114,7 +115,9 @@ record GroupReading(
             GroupLagResponse lag, Optional<TrackedLoad> load, List<Refusal> refusals, Optional<Sample> previous) {
         GroupHealth.Builder health = GroupHealth.newBuilder().setSampledAtMillis(lag.getSampledAtMillis());
         addLag(health, lag);
-        load.ifPresent(tracked -> addLoad(health, tracked));
+        if (snapshot.group().exists()) {
+            addLoad(health, load, previous);
+        }
         addFindings(health, Explanations.withLag(Explanations.withRefusals(explanation, refusals), lag));
         addRebalances(health);
         addPauses(health);
@@ -140,11 +143,23 @@ record GroupReading(
         }
     }
 
-    /** A part of the load would tell an autoscaler to shrink the group. */
-    private static void addLoad(GroupHealth.Builder health, TrackedLoad load) {
-        health.setLoadMoves(load.moves());
-        if (health.getLagTrouble().isEmpty()) {
-            load.last().ifPresent(last -> last.advice().membersNeeded().ifPresent(health::setMembersNeeded));
+    /** An autoscaler always gets a number. Where nothing is measured, it keeps the group's size. */
+    private void addLoad(GroupHealth.Builder health, Optional<TrackedLoad> load, Optional<Sample> previous) {
+        health.setLoadMoves(load.map(TrackedLoad::moves).orElse(0L))
+                .setCapacityKnown(load.flatMap(TrackedLoad::last)
+                        .filter(last -> last.advice().isCapacityKnown())
+                        .isPresent());
+        OptionalInt tracked = load.map(TrackedLoad::membersNeeded).orElse(OptionalInt.empty());
+        if (hasOwnMembers()) {
+            health.setMembersNeeded(tracked.orElse(listing.getMembers()));
+        } else if (health.hasLag()
+                && health.getLag() == 0
+                && health.getLagTrouble().isEmpty()) {
+            health.setMembersNeeded(0);
+        } else {
+            int before = previous.map(sample -> sample.listing().getHealth().getMembersNeeded())
+                    .orElse(0);
+            health.setMembersNeeded(Math.max(1, tracked.orElse(before)));
         }
     }
 

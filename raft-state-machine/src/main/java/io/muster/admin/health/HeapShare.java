@@ -9,12 +9,14 @@ import java.util.stream.Stream;
 /** Divides a number of bytes among holders. When it is used up, a holder takes the room of those of lower ranks. Not thread-safe. */
 final class HeapShare {
     enum Rank {
+        /** The load of a group without members, which may never return. */
+        EMPTY(0),
         /** The load of a group that only gets advice. */
-        ADVICE(0),
+        ADVICE(1),
         /** The past of a group's lag, which tells whether the group is stuck. */
-        PAST(1),
+        PAST(2),
         /** Both, of a group that is assigned by load. */
-        BALANCING(2);
+        BALANCING(3);
 
         private final int level;
 
@@ -55,6 +57,15 @@ final class HeapShare {
         rooms.get(rank.level).put(holder, new Room(bytes, evict));
         usedBytes[rank.level] += bytes;
         return true;
+    }
+
+    /** Lets every other rank take the holder's room, if it has any. */
+    void demote(Object holder) {
+        rooms.stream()
+                .filter(ofRank -> ofRank.containsKey(holder))
+                .map(ofRank -> ofRank.get(holder))
+                .findFirst()
+                .ifPresent(room -> reserve(holder, Rank.EMPTY, room.bytes(), room.evict()));
     }
 
     void release(Object holder) {

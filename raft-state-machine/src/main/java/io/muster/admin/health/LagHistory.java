@@ -128,6 +128,13 @@ public final class LagHistory {
         return fits;
     }
 
+    /** Keeps the load of a group without members only until another needs the room. */
+    synchronized Optional<TrackedLoad> demoteLoad(String groupId) {
+        balancing.remove(groupId);
+        findLoad(groupId).ifPresent(heap::demote);
+        return findLoad(groupId);
+    }
+
     synchronized void forgetLoad(String groupId) {
         balancing.remove(groupId);
         Optional.ofNullable(loads.remove(groupId)).ifPresent(heap::release);

@@ -7,6 +7,7 @@ import io.muster.core.load.LoadAdvice;
 import io.muster.core.load.OffsetSample;
 import io.muster.core.message.OperatorCommand.BalanceLoad;
 import io.muster.core.message.Response;
+import io.muster.core.state.GroupConfigs;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.load.LoadWeights;
 import io.muster.core.value.load.UnitId;
@@ -44,8 +45,10 @@ record LoadSamples(long intervalMillis, LocalShards shards, LagHistory history, 
             return Optional.empty();
         }
         if (!group.hasOwnMembers()) {
-            history.forgetLoad(group.groupId());
-            return Optional.empty();
+            // A restart of all members, or a crash loop, must not shrink the deployment.
+            Optional<TrackedLoad> kept = history.demoteLoad(group.groupId()).filter(TrackedLoad::isCurrent);
+            kept.ifPresent(TrackedLoad::onEmpty);
+            return kept;
         }
         TrackedLoad load = history.findLoad(group.groupId())
                 .filter(TrackedLoad::isCurrent)
@@ -61,7 +64,8 @@ record LoadSamples(long intervalMillis, LocalShards shards, LagHistory history, 
         Map<UnitId, OffsetSample> offsets =
                 SampledOffsets.of(lag, snapshot.group().is(GroupType.STREAMS));
         LoadWeights stored = snapshot.group().loadPlan().weights();
-        load.tracker.setTargetBusy(0.8);
+        load.tracker.setTargetBusy(
+                GroupConfigs.loadTarget(snapshot.group(), snapshot.context().config()));
         LoadAdvice advice =
                 load.tracker.onSample(readMillis, layout, id -> Optional.ofNullable(offsets.get(id)), stored);
         load.onSample(

@@ -4,6 +4,7 @@ import io.muster.core.load.Layout;
 import io.muster.core.load.LoadAdvice;
 import io.muster.core.load.LoadTracker;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ final class TrackedLoad {
     private long lastReadMillis = Long.MIN_VALUE;
     private boolean awaitsAnswer;
     private long moves;
+    private OptionalInt membersNeeded = OptionalInt.empty();
 
     TrackedLoad(long intervalMillis, BooleanSupplier stillLeads) {
         this.tracker = new LoadTracker(intervalMillis);
@@ -46,7 +48,7 @@ final class TrackedLoad {
         return stillLeads.getAsBoolean();
     }
 
-    /** Empty once the leadership has ended. */
+    /** Empty once the leadership has ended, and while the group has no members. */
     Optional<Result> last() {
         return Optional.ofNullable(last).filter(result -> isCurrent());
     }
@@ -63,8 +65,18 @@ final class TrackedLoad {
 
     void onSample(Result result, long begunMillis, long readMillis) {
         last = result;
+        membersNeeded = result.advice().membersNeeded();
         notBeforeMillis = begunMillis;
         lastReadMillis = readMillis;
+    }
+
+    void onEmpty() {
+        last = null;
+    }
+
+    /** As of the last sample with members. */
+    OptionalInt membersNeeded() {
+        return membersNeeded;
     }
 
     void onSubmitted() {

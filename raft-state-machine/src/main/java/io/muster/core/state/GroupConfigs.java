@@ -43,6 +43,9 @@ public final class GroupConfigs {
     /** Muster's own: whether partitions are assigned by their load (ADR 31). */
     public static final String CONSUMER_LOAD_BALANCING = "consumer.load.balancing.enable";
 
+    /** Muster's own: how busy the members that a group needs may be. It changes only advice, so it needs no feature level. */
+    public static final String CONSUMER_LOAD_TARGET = "consumer.load.target.percent";
+
     public static final String STREAMS_SESSION_TIMEOUT = "streams.session.timeout.ms";
     public static final String STREAMS_HEARTBEAT_INTERVAL = "streams.heartbeat.interval.ms";
     public static final String STREAMS_ASSIGNMENT_INTERVAL = "streams.assignment.interval.ms";
@@ -69,9 +72,12 @@ public final class GroupConfigs {
 
     /** As {@link #CONSUMER_LOAD_BALANCING}. */
     public static final String STREAMS_LOAD_BALANCING = "streams.load.balancing.enable";
+    /** As {@link #CONSUMER_LOAD_TARGET}. */
+    public static final String STREAMS_LOAD_TARGET = "streams.load.target.percent";
 
     /** The configs that each release since 0.3 has added, the latest first. */
     public static final List<List<String>> ADDED_BY_RELEASE = List.of(
+            List.of(CONSUMER_LOAD_TARGET, STREAMS_LOAD_TARGET),
             List.of(
                     CONSUMER_SHORT_HEARTBEATS,
                     STREAMS_SHORT_HEARTBEATS,
@@ -118,6 +124,8 @@ public final class GroupConfigs {
             Map.entry(STREAMS_DISCONNECT_GRACE, config -> 0),
             Map.entry(CONSUMER_STUCK_AFTER, config -> 0),
             Map.entry(STREAMS_STUCK_AFTER, config -> 0),
+            Map.entry(CONSUMER_LOAD_TARGET, config -> 80),
+            Map.entry(STREAMS_LOAD_TARGET, config -> 80),
             Map.entry(STREAMS_SESSION_TIMEOUT, config -> config.streams().sessionTimeoutMillis()),
             Map.entry(STREAMS_HEARTBEAT_INTERVAL, config -> config.streams().heartbeatIntervalMillis()),
             Map.entry(STREAMS_ASSIGNMENT_INTERVAL, config -> config.streams().assignmentIntervalMillis()),
@@ -165,6 +173,8 @@ public final class GroupConfigs {
             STREAMS_SHORT_HEARTBEATS,
             CONSUMER_LOAD_BALANCING,
             STREAMS_LOAD_BALANCING,
+            CONSUMER_LOAD_TARGET,
+            STREAMS_LOAD_TARGET,
             CONSUMER_MIGRATION_POLICY,
             STREAMS_TOPOLOGY_UPDATE_POLICY);
 
@@ -272,6 +282,12 @@ public final class GroupConfigs {
         String name = loadBalancing(group);
         return context.featureLevel() >= FeatureLevel.LOAD_PLANS
                 && Boolean.parseBoolean(group.configs().getOrDefault(name, defaultText(name, context.config())));
+    }
+
+    /** The share of its capacity that a member should use, from 0.1 to 1. */
+    public static double loadTarget(Group group, CoordinatorConfig config) {
+        return effective(group, group.is(GroupType.STREAMS) ? STREAMS_LOAD_TARGET : CONSUMER_LOAD_TARGET, config)
+                / 100.0;
     }
 
     public static boolean fencesProducers(Group group) {
@@ -514,6 +530,7 @@ public final class GroupConfigs {
                     STREAMS_SESSION_TIMEOUT,
                     STREAMS_HEARTBEAT_INTERVAL,
                     STREAMS_TASK_OFFSET_INTERVAL -> 1;
+            case CONSUMER_LOAD_TARGET, STREAMS_LOAD_TARGET -> 10;
             default -> 0;
         };
     }
@@ -531,6 +548,7 @@ public final class GroupConfigs {
             case CONSUMER_DISCONNECT_GRACE, STREAMS_DISCONNECT_GRACE ->
                 Range.of(MIN_DISCONNECT_GRACE_MILLIS, type.maxSessionTimeoutMillis())
                         .orOff();
+            case CONSUMER_LOAD_TARGET, STREAMS_LOAD_TARGET -> Range.of(lowest(name), 100);
             case STREAMS_NUM_STANDBY_REPLICAS -> Range.atMost(streams.maxStandbyReplicas());
             case STREAMS_NUM_WARMUP_REPLICAS -> Range.atMost(MAX_WARMUP_REPLICAS);
             case STREAMS_TASK_OFFSET_INTERVAL ->

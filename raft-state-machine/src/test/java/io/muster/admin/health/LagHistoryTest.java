@@ -169,6 +169,17 @@ class LagHistoryTest {
         assertThat(sample(5, 50).hasLagMillis()).isTrue();
     }
 
+    @Test
+    void loadOfAnEmptyGroup_givesWayToThatOfAnyOther() {
+        LagHistory small = history(3_000);
+        small.keepLoad("empty", load(), 2_000, true);
+
+        assertThat(small.demoteLoad("empty")).isPresent();
+
+        assertThat(small.keepLoad("other", load(), 2_000, false)).isTrue();
+        assertThat(small.findLoad("empty")).isEmpty();
+    }
+
     private static TrackedLoad load() {
         return new TrackedLoad(10_000, () -> true);
     }

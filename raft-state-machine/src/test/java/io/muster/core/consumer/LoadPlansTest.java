@@ -61,6 +61,19 @@ class LoadPlansTest {
                 .contains("AlterConfigs: done");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"consumer", "streams"})
+    void target_isAPercentageFromTenOn(String type) {
+        ConsumerStoryScript script = new ConsumerStoryScript();
+        String set = "> config " + type + ".load.target.percent=";
+
+        assertThat(script.play(set + "0.8")).contains("INVALID_CONFIG", "Not a number of type INT");
+        assertThat(script.play(set + "9")).contains("INVALID_CONFIG", "at least 10");
+        assertThat(script.play(set + "101")).contains("INVALID_CONFIG", "range 10 to 100");
+        assertThat(script.play(set + "10")).contains("AlterConfigs: done");
+        assertThat(script.play(set + "100")).contains("AlterConfigs: done");
+    }
+
     @Test
     void newSubscriber_getsItsShareOfTheTopic() {
         PlannedGroup group = new PlannedGroup("foo=4 qux=4");

@@ -14,9 +14,13 @@ final class GroupConfigChangeTest {
         SortedMap<String, Optional<String>> removals = new TreeMap<>();
         GroupConfigs.all().forEach(name -> removals.put(name, Optional.empty()));
 
-        GroupConfigChange last = new GroupConfigChange("g", removals, false, Optional.empty()).forOlderLeader();
+        GroupConfigChange latest = new GroupConfigChange("g", removals, false, Optional.empty()).forOlderLeader();
+        GroupConfigChange last = latest.forOlderLeader();
         GroupConfigChange beforeLast = last.forOlderLeader();
 
+        assertThat(latest.own())
+                .doesNotContainKey(GroupConfigs.CONSUMER_LOAD_TARGET)
+                .containsKey(GroupConfigs.CONSUMER_SHORT_HEARTBEATS);
         assertThat(last.own())
                 .doesNotContainKey(GroupConfigs.CONSUMER_SHORT_HEARTBEATS)
                 .containsKey(GroupConfigs.CONSUMER_STUCK_AFTER);
