@@ -44,6 +44,11 @@ public record Layout(List<Member> members, List<Unit> units, Fit fit, String obs
             return false;
         }
 
+        /** False if a unit comes to prefer any new owner, as a task does after a warm-up. */
+        default boolean isPreferenceLasting() {
+            return true;
+        }
+
         /** A planned move never takes a unit from a member that it prefers to one that it does not. */
         default boolean prefers(int unit, int member) {
             return false;

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -20,17 +21,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Computes the owners of a group that is assigned by load. Units stay where they are, except for the plan's moves. Those without an owner
  * go to the least busy members, and a member without units takes its share from the busiest. Only a preference is worth any other move.
- * Costs O(members * units) at most.
+ * That evens out the totals, and {@link KeySpread} then each key. Costs O(members * units) at most.
  */
 public final class WeightedPlacement {
-    /** Idle units are spread too, because they may wake up. */
+    /** Idle units are spread too, because they may wake up. Smaller stored weights are mostly noise. */
     private static final double MIN_WEIGHT = 0.1;
 
     /** How far above the average a member may be filled for a unit that prefers it. */
     private static final double PREFERENCE_BAND = 1.15;
-
-    /** The same for a unit that has an owner, unless some member is busier already. */
-    private static final double RESTORE_BAND = 1.1;
 
     /** How many others a misplaced unit tries in one pass. */
     private static final int MAX_PARTNERS = 200;
@@ -39,7 +37,7 @@ public final class WeightedPlacement {
     private static final double MIN_SHARE = 0.7;
 
     /** Sums of equal weights differ in their last bits. */
-    private static final double EPSILON = 1e-9;
+    static final double EPSILON = 1e-9;
 
     private final Layout layout;
     private final Bins bins;
@@ -58,9 +56,7 @@ public final class WeightedPlacement {
 
     private WeightedPlacement(Layout layout, LoadPlan plan) {
         this.layout = layout;
-        double[] weights = layout.units().stream()
-                .mapToDouble(unit -> Math.max(MIN_WEIGHT, plan.weights().weightOf(unit.id())))
-                .toArray();
+        double[] weights = weightsWithinKeys(layout, plan);
         double[] capacities = layout.members().stream()
                 .mapToDouble(member -> plan.weights().capacityOf(member.stableId()))
                 .toArray();
@@ -69,6 +65,18 @@ public final class WeightedPlacement {
                         .mapToDouble(unit -> weights[unit])
                         .sum()
                 / takers().mapToDouble(member -> capacities[member]).sum();
+    }
+
+    /** Offsets of two keys may differ in cost by any factor, so the average unit of each key weighs 1. */
+    private static double[] weightsWithinKeys(Layout layout, LoadPlan plan) {
+        ToDoubleFunction<Layout.Unit> stored =
+                unit -> Math.max(MIN_WEIGHT, plan.weights().weightOf(unit.id()));
+        Map<String, Double> means = layout.units().stream()
+                .collect(Collectors.groupingBy(unit -> unit.id().key(), Collectors.averagingDouble(stored)));
+        return layout.units().stream()
+                .mapToDouble(unit -> stored.applyAsDouble(unit)
+                        / means.getOrDefault(unit.id().key(), 1.0))
+                .toArray();
     }
 
     /** The index of each unit's owner; {@link Layout#NOBODY} only if no member may take it. */
@@ -118,6 +126,7 @@ public final class WeightedPlacement {
     }
 
     private void place() {
+        int[] before = bins.owners.clone();
         boolean[] hadUnits = new boolean[layout.members().size()];
         layout.units().stream().filter(unit -> unit.owner() != NOBODY).forEach(unit -> hadUnits[unit.owner()] = true);
         List<Integer> newcomers = takers().filter(
@@ -132,6 +141,9 @@ public final class WeightedPlacement {
         if (!newcomers.isEmpty()) {
             share(newcomers);
         }
+        BitSet isNew = new BitSet();
+        newcomers.forEach(isNew::set);
+        KeySpread.improve(layout, bins, before, (unit, member) -> isNew.get(member));
     }
 
     /**
@@ -148,17 +160,19 @@ public final class WeightedPlacement {
         Rule isLacked = (unit, from, to) -> isNew.allows(unit, to)
                 && !keys.get(to).contains(layout.units().get(unit).id().key())
                 && layout.keepsPreference(unit, from, to);
+        int[] before = bins.owners.clone();
         Round round = new Round(isLacked, false);
         round.fill(takers().filter(member -> bins.byBusy.descendingSet().stream()
                         .takeWhile(donor -> bins.busy(member) < MIN_SHARE * bins.busy(donor))
                         .anyMatch(donor -> round.best(donor, member, null) != NOBODY))
                 .boxed()
                 .toList());
+        KeySpread.improve(layout, bins, before, (unit, member) -> isLacked.allows(unit, before[unit], member));
     }
 
     /** Brings units to members that they prefer. Two passes swap units that are both misplaced, which costs the fewest moves. */
     public void restorePreferences() {
-        double limit = Math.max(bins.busy(bins.byBusy.last()), RESTORE_BAND * level) + EPSILON;
+        double limit = Math.max(bins.busy(bins.byBusy.last()), PREFERENCE_BAND * level) + EPSILON;
         int count = bins.owners.length;
         int partner = 0;
         for (int pass = 0; pass < 3; pass++) {

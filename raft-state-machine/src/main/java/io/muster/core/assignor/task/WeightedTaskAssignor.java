@@ -175,6 +175,11 @@ public record WeightedTaskAssignor(
         }
 
         @Override
+        public boolean isPreferenceLasting() {
+            return false;
+        }
+
+        @Override
         public boolean hasPreference(int task) {
             return layout.plan.table.isStateful(task) && !layout.copies.of(task).isEmpty();
         }

@@ -2,6 +2,10 @@ package io.muster.core.assignor.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.assignor.task.TaskAssignor.LocalState;
+import io.muster.core.assignor.task.TaskAssignor.Member;
+import io.muster.core.assignor.task.TaskAssignor.Replicas;
+import io.muster.core.assignor.task.TaskAssignor.Subtopology;
 import io.muster.core.assignor.task.TaskAssignor.Tasks;
 import io.muster.core.collection.PersistentMap;
 import io.muster.core.value.assignment.TaskAssignment;
@@ -14,6 +18,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
@@ -58,5 +63,32 @@ class WeightedTaskAssignorProperties {
                 before = assigned;
             }
         }
+    }
+
+    @Example
+    void newcomer_getsItsShareOfEachSubtopology_alsoIfThatNeedsWarmUps() {
+        List<Subtopology> subtopologies =
+                List.of(new Subtopology("cheap", 6, false), new Subtopology("costly", 6, true));
+        Replicas copies = new Replicas(0, 6, List.of());
+        TaskAssignor assignor = new WeightedTaskAssignor(LoadPlan.NONE, id -> id, PersistentMap.empty(), move -> {});
+        TreeMap<String, Member> members = new TreeMap<>();
+        members.put("old", member("p1", TaskAssignment.EMPTY));
+        members.put(
+                "old",
+                member(
+                        "p1",
+                        assignor.assign(new Tasks(members, subtopologies, copies))
+                                .get("old")));
+        members.put("new", member("p2", TaskAssignment.EMPTY));
+
+        TaskAssignment share =
+                assignor.assign(new Tasks(members, subtopologies, copies)).get("new");
+
+        assertThat(List.of(share.active().size(), share.warmup().size())).containsExactly(3, 3);
+    }
+
+    private static Member member(String process, TaskAssignment tasks) {
+        return new Member(
+                process, tasks, new TreeMap<>(), true, new LocalState(tasks.active(), tasks.active(), List.of(), true));
     }
 }
