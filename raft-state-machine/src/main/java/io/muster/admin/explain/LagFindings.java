@@ -11,9 +11,11 @@ import io.muster.rpc.proto.AdminWire.PartitionLag.Progress;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds members that fall behind, or are further behind than the others. Those that have stopped are left to {@link StallFindings}. */
 final class LagFindings {
@@ -35,9 +37,34 @@ final class LagFindings {
     }
 
     static List<Finding.Builder> of(String groupId, GroupLagResponse lag) {
-        return PartitionLags.with(lag, Progress.PROGRESS_FALLING_BEHIND)
+        List<Finding.Builder> behind = PartitionLags.with(lag, Progress.PROGRESS_FALLING_BEHIND)
                 .map(some -> List.of(fallingBehind(some)))
                 .orElseGet(() -> ofSteadyLag(groupId, lag));
+        Stream<Optional<Finding.Builder>> notes = Stream.of(
+                PartitionLags.with(lag, Progress.PROGRESS_CATCHING_UP)
+                        .map(some -> catchingUp(some, lag.getCatchUpMillis())),
+                PartitionLags.where(lag, PartitionLag::getLagIsEstimate).map(LagFindings::estimated),
+                PartitionLags.where(lag, each -> each.getUncountedRecords() > 0).map(LagFindings::uncounted));
+        return Stream.concat(behind.stream(), notes.flatMap(Optional::stream)).toList();
+    }
+
+    private static Finding.Builder catchingUp(PartitionLags some, long leftMillis) {
+        return FindingKind.CATCHING_UP
+                .info("The group is catching up on " + some.names() + ". It is " + some.records(PartitionLag::getLag)
+                        + " behind there, and needs about " + Durations.text(leftMillis) + " more at this pace.")
+                .addAllMemberIds(some.owners());
+    }
+
+    private static Finding.Builder estimated(PartitionLags some) {
+        return FindingKind.UNCOUNTED_LAG.info("The group has no committed offset on " + some.names()
+                + ". The lag includes the " + some.records(PartitionLag::getLag)
+                + " there as an estimate, because the group reads other partitions from their start.");
+    }
+
+    private static Finding.Builder uncounted(PartitionLags some) {
+        return FindingKind.UNCOUNTED_LAG.info("The group has no committed offset on " + some.names()
+                + ". The lag leaves out the " + some.records(PartitionLag::getUncountedRecords)
+                + " there. The clients' auto.offset.reset decides where they begin.");
     }
 
     private static Finding.Builder fallingBehind(PartitionLags some) {
@@ -69,10 +96,11 @@ final class LagFindings {
                 .filter(member -> member.total() >= NOTABLE_RECORDS && member.total() > TIMES_THE_MEDIAN * median)
                 .filter(member -> !stuck.contains(member.worst().getMemberId()))
                 .filter(member -> member.worst().getProgress() == Progress.PROGRESS_BEHIND)
+                .filter(member -> !member.worst().getDelayIsTolerated())
                 .limit(GroupFacts.MAX_NAMED)
                 .map(member -> lagging(member, median))
                 .toList();
-        if (!laggards.isEmpty() || !stuck.isEmpty() || lag.getTotalLag() < NOTABLE_RECORDS) {
+        if (!laggards.isEmpty() || !stuck.isEmpty() || lag.hasCatchUpMillis() || lag.getTotalLag() < NOTABLE_RECORDS) {
             return laggards;
         }
         String excuse = members.isEmpty() ? "" : "A busy group is always behind by what it reads between two commits. ";

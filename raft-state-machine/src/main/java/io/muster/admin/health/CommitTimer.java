@@ -28,6 +28,14 @@ final class CommitTimer {
         reset();
     }
 
+    /** The owner has committed a partition whose turn came first. */
+    void onCommitElsewhere(StallLimit limit) {
+        if (runningAtMillis != NONE) {
+            lastIntervalMillis = Math.max(lastIntervalMillis, Math.min(elapsedMillis, limit.extendedMillis()));
+            elapsedMillis = 0;
+        }
+    }
+
     void onOwner(String memberId, PartitionOwners owners, StallLimit limit, long nowMillis) {
         if (memberId.isEmpty() || memberId.equals(lastOwner)) {
             return;

@@ -9,7 +9,8 @@ import java.util.Arrays;
 final class EndOffsets {
     private static final int MAX_POINTS = 12;
 
-    // The columns of a point. ERROR bounds, in milliseconds, what thinning has cost between the point before and this one. Without it a
+    // The columns of a point. ERROR bounds, in milliseconds, what thinning has cost between the point before and this
+    // one. Without it a
     // slow ramp would be lost in many small steps.
     private static final int TIME = 0;
     private static final int END = 1;
@@ -18,8 +19,7 @@ final class EndOffsets {
 
     private long[] points = {};
 
-    /** Forgets what is not needed for the offsets from {@code firstWaiting} on. */
-    void add(long nowMillis, long end, long firstWaiting) {
+    void add(long nowMillis, long end) {
         // The clock may have been set back. The end of a topic that was created anew, or of a late reading, is lower.
         while (size() > 0 && (get(size() - 1, TIME) >= nowMillis || get(size() - 1, END) > end)) {
             remove(size() - 1);
@@ -27,7 +27,11 @@ final class EndOffsets {
         points = Arrays.copyOf(points, points.length + WIDTH);
         set(size() - 1, TIME, nowMillis);
         set(size() - 1, END, end);
-        while (size() > 1 && get(1, END) <= firstWaiting) {
+    }
+
+    /** Call after each {@link #add}. Forgets what only earlier offsets need. */
+    void retainFrom(long offset) {
+        while (size() > 1 && get(1, END) <= offset) {
             remove(0);
         }
         if (size() > MAX_POINTS) {
@@ -36,13 +40,27 @@ final class EndOffsets {
     }
 
     /** Whether the offset was written before the first point. */
-    boolean beginAfter(long firstWaiting) {
-        return get(0, END) > firstWaiting;
+    boolean beginAfter(long offset) {
+        return get(0, END) > offset;
     }
 
-    /** For the offset last given to {@link #add}, if it is below the end. Assumes that records came evenly between two points. */
-    long writtenAtMillis(long firstWaiting) {
-        return beginAfter(firstWaiting) ? get(0, TIME) : interpolate(0, 1, firstWaiting + 1);
+    /** Assumes that records came evenly between two points. An offset outside of them gets the time of the nearest. */
+    long writtenAtMillis(long offset) {
+        int index = indexAfter(offset);
+        return index == 0 || get(index, END) <= offset ? get(index, TIME) : interpolate(index - 1, index, offset + 1);
+    }
+
+    /** The most that thinning has shifted {@link #writtenAtMillis}. It matters where records are sparse. */
+    long errorMillis(long offset) {
+        return beginAfter(offset) ? 0 : get(indexAfter(offset), ERROR);
+    }
+
+    private int indexAfter(long offset) {
+        int index = 0;
+        while (index < size() - 1 && get(index, END) <= offset) {
+            index++;
+        }
+        return index;
     }
 
     private void thin() {

@@ -1,5 +1,6 @@
 package io.muster.admin.health;
 
+import io.muster.admin.health.MemberProgress.Sampled;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
 import io.muster.rpc.proto.AdminWire.PartitionLag;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The past of one group's lag: its totals, and its way through each partition. Thread-safe. */
 final class GroupProgress {
@@ -23,6 +25,9 @@ final class GroupProgress {
     /** The partitions of the last reading. Its positions would be as large again, so only what is to be scanned is kept of them. */
     private Map<String, Map<Integer, PartitionProgress>> partitions = Map.of();
 
+    private final Map<String, TopicRhythm> topics = new HashMap<>();
+    private final Map<String, MemberProgress> members = new HashMap<>();
+    private final ReplayWatch replay = new ReplayWatch();
     private List<Position> toScan = List.of();
 
     /** A reading by itself, without what only the past shows. */
@@ -53,18 +58,25 @@ final class GroupProgress {
     }
 
     private static GroupLagResponse.Builder withTotalLag(GroupLagResponse.Builder response) {
-        return response.setTotalLag(response.getPartitionsBuilderList().stream()
-                .filter(lag -> lag.getProgress() != Progress.PROGRESS_NOT_SUBSCRIBED)
-                .mapToLong(PartitionLag.Builder::getLag)
-                .sum());
+        response.clearTotalLag().clearEstimatedLag().clearUncountedRecords();
+        for (PartitionLag.Builder lag : response.getPartitionsBuilderList()) {
+            if (lag.getProgress() != Progress.PROGRESS_NOT_SUBSCRIBED) {
+                lag.setUncountedRecords(
+                        lag.hasLag() || !lag.hasLogStartOffset()
+                                ? 0
+                                : Math.max(0, lag.getEndOffset() - lag.getLogStartOffset()));
+                response.setTotalLag(response.getTotalLag() + lag.getLag())
+                        .setEstimatedLag(response.getEstimatedLag() + (lag.getLagIsEstimate() ? lag.getLag() : 0))
+                        .setUncountedRecords(response.getUncountedRecords() + lag.getUncountedRecords());
+            }
+        }
+        return response;
     }
 
     synchronized GroupLagResponse add(Reading reading, PartitionOwners owners, StallLimit limit, long nowMillis) {
         GroupLagResponse.Builder response =
                 withoutPast(reading, owners, nowMillis).setStuckAfterMillis(limit.millis());
-        // Some applications keep their offsets elsewhere.
-        boolean commits =
-                reading.partitions().stream().anyMatch(each -> each.committed().isPresent());
+        List<Sampled> sampled = new ArrayList<>();
         Map<String, Map<Integer, PartitionProgress>> next = new HashMap<>();
         toScan = new ArrayList<>();
         for (int i = 0; i < reading.partitions().size(); i++) {
@@ -72,18 +84,35 @@ final class GroupProgress {
             PartitionLag.Builder lag = response.getPartitionsBuilder(i);
             PartitionProgress progress = find(position).orElseGet(PartitionProgress::new);
             next.computeIfAbsent(position.topic(), unused -> new HashMap<>()).put(position.partition(), progress);
-            progress.onSample(lag, owners, limit, nowMillis);
-            if (!commits && lag.getProgress() == Progress.PROGRESS_STUCK) {
-                lag.setProgress(Progress.PROGRESS_AWAITING_COMMIT);
-            }
-            lag.setStuck(lag.getProgress() == Progress.PROGRESS_STUCK);
-            if (lag.hasEndOffset()) {
+            TopicRhythm topic = topics.computeIfAbsent(position.topic(), unused -> new TopicRhythm());
+            progress.onSample(lag, topic, owners, limit, nowMillis);
+            if (lag.hasEndOffset() && lag.getProgress() != Progress.PROGRESS_NOT_SUBSCRIBED) {
+                sampled.add(new Sampled(lag, progress, topic));
                 progress.toScan(position.topic(), position.partition(), limit, nowMillis)
                         .ifPresent(toScan::add);
             }
         }
         partitions = next;
+        topics.keySet().retainAll(next.keySet());
+        replay.onSample(sampled, limit, nowMillis);
+        members.keySet().removeIf(id -> !id.isEmpty() && !owners.isMember(id));
+        sampled.stream()
+                .collect(Collectors.groupingBy(each -> each.lag().getMemberId()))
+                .forEach((id, held) -> members.computeIfAbsent(id, unused -> new MemberProgress(held, nowMillis))
+                        .onSample(held, owners, limit, nowMillis));
+        markStuck(response.getPartitionsBuilderList());
         return withTotals(withTotalLag(response)).build();
+    }
+
+    private static void markStuck(List<PartitionLag.Builder> lags) {
+        // Some applications keep their offsets elsewhere.
+        boolean commits = lags.stream().anyMatch(PartitionLag.Builder::hasCommittedOffset);
+        for (PartitionLag.Builder lag : lags) {
+            if (!commits && lag.getProgress() == Progress.PROGRESS_STUCK) {
+                lag.setProgress(Progress.PROGRESS_AWAITING_COMMIT);
+            }
+            lag.setStuck(lag.getProgress() == Progress.PROGRESS_STUCK);
+        }
     }
 
     /** The stalled ranges of the last reading that may hold only transaction markers and aborted records. */
@@ -107,6 +136,9 @@ final class GroupProgress {
     /** A total that lacks some partitions would look like a recovery, so it stays out of the past. */
     private GroupLagResponse.Builder withTotals(GroupLagResponse.Builder response) {
         for (PartitionLag.Builder lag : response.getPartitionsBuilderList()) {
+            if (lag.hasCatchUpMillis()) {
+                response.setCatchUpMillis(Math.max(response.getCatchUpMillis(), lag.getCatchUpMillis()));
+            }
             if (lag.hasLagMillis()) {
                 response.setLagMillis(Math.max(response.getLagMillis(), lag.getLagMillis()))
                         .setLagMillisIsLowerBound(

@@ -132,7 +132,9 @@ record GroupReading(
     }
 
     private static void addLag(GroupHealth.Builder health, GroupLagResponse lag) {
-        health.setLagTrouble(ClientText.truncate(lag.getTrouble(), MAX_TEXT_LENGTH));
+        health.setLagTrouble(ClientText.truncate(lag.getTrouble(), MAX_TEXT_LENGTH))
+                .setEstimatedLag(lag.getEstimatedLag())
+                .setUncountedRecords(lag.getUncountedRecords());
         if (lag.getPartitionsList().stream()
                 .anyMatch(
                         each -> each.hasLag() && each.getProgress() != PartitionLag.Progress.PROGRESS_NOT_SUBSCRIBED)) {

@@ -24,7 +24,7 @@ import java.util.Set;
 public final class LagHistory {
     // Estimates of the heap, in bytes.
     private static final long GROUP_BYTES = 1_600;
-    private static final long PARTITION_BYTES = 450;
+    private static final long PARTITION_BYTES = 700;
 
     private final SamplerConfig config;
     private final InstantSource clock;

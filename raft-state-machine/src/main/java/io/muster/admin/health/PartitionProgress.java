@@ -13,7 +13,7 @@ final class PartitionProgress {
 
     private final EndOffsets ends = new EndOffsets();
     private final CommitTimer timer = new CommitTimer();
-    private final LagTrend trend = new LagTrend();
+    private final CommitWaits waits = new CommitWaits();
     private final RetentionWatch retention = new RetentionWatch();
 
     private long committed = NONE;
@@ -24,6 +24,8 @@ final class PartitionProgress {
 
     private boolean endHasMoved;
     private boolean dropped;
+    private boolean awaitsTurn;
+    private int commitsInARow;
 
     /** The offsets before this one are read or deleted, or may be transaction markers, which a group need never commit. */
     private long firstWaiting = NONE;
@@ -38,11 +40,16 @@ final class PartitionProgress {
         FOUND_RECORD
     }
 
-    /** Takes a sample, and adds to it what the past shows. */
-    void onSample(PartitionLag.Builder lag, PartitionOwners owners, StallLimit limit, long nowMillis) {
+    /** Takes a sample, and adds to it what the past shows, except its {@link #progress}. */
+    void onSample(
+            PartitionLag.Builder lag, TopicRhythm topic, PartitionOwners owners, StallLimit limit, long nowMillis) {
         long nowCommitted = lag.hasCommittedOffset() ? lag.getCommittedOffset() : NONE;
         boolean hasCommitted = nowCommitted != committed;
+        long waitedFrom = firstWaiting;
+        boolean hasAdvanced = nowCommitted > committed && end != NONE;
+        commitsInARow = hasAdvanced ? commitsInARow + 1 : 0;
         if (hasCommitted) {
+            awaitsTurn = false;
             committed = nowCommitted;
             firstWaiting = committed == NONE ? NONE : committed + 1;
             scan = Scan.NOT_STARTED;
@@ -63,14 +70,62 @@ final class PartitionProgress {
                 timer.onWaiting(!lag.getMemberId().isEmpty(), nowMillis);
             }
             addTimes(lag, nowMillis);
-            if (hasCommitted) {
-                trend.onCommit(lag.getLag(), limit.millis() / 2, nowMillis);
+            if (hasAdvanced) {
+                onAdvance(lag, waitedFrom, topic, limit, nowMillis);
             }
+            ends.retainFrom(committed == NONE ? lag.getLogStartOffset() : firstWaiting - 1);
             retention.describe(lag, lag.getLagMillis() >= limit.nodeMillis(), nowMillis);
-            lag.setProgress(progress(lag, owners, limit, nowMillis));
         } else {
             onFailedSample();
         }
+    }
+
+    private void onAdvance(
+            PartitionLag.Builder lag, long waitedFrom, TopicRhythm topic, StallLimit limit, long nowMillis) {
+        long newest = committed - 1;
+        long oldest = Math.min(waitedFrom, newest);
+        if (!ends.beginAfter(newest)) {
+            topic.onDelay(nowMillis - ends.writtenAtMillis(newest) + ends.errorMillis(newest), limit, nowMillis);
+        }
+        CommitWaits.Commit commit = new CommitWaits.Commit(
+                committed - oldest,
+                nowMillis - ends.writtenAtMillis(oldest),
+                lag.getLagMillis(),
+                lag.getLagMillisIsLowerBound());
+        waits.onCommit(commit, topic, limit, nowMillis);
+    }
+
+    /** Its owner works off another backlog. That explains no wait which began well before that backlog did. */
+    void onWorkElsewhere(long backlogSinceMillis, StallLimit limit) {
+        if (commitsInARow == 0
+                && stalledSinceMillis != NONE
+                && backlogSinceMillis < stalledSinceMillis + limit.millis()) {
+            awaitsTurn = true;
+            timer.onCommitElsewhere(limit);
+        }
+    }
+
+    void estimateFromLogStart(PartitionLag.Builder lag, long nowMillis) {
+        if (committed == NONE && lag.hasLogStartOffset() && end > lag.getLogStartOffset()) {
+            boolean undated = ends.beginAfter(lag.getLogStartOffset());
+            lag.setLag(end - lag.getLogStartOffset())
+                    .setLagIsEstimate(true)
+                    .setLagMillis(nowMillis - ends.writtenAtMillis(lag.getLogStartOffset()))
+                    .setLagMillisIsLowerBound(undated);
+        }
+    }
+
+    CommitWaits waits() {
+        return waits;
+    }
+
+    /** How many successive samples, up to the last one, have shown a higher committed offset. */
+    int commitsInARow() {
+        return commitsInARow;
+    }
+
+    boolean awaitsTurn() {
+        return awaitsTurn;
     }
 
     /** While Muster cannot read the offsets, members probably cannot commit them. */
@@ -91,7 +146,7 @@ final class PartitionProgress {
         readableEnd = readable;
         // Without a commit the group may have begun at the end.
         firstWaiting = Math.max(firstWaiting == NONE ? end + 1 : firstWaiting, lag.getLogStartOffset());
-        ends.add(nowMillis, end, firstWaiting);
+        ends.add(nowMillis, end);
         if (end <= firstWaiting) {
             stalledSinceMillis = NONE;
         } else if (stalledSinceMillis == NONE) {
@@ -99,7 +154,9 @@ final class PartitionProgress {
         }
     }
 
-    private Progress progress(PartitionLag.Builder lag, PartitionOwners owners, StallLimit limit, long nowMillis) {
+    /** Without the trend, which {@link MemberProgress} adds. */
+    Progress progress(
+            PartitionLag.Builder lag, TopicRhythm topic, PartitionOwners owners, StallLimit limit, long nowMillis) {
         boolean stalled = isStalledFor(limit.millis(), nowMillis);
         if (owners.isPaused(lag.getTopic(), lag.getPartition())
                 && lag.getMemberId().isEmpty()) {
@@ -114,18 +171,30 @@ final class PartitionProgress {
         if (stalled && !owners.hasMembers()) {
             return Progress.PROGRESS_NO_MEMBERS;
         }
-        long allowedMillis = timer.allowedMillis(limit, nowMillis);
-        if (timer.hasRunFor(allowedMillis)) {
+        if (timer.hasRunFor(timer.allowedMillis(limit, nowMillis)) && isOverdue(topic, limit, nowMillis)) {
             return Progress.PROGRESS_STUCK;
-        }
-        boolean late = lag.getLagMillis() >= allowedMillis;
-        if (late && trend.isRising()) {
-            return Progress.PROGRESS_FALLING_BEHIND;
         }
         if (timer.hasRunFor(limit.millis())) {
             return Progress.PROGRESS_AWAITING_COMMIT;
         }
-        return late ? Progress.PROGRESS_BEHIND : Progress.PROGRESS_OK;
+        return isLate(lag, limit, nowMillis) ? Progress.PROGRESS_BEHIND : Progress.PROGRESS_OK;
+    }
+
+    boolean isLate(PartitionLag.Builder lag, StallLimit limit, long nowMillis) {
+        return lag.getLagMillis() >= timer.allowedMillis(limit, nowMillis);
+    }
+
+    /** A group's own limit is never extended. */
+    private boolean isOverdue(TopicRhythm topic, StallLimit limit, long nowMillis) {
+        if (limit.groupMillis() > 0) {
+            return true;
+        }
+        long delayMillis = topic.isEmerging(limit, nowMillis)
+                ? limit.unknownDelayMillis()
+                : topic.delayMillis().orElse(0);
+        return limit.exceeds(
+                        nowMillis - ends.writtenAtMillis(firstWaiting) - ends.errorMillis(firstWaiting), delayMillis)
+                && isStalledFor(waits.holdMillis(end - firstWaiting, topic, limit) + limit.millis() / 2, nowMillis);
     }
 
     private boolean isStalledFor(long millis, long nowMillis) {

@@ -13,6 +13,9 @@ public record StallLimit(long nodeMillis, long groupMillis) {
     /** At the defaults, this is a minute more than {@code max.poll.interval.ms}, after which a hung member leaves. */
     private static final int MAX_EXTENSION = 6;
 
+    private static final int UNKNOWN_DELAY = 10;
+    private static final int MEMORY = 60;
+
     /** The group config. A classic group uses that of consumer groups. */
     public static long configOf(GroupSnapshot group) {
         return group.config(GroupConfigs.stuckAfter(group.group()));
@@ -20,6 +23,21 @@ public record StallLimit(long nodeMillis, long groupMillis) {
 
     long millis() {
         return groupMillis > 0 ? groupMillis : nodeMillis;
+    }
+
+    /** What a group may delay records by, until its commits show how long it does. Ten minutes at the defaults. */
+    long unknownDelayMillis() {
+        return groupMillis > 0 ? 0 : nodeMillis * UNKNOWN_DELAY;
+    }
+
+    /** How long a group's rhythm is remembered at least. An hour at the defaults. */
+    long memoryMillis() {
+        return millis() * MEMORY;
+    }
+
+    /** Whether a wait is longer than another by more than the timing of samples and commits, and interpolation, explain. */
+    boolean exceeds(long waitMillis, long usualMillis) {
+        return waitMillis >= usualMillis + usualMillis / 10 + millis() / 2;
     }
 
     /** The limit for a member that may just commit rarely. A group's own limit is never extended. */

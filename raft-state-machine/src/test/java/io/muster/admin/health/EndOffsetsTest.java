@@ -17,9 +17,8 @@ class EndOffsetsTest {
     @ParameterizedTest
     @ValueSource(ints = {60, 300, 600, 1_800})
     void fixedDelay_isLevel_whateverTheTraffic(int delaySeconds) {
-        RATES.forEach((traffic, rate) -> assertThat(worstErrorSeconds(delaySeconds, rate))
-                .as(traffic)
-                .isLessThanOrEqualTo(delaySeconds / 30.0));
+        RATES.forEach((traffic, rate) ->
+                assertThat(worstErrorSeconds(delaySeconds, rate)).as(traffic).isLessThanOrEqualTo(delaySeconds / 30.0));
     }
 
     private static double worstErrorSeconds(int delaySeconds, IntToDoubleFunction rate) {
@@ -30,7 +29,8 @@ class EndOffsetsTest {
         for (int second = 10; second < written.length; second += 10) {
             written[second] = written[second - 10] + Math.round(rate.applyAsDouble(second) * random.nextDouble(8, 12));
             long firstWaiting = written[Math.max(0, second - delaySeconds)];
-            ends.add(second * 1_000L, written[second], firstWaiting);
+            ends.add(second * 1_000L, written[second]);
+            ends.retainFrom(firstWaiting);
             if (second > delaySeconds) {
                 worst = Math.max(worst, Math.abs(second - delaySeconds - ends.writtenAtMillis(firstWaiting) / 1e3));
             }

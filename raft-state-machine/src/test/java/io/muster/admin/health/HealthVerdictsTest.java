@@ -126,7 +126,7 @@ class HealthVerdictsTest {
         assertThat(run(120, 200, 1)).containsExactly("FALLING_BEHIND WARNING");
         run(60, 200, 250);
 
-        assertThat(run(300, 200, 250)).isEmpty();
+        assertThat(run(300, 200, 250)).containsExactly("CATCHING_UP INFO");
     }
 
     @Test
@@ -134,7 +134,7 @@ class HealthVerdictsTest {
         run(120, 10, 10);
         log.end += 100_000;
 
-        assertThat(run(900, 10, 100)).isEmpty();
+        assertThat(run(900, 10, 100)).containsExactly("CATCHING_UP INFO");
     }
 
     @Test

@@ -1,0 +1,119 @@
+package io.muster.admin.health;
+
+import io.muster.rpc.proto.AdminWire.PartitionLag;
+import io.muster.rpc.proto.AdminWire.PartitionLag.Progress;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** Judges a member by all of its partitions, since they share its time. Not thread-safe. */
+final class MemberProgress {
+    /** A backlog that has grown so many times over is not put down to a delay that is still unknown. */
+    private static final int MAX_TRAFFIC_RISE = 10;
+
+    private final LagTrend trend;
+    private final long firstBacklog;
+    private boolean fallsBehind;
+
+    /** When it last kept its rhythm, or gained on its backlog. */
+    private long wellAtMillis;
+
+    /** One partition in the present sample. */
+    record Sampled(PartitionLag.Builder lag, PartitionProgress progress, TopicRhythm topic) {
+        CommitWaits waits() {
+            return progress.waits();
+        }
+    }
+
+    MemberProgress(List<Sampled> partitions, long nowMillis) {
+        firstBacklog = backlog(partitions);
+        trend = new LagTrend(firstBacklog, nowMillis);
+        wellAtMillis = nowMillis;
+    }
+
+    /** Sets the progress of the member's partitions. */
+    void onSample(List<Sampled> partitions, PartitionOwners owners, StallLimit limit, long nowMillis) {
+        creditWorkElsewhere(partitions, limit);
+        partitions.forEach(
+                each -> each.lag.setProgress(each.progress.progress(each.lag, each.topic, owners, limit, nowMillis)));
+        List<Sampled> read = partitions.stream().filter(MemberProgress::isRead).toList();
+        List<Sampled> late = read.stream()
+                .filter(each -> each.progress.isLate(each.lag, limit, nowMillis))
+                .toList();
+        long backlog = backlog(read);
+        long excessMillis = late.stream()
+                .mapToLong(each -> excessMillis(each, backlog, limit))
+                .max()
+                .orElse(0);
+        if (read.stream().anyMatch(each -> each.progress.commitsInARow() > 0)) {
+            // The window spans the batches of a sink, and in time those of a producer.
+            long windowMillis =
+                    read.stream().mapToLong(each -> each.topic.holdMillis()).reduce(excessMillis / 4, Math::max);
+            trend.onCommit(
+                    backlog,
+                    Math.max(limit.millis() / 2, Math.min(windowMillis, limit.extendedMillis() / 2)),
+                    nowMillis);
+        }
+        fallsBehind = trend.isRising()
+                && (excessMillis > 0 || (fallsBehind && late.stream().anyMatch(each -> isQueued(each, limit))));
+        OptionalLong leftMillis = trend.millisToDrain(nowMillis - limit.extendedMillis());
+        if (excessMillis == 0 || leftMillis.isPresent()) {
+            wellAtMillis = nowMillis;
+        }
+        boolean catchesUp =
+                leftMillis.isPresent() && (excessMillis > 0 || late.stream().anyMatch(each -> isQueued(each, limit)));
+        for (Sampled each : late) {
+            if (fallsBehind) {
+                each.lag.setProgress(Progress.PROGRESS_FALLING_BEHIND);
+            } else if (catchesUp) {
+                each.lag.setProgress(Progress.PROGRESS_CATCHING_UP).setCatchUpMillis(leftMillis.getAsLong());
+            } else {
+                each.lag.setDelayIsTolerated(nowMillis - wellAtMillis < limit.extendedMillis());
+            }
+        }
+    }
+
+    /** A consumer reads all that it has fetched of one partition before the next. One that keeps serving several has left the rest out. */
+    private static void creditWorkElsewhere(List<Sampled> partitions, StallLimit limit) {
+        if (partitions.stream()
+                        .filter(each -> each.progress.commitsInARow() > 1)
+                        .count()
+                > 1) {
+            return;
+        }
+        partitions.stream()
+                .filter(each ->
+                        each.progress.commitsInARow() > 0 && each.waits().worksOffBacklog(limit))
+                .mapToLong(each -> each.waits().behindSinceMillis())
+                .min()
+                .ifPresent(since -> partitions.forEach(each -> each.progress.onWorkElsewhere(since, limit)));
+    }
+
+    /** By how much the last commit was further behind than the topic's rhythm explains, or 0. */
+    private long excessMillis(Sampled partition, long backlog, StallLimit limit) {
+        long usualMillis = partition
+                .topic
+                .delayMillis()
+                .orElse(backlog > MAX_TRAFFIC_RISE * firstBacklog ? 0 : limit.unknownDelayMillis());
+        long delayMillis = partition.waits().last().leftMillis();
+        return !partition.waits().hasCaughtUp() && limit.exceeds(delayMillis, usualMillis)
+                ? delayMillis - usualMillis
+                : 0;
+    }
+
+    private static boolean isQueued(Sampled partition, StallLimit limit) {
+        return partition.progress.awaitsTurn()
+                || (partition.waits().worksOffBacklog(limit)
+                        && !partition.waits().hasCaughtUp());
+    }
+
+    private static boolean isRead(Sampled partition) {
+        Progress progress = partition.lag.getProgress();
+        return progress == Progress.PROGRESS_OK
+                || progress == Progress.PROGRESS_BEHIND
+                || progress == Progress.PROGRESS_AWAITING_COMMIT;
+    }
+
+    private static long backlog(List<Sampled> partitions) {
+        return partitions.stream().mapToLong(each -> each.lag.getLag()).sum();
+    }
+}
