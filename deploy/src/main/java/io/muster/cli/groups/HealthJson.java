@@ -17,6 +17,8 @@ final class HealthJson {
                 .put("lag", health.hasLag() ? health.getLag() : null)
                 .put("lagMillis", health.hasLagMillis() ? health.getLagMillis() : null)
                 .put("lagMillisIsLowerBound", health.getLagMillisIsLowerBound())
+                .put("estimatedLag", health.getEstimatedLag())
+                .put("uncountedRecords", health.getUncountedRecords())
                 .put("lagTrouble", health.getLagTrouble())
                 .put("worst", health.hasWorst() ? of(health.getWorst()) : null)
                 .put("kinds", health.getKindsList())

@@ -28,6 +28,9 @@ final class LagOutput {
         Json json = new Json()
                 .put("groupId", groupId)
                 .put("totalLag", lag.getTotalLag())
+                .put("estimatedLag", lag.getEstimatedLag())
+                .put("uncountedRecords", lag.getUncountedRecords())
+                .put("catchUpMillis", lag.hasCatchUpMillis() ? lag.getCatchUpMillis() : null)
                 .put("lagMillis", lag.hasLagMillis() ? lag.getLagMillis() : null)
                 .put("lagMillisIsLowerBound", lag.getLagMillisIsLowerBound())
                 .put("trouble", lag.getTrouble())
@@ -47,7 +50,7 @@ final class LagOutput {
                     each.getPartition(),
                     each.hasCommittedOffset() ? each.getCommittedOffset() : "-",
                     each.hasEndOffset() ? each.getEndOffset() : "-",
-                    each.hasLag() ? each.getLag() : "-",
+                    each.hasLag() ? (each.getLagIsEstimate() ? "~" : "") + each.getLag() : "-",
                     Table.orDash(each.getMemberId()),
                     Table.orDash(each.getClientId()),
                     behind(each)
@@ -56,7 +59,18 @@ final class LagOutput {
         }
         String missing =
                 lag.getTrouble().isEmpty() ? "" : NL + "End offsets are missing: " + Printable.line(lag.getTrouble());
-        return table + NL + NL + "Total lag: " + lag.getTotalLag() + past(lag) + missing;
+        return table + NL + NL + "Total lag: " + lag.getTotalLag() + past(lag) + notes(lag) + missing;
+    }
+
+    private static String notes(GroupLagResponse lag) {
+        String where = " in partitions without a committed offset";
+        return (lag.getEstimatedLag() > 0 ? NL + "Estimated: " + lag.getEstimatedLag() + " of the total," + where : "")
+                + (lag.getUncountedRecords() > 0
+                        ? NL + "Uncounted: up to " + lag.getUncountedRecords() + " more," + where
+                        : "")
+                + (lag.hasCatchUpMillis()
+                        ? NL + "Time left: about " + GroupTable.behind(lag.getCatchUpMillis(), false)
+                        : "");
     }
 
     private static String cause(PartitionLag lag) {
@@ -101,6 +115,9 @@ final class LagOutput {
                 .put("committedOffset", lag.hasCommittedOffset() ? lag.getCommittedOffset() : null)
                 .put("endOffset", lag.hasEndOffset() ? lag.getEndOffset() : null)
                 .put("lag", lag.hasLag() ? lag.getLag() : null)
+                .put("lagIsEstimate", lag.getLagIsEstimate())
+                .put("uncountedRecords", lag.getUncountedRecords())
+                .put("catchUpMillis", lag.hasCatchUpMillis() ? lag.getCatchUpMillis() : null)
                 .put("lagMillis", lag.hasLagMillis() ? lag.getLagMillis() : null)
                 .put("lagMillisIsLowerBound", lag.getLagMillisIsLowerBound())
                 .put("stalledSince", lag.hasStalledSinceMillis() ? Json.time(lag.getStalledSinceMillis()) : null)

@@ -105,6 +105,16 @@ final class GroupMetrics implements MultiCollector {
                         withCompleteLag(groups, GroupHealth::hasLag),
                         group -> (double) group.getHealth().getLag()),
                 gauge(
+                        "muster_group_lag_estimated_records",
+                        "The part of the lag that is estimated, in partitions without a committed offset",
+                        withCompleteLag(groups, GroupHealth::hasLag),
+                        group -> (double) group.getHealth().getEstimatedLag()),
+                gauge(
+                        "muster_group_lag_uncounted_records",
+                        "Records that the lag leaves out, in partitions without a committed offset",
+                        withCompleteLag(groups, health -> health.hasLag() || health.getUncountedRecords() > 0),
+                        group -> (double) group.getHealth().getUncountedRecords()),
+                gauge(
                         "muster_group_lag_seconds",
                         "How long the oldest record that is not committed has waited",
                         withCompleteLag(groups, GroupHealth::hasLagMillis),

@@ -8,6 +8,7 @@ import {Pager, badge, bar, card, checkbox, note, swatch, table, tile, warning} f
 const EVERY_MILLIS = 2_000;
 const PROGRESS = {
   PROGRESS_FALLING_BEHIND: ['Falling behind', 'warn'],
+  PROGRESS_CATCHING_UP: ['Catching up', 'info'],
   PROGRESS_RESTORING: ['Restoring', 'info'],
   PROGRESS_OPEN_TRANSACTION: ['Open transaction', 'info'],
   PROGRESS_NOT_SUBSCRIBED: ['No longer read', 'info'],
@@ -63,6 +64,7 @@ export class Lag {
     return card('lag', 'Lag', html`
       ${lag.trouble ? warning(`End offsets are missing: ${lag.trouble}`) : nothing}
       ${this.#known().length ? this.#plot.template() : note('The lag is not known until the group commits.')}
+      ${lag.uncountedRecords > 0 ? note(`Up to ${number(lag.uncountedRecords)} more may wait in partitions without a committed offset.`) : nothing}
       <div class="halves">
         ${sums('Topic', totals(lag.partitions, each => each.topic), topic => name(topic), this.#pagers.topics)}
         ${sums('Member', totals(lag.partitions, each => each.memberId), owner, this.#pagers.owners)}
@@ -84,7 +86,7 @@ export class Lag {
         <td class="number">${each.partition}</td>
         <td class="number">${number(each.committedOffset)}</td>
         <td class="number">${number(each.endOffset)}</td>
-        <td class="number">${number(each.lag)}${bar(each.lag / byLag[0].lag, 'info')}</td>
+        <td class="number">${each.lagIsEstimate ? '~' : ''}${number(each.lag)}${bar(each.lag / byLag[0].lag, 'info')}</td>
         <td class="number">${behind(each)}</td>
         <td>${owner(each.memberId)}</td>
       </tr>`);

@@ -19,6 +19,8 @@ class GroupMetricsTest {
                 .getHealthBuilder()
                 .setSampledAtMillis(9_000)
                 .setLag(1_200)
+                .setEstimatedLag(200)
+                .setUncountedRecords(70)
                 .setLagMillis(61_500)
                 .setStuck(true)
                 .setStuckPartitions(4)
@@ -45,6 +47,8 @@ class GroupMetricsTest {
                         "muster_group_stuck_partitions{group=\"orders\"} 4.0",
                         "muster_group_sample_timestamp_seconds{group=\"orders\"} 9.0",
                         "muster_group_lag_records{group=\"orders\"} 1200.0",
+                        "muster_group_lag_estimated_records{group=\"orders\"} 200.0",
+                        "muster_group_lag_uncounted_records{group=\"orders\"} 70.0",
                         "muster_group_lag_seconds{group=\"orders\"} 61.5",
                         "muster_group_members_needed{group=\"orders\"} 3.0",
                         "muster_group_capacity_known{group=\"orders\"} 1.0",
