@@ -151,6 +151,20 @@ class SampledLoadTest {
     }
 
     @Test
+    void target_setsHowBusyTheMembersNeededMayBe() {
+        members.forEach(member -> member.perSecond = 70);
+        intervals(20);
+        assertThat(health().getMembersNeeded()).isEqualTo(5);
+
+        shard.ask(new GroupCommand.AlterConfigs(
+                "g", new TreeMap<>(Map.of("consumer.load.target.percent", Optional.of("40"))), false));
+        intervals(2);
+
+        assertThat(health().getMembersNeeded()).isEqualTo(9);
+        assertThat(health().getCapacityKnown()).isTrue();
+    }
+
+    @Test
     void lateReadings_moveNothing() {
         brokers.delayMillis = 12_000;
         balance();
@@ -240,7 +254,8 @@ class SampledLoadTest {
                 "TOO_HOT | partition orders-3 alone gets more | More members do not help",
                 "BUSY | busy throughout. The group needs 3 members, and has 1. | add members",
                 "NO_GAIN | No move that is allowed | no committed offset",
-                "DID_NOT_HELP | Earlier moves did not help | database"
+                "DID_NOT_HELP | Earlier moves did not help: partition orders-3 is no faster | More members do not help",
+                "CAPPED | Added members did not raise the throughput | database"
             })
     void verdict_replacesTheGuessOfTheLag_andMakesNothingWorse(LoadAdvice.Verdict verdict, String text, String advice) {
         GroupLagResponse.Builder lag = GroupLagResponse.newBuilder();
@@ -364,7 +379,7 @@ class SampledLoadTest {
 
     private final class Member {
         final String id;
-        final int perSecond;
+        int perSecond;
         Partitions<UUID> owned = Partitions.none();
         int epoch;
 

@@ -29,11 +29,11 @@ final class LoadOutput {
             return "not known yet, because a capacity shows only while there is a backlog";
         }
         if (load.getCapacityKnown()) {
-            return load.getMembersNeeded() + ", if assigned by load";
+            return load.getMembersNeeded() + (load.getBalancing() ? "" : ", if assigned by load");
         }
         boolean isPresentSize = load.getMembersNeeded() == load.getMembersCount() + load.getOmittedMembers();
         return load.getMembersNeeded() + (isPresentSize ? ", the present size" : ", a size to try")
-                + " and not a measurement: a capacity shows only with a backlog";
+                + " and not a measurement: the capacity of a typical member is not known";
     }
 
     /** For a group whose leader reports no load. The JSON has the same keys. */

@@ -5,7 +5,7 @@ import io.muster.rpc.proto.AdminWire.GroupLoad;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Adds the advice on a group's load to the findings on its lag. It never warns: a member that stays behind on purpose looks overloaded. */
+/** Adds the advice on a group's load to the findings on its lag. It never warns, because those do. */
 final class LoadFindings {
     private LoadFindings() {}
 

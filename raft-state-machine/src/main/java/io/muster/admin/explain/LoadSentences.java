@@ -69,7 +69,8 @@ final class LoadSentences {
         return switch (advice.verdict()) {
             case MEASURING -> new Said("The load is being measured. That takes a few commits of each member.", "");
             case KEEPS_UP -> new Said("Every member keeps up.", "");
-            case CATCHES_UP -> new Said("A member has a backlog, but has not stayed behind or is working it off.", "");
+            case CATCHES_UP ->
+                new Said("There is a backlog, but it has not been seen to keep growing or to take long.", "");
             case MOVE -> new Said(overloaded(advice) + gain(advice), howToMove(obstacle));
             case UNDO ->
                 new Said(
@@ -94,14 +95,25 @@ final class LoadSentences {
                 new Said(
                         overloaded(advice) + "No move that is allowed would gain 10%." + needed(advice),
                         "A " + unit
-                                + " stays if its zone or the subscriptions tie it to its owner, if it has moved already or has no"
+                                + " stays if its zone or the subscriptions tie it to its owner, if it has no"
                                 + " committed offset, or if it is too large for the others' room. Add a member that may take it,"
                                 + " or speed up the processing.");
-            case DID_NOT_HELP ->
+            case CAPPED ->
                 new Said(
                         overloaded(advice)
-                                + "Earlier moves did not help, so nothing moves until the load or the members change.",
-                        "Look for records that cost more than others, or for something that the members share, such as a database.");
+                                + "Added members did not raise the throughput, so neither moves nor more members help.",
+                        "Look for something that the members share, such as a database or a rate limit.");
+            case DID_NOT_HELP ->
+                advice.culprit().isPresent()
+                        ? new Said(
+                                overloaded(advice) + "Earlier moves did not help: " + culprit
+                                        + " is no faster whatever else its owner reads, as when each " + unit
+                                        + " has a thread of its own.",
+                                "More members do not help either. Spread its records over more partitions, or speed up the processing.")
+                        : new Said(
+                                overloaded(advice)
+                                        + "Earlier moves did not help, so nothing moves until the load or the members change.",
+                                "Look for records that cost more than others, or for something that the members share, such as a database.");
         };
     }
 
@@ -139,8 +151,8 @@ final class LoadSentences {
         return busiest(advice, member -> member.memberId().equals(memberId))
                 .filter(member -> member.state() == State.OVERLOADED || member.state() == State.BEHIND)
                 .map(member -> " got " + rate(member.rate()) + " records a second and handled " + rate(capacity(member))
-                        + ", so it gives")
-                .orElse(" has more than its share, and gives");
+                        + backlog(member) + ", so it gives")
+                .orElse(" makes room, and gives");
     }
 
     /** As in {@code orders-3} or {@code 0_3}. */
@@ -158,21 +170,34 @@ final class LoadSentences {
         long others = advice.members().stream().filter(isOverloaded).count() - 1;
         return busiest(advice, isOverloaded)
                 .map(member -> capitalize(members.name(member.memberId())) + " is overloaded: it gets "
-                        + rate(member.rate()) + " records a second and handles " + rate(capacity(member)) + ". "
+                        + rate(member.rate()) + " records a second and handles " + rate(capacity(member))
+                        + backlog(member) + ". "
                         + (others == 0
                                 ? ""
                                 : (others == 1 ? "So is " : "So are ") + count(others, "other member") + ". "))
                 .orElse("");
     }
 
+    /** Only where the rates alone show no overload. */
+    private static String backlog(MemberLoad member) {
+        return member.rate() < capacity(member) ? ", with " + count(member.backlog(), "record") + " waiting" : "";
+    }
+
     /** Only the members that give are compared, because the capacity of one that keeps up is not known. */
     private String gain(LoadAdvice advice) {
         return "Moving " + moved(advice) + " would "
-                + busiest(advice, member -> member.rateAfter() < member.rate() && capacity(member) > 0)
+                + busiest(
+                                advice,
+                                member -> member.rateAfter() < member.rate()
+                                        && 2 * member.rate() > capacity(member)
+                                        && member.state() == State.OVERLOADED)
                         .map(member -> "take " + whoseLoad(advice, member) + " from "
                                 + percent(member.rate(), member) + " to " + percent(member.rateAfter(), member)
-                                + " of its capacity.")
-                        .orElse("help.");
+                                + " of its capacity"
+                                + (advice.plan().weights().byKey().size() > 1
+                                        ? ", if all records cost the same."
+                                        : "."))
+                        .orElse("spread the backlog.");
     }
 
     private String whoseLoad(LoadAdvice advice, MemberLoad member) {

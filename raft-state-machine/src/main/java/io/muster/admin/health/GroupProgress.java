@@ -86,6 +86,7 @@ final class GroupProgress {
             next.computeIfAbsent(position.topic(), unused -> new HashMap<>()).put(position.partition(), progress);
             TopicRhythm topic = topics.computeIfAbsent(position.topic(), unused -> new TopicRhythm());
             progress.onSample(lag, topic, owners, limit, nowMillis);
+            topic.delayMillis().ifPresent(lag::setLeastDelayMillis);
             if (lag.hasEndOffset() && lag.getProgress() != Progress.PROGRESS_NOT_SUBSCRIBED) {
                 sampled.add(new Sampled(lag, progress, topic));
                 progress.toScan(position.topic(), position.partition(), limit, nowMillis)

@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 final class PartitionProgress {
     private static final long NONE = -1;
 
-    private final EndOffsets ends = new EndOffsets();
+    private final WriteTimes ends = new WriteTimes();
     private final CommitTimer timer = new CommitTimer();
     private final CommitWaits waits = new CommitWaits();
     private final RetentionWatch retention = new RetentionWatch();

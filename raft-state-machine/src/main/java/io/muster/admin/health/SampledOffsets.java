@@ -18,7 +18,17 @@ public final class SampledOffsets {
                 long committed = committed(each, isStreams);
                 offsets.put(
                         new UnitId(each.getTopic(), each.getPartition()),
-                        new OffsetSample(committed, PartitionProgress.readableEnd(each, committed), each.getStuck()));
+                        new OffsetSample(
+                                committed,
+                                PartitionProgress.readableEnd(each, committed),
+                                each.getStuck(),
+                                each.hasLagMillis() && !each.getLagMillisIsLowerBound()
+                                        ? each.getLagMillis()
+                                        : OffsetSample.NONE,
+                                each.hasLeastDelayMillis() ? each.getLeastDelayMillis() : OffsetSample.NONE,
+                                each.hasLag() && !each.hasCommittedOffset()
+                                        ? each.getEndOffset() - each.getLag()
+                                        : OffsetSample.NONE));
             }
         }
         return offsets;

@@ -1,64 +1,64 @@
 package io.muster.core.load;
 
 import static io.muster.core.load.Layout.NOBODY;
+import static io.muster.core.load.Measures.CATCH_UP;
 
 import io.muster.core.load.LoadAdvice.State;
-import io.muster.core.load.MemberPace.Overload;
+import io.muster.core.load.Measures.OfMember;
+import io.muster.core.load.Measures.OfUnit;
 import io.muster.core.load.UnitRate.Step;
 import io.muster.core.value.load.LoadWeights;
 import io.muster.core.value.load.UnitId;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
-/** Turns samples of a group's offsets into {@link Measures}. Times are in sample intervals since the first. Not thread-safe. */
+/** Turns samples of a group's offsets into {@link Measures}. Not thread-safe. */
 final class GroupMeter {
-    /** Recent rates that add up to this much more or less than the steady ones are a producer's batch, or the gap after it. */
-    private static final double MAX_SWING = 0.2;
-
-    /** A backlog counts if it has this many offsets, and is this many intervals' worth of the member's rate. */
+    /** Fewer offsets than this are no backlog. */
     private static final int MIN_BACKLOG = 5;
 
-    private static final double MIN_BACKLOG_TIME = 0.1;
-
-    /** By how much added members must raise the throughput to count as having helped. */
-    private static final double MIN_GROWTH = 1.1;
-
+    final TopicCosts costs = new TopicCosts();
+    private final long intervalMillis;
     private Map<UnitId, UnitRate> rates = Map.of();
     private Map<String, MemberPace> paces = Map.of();
+    private double overloadedAt = Double.NEGATIVE_INFINITY;
 
-    /** What a typical member was last found to handle; 0 until one has had a backlog. */
-    private double typicalCapacity;
-
-    /** How many members the group had then. */
-    private int typicalOfMembers;
-
-    private boolean trustsStored = true;
+    GroupMeter(long intervalMillis) {
+        this.intervalMillis = intervalMillis;
+    }
 
     /** One member's units in one sample. */
     private static final class Share {
-        boolean isBroken;
-        boolean hasCommitted;
-        long waiting;
+        Step step = Step.NOTHING;
+        /** A partition that stands still while the others are read to their end says nothing of the member's pace. */
         long waitingAfterCommit;
-        double recentRate;
-        double steadyRate;
+
+        final Map<String, Double> processedByKey = new HashMap<>();
+        double rate;
+        boolean hasStuck;
     }
 
-    Measures onSample(double now, Layout layout, Function<UnitId, Optional<OffsetSample>> offsets, LoadWeights stored) {
+    /** @param restedAt when the group was last without an overload and its aftermath */
+    Measures onSample(
+            double now,
+            Layout layout,
+            Function<UnitId, Optional<OffsetSample>> offsets,
+            LoadWeights stored,
+            double restedAt) {
         Map<UnitId, UnitRate> knownRates = rates;
         Map<String, MemberPace> knownPaces = paces;
-        rates = new LinkedHashMap<>();
+        rates = new HashMap<>();
         paces = new HashMap<>();
         List<Share> shares = new ArrayList<>();
         for (Layout.Member member : layout.members()) {
-            paces.put(member.id(), Objects.requireNonNullElseGet(knownPaces.get(member.id()), MemberPace::new));
+            paces.put(
+                    member.id(),
+                    Objects.requireNonNullElseGet(knownPaces.get(member.id()), () -> new MemberPace(costs)));
             shares.add(new Share());
         }
         long[] waiting = new long[layout.units().size()];
@@ -67,49 +67,44 @@ final class GroupMeter {
             rates.put(unit.id(), Objects.requireNonNullElseGet(knownRates.get(unit.id()), UnitRate::new));
             waiting[index] = read(now, layout, unit, offsets, shares);
         }
+        List<OfMember> members = new ArrayList<>();
         for (int member = 0; member < shares.size(); member++) {
-            conclude(now, paceOf(layout, member), shares.get(member));
+            MemberPace pace = paceOf(layout, member);
+            Share share = shares.get(member);
+            feed(now, pace, share);
+            double storedCapacity =
+                    stored.capacityOf(layout.members().get(member).stableId());
+            OfMember measured =
+                    pace.measure(now, share.rate, now - overloadedAt < 2 * CATCH_UP, restedAt, storedCapacity);
+            overloadedAt = measured.isOverloaded() && pace.staysBehind() ? now : overloadedAt;
+            members.add(
+                    share.hasStuck && !measured.isBehind()
+                            ? measured.with(State.STUCK, measured.capacity(), measured.handled())
+                            : measured);
         }
-        if (paces.values().stream().noneMatch(MemberPace::isMeasuredNow)) {
-            // Not during an overload, which would then be probed again every hour.
-            paces.values().forEach(pace -> pace.forgetOldCapacity(now));
-            trustsStored &= now < MemberPace.CAPACITY_LIFE;
-        }
-        updateTypicalCapacity();
-        boolean isRecent = trustsRecentRates();
-        List<Measures.OfMember> members = IntStream.range(0, shares.size())
-                .mapToObj(member -> measure(
-                        now,
-                        layout,
-                        member,
-                        isRecent ? shares.get(member).recentRate : shares.get(member).steadyRate,
-                        stored))
-                .toList();
-        List<Measures.OfUnit> units = new ArrayList<>();
+        return new Measures(layout, units(layout, members, waiting), members);
+    }
+
+    private List<OfUnit> units(Layout layout, List<OfMember> members, long[] waiting) {
+        List<OfUnit> units = new ArrayList<>();
         for (int index = 0; index < waiting.length; index++) {
             Layout.Unit unit = layout.units().get(index);
             UnitRate rate = rateOf(unit.id());
             State state = rate.reader.isEmpty()
                     ? State.UNKNOWN
                     : members.get(unit.owner()).state();
-            rate.isStuck |= state == State.KEEPS_UP && isFlaggedStuck(unit, offsets);
-            boolean isWorked = !rate.reader.isEmpty() && !rate.isStuck;
-            units.add(new Measures.OfUnit(
-                    isWorked ? rate.rate(isRecent) : 0,
-                    isWorked ? rate.rate(false) : 0,
-                    isWorked && (state == State.BEHIND || state == State.OVERLOADED) ? waiting[index] : 0,
-                    isWorked && rate.isCommitted()));
+            rate.isStuck = rate.isFlaggedStuck() && (rate.isStuck || state == State.STUCK);
+            boolean isBehind = state == State.BEHIND || state == State.OVERLOADED;
+            units.add(
+                    rate.reader.isEmpty() || rate.isStuck
+                            ? new OfUnit(rate.arrivals.get(), 0, 0, false)
+                            : new OfUnit(
+                                    rate.arrivals.get(),
+                                    rate.arrivals.get(),
+                                    isBehind ? (double) waiting[index] : 0,
+                                    rate.isCommitted()));
         }
-        return new Measures(layout, units, members);
-    }
-
-    private boolean trustsRecentRates() {
-        double recent =
-                rates.values().stream().mapToDouble(rate -> rate.rate(true)).sum();
-        double steady =
-                rates.values().stream().mapToDouble(rate -> rate.rate(false)).sum();
-        return Math.abs(recent - steady) <= MAX_SWING * steady
-                || paces.values().stream().anyMatch(pace -> pace.shows(Overload.SHARP));
+        return units;
     }
 
     /** Adds the unit's step to its reader's share, and returns what waits in it. */
@@ -122,7 +117,8 @@ final class GroupMeter {
         UnitRate rate = rateOf(unit.id());
         List<OffsetSample> samples = new ArrayList<>(unit.partitions().size());
         unit.partitions().forEach(partition -> offsets.apply(partition).ifPresent(samples::add));
-        Step step = samples.size() == unit.partitions().size() ? rate.onSample(now, samples) : Step.BREAK;
+        Step step =
+                samples.size() == unit.partitions().size() ? rate.onSample(now, samples, intervalMillis) : Step.BREAK;
         String reader = unit.isRead() && unit.owner() != NOBODY
                 ? layout.members().get(unit.owner()).id()
                 : "";
@@ -133,67 +129,32 @@ final class GroupMeter {
         }
         if (!reader.isEmpty()) {
             Share share = shares.get(unit.owner());
-            share.isBroken |= hasMoved || step.isBreak();
-            share.hasCommitted |= step.processed() > 0;
-            share.waiting += step.waiting();
-            // A partition that stands still while the others are read to their end says nothing of the member's pace.
+            share.step = share.step.plus(hasMoved ? Step.BREAK : step);
             share.waitingAfterCommit += step.processed() > 0 ? step.waiting() : 0;
-            share.recentRate += rate.rate(true);
-            share.steadyRate += rate.rate(false);
-            paceOf(layout, unit.owner()).add(step);
+            share.processedByKey.merge(unit.id().key(), (double) step.processed(), Double::sum);
+            share.rate += rate.arrivals.get();
+            share.hasStuck |= rate.isFlaggedStuck();
         }
         return step.waiting();
     }
 
-    private static void conclude(double now, MemberPace pace, Share share) {
-        if (share.isBroken) {
+    private static void feed(double now, MemberPace pace, Share share) {
+        Step step = share.step;
+        if (step.isBreak()) {
             pace.restart();
-        } else if (share.hasCommitted || share.waiting == 0) {
-            boolean isBehind = share.waitingAfterCommit >= Math.max(MIN_BACKLOG, MIN_BACKLOG_TIME * share.recentRate);
-            pace.onCommit(now, isBehind ? share.waiting : 0);
+            return;
         }
-    }
-
-    /** Members that have never had a backlog may be much faster than those that have. */
-    private void updateTypicalCapacity() {
-        double measured = Capacities.median(paces.values().stream()
-                .mapToDouble(pace -> pace.capacity())
-                .filter(capacity -> capacity > 0)
-                .toArray());
-        // Added members that did not raise the throughput wait for something else, or stay behind on purpose. More
-        // would not help.
-        boolean isDiluted = paces.size() > typicalOfMembers
-                && measured < typicalCapacity
-                && measured * paces.size() < MIN_GROWTH * typicalCapacity * typicalOfMembers;
-        if (isDiluted) {
-            measured = 0;
-        } else if (paces.values().stream().anyMatch(MemberPace::isMeasuredNow)) {
-            typicalOfMembers = paces.size();
+        // The records that a new leader finds waiting have no known age. Few are held for so long, or in such numbers.
+        double leastAge = Math.max(now, (double) step.waiting() / Math.max(share.rate, pace.handled()));
+        if (Double.isNaN(step.age()) && leastAge > 2 * CATCH_UP) {
+            step = new Step(
+                    step.processed(),
+                    step.arrived(),
+                    step.waiting(),
+                    Double.POSITIVE_INFINITY,
+                    Double.POSITIVE_INFINITY);
         }
-        if (measured > 0 || typicalCapacity > 0) {
-            typicalCapacity = paces.values().stream()
-                    .filter(pace -> pace.capacity() == 0)
-                    .mapToDouble(MemberPace::peak)
-                    .reduce(measured > 0 ? measured : typicalCapacity, Math::max);
-        }
-    }
-
-    private Measures.OfMember measure(double now, Layout layout, int member, double rate, LoadWeights stored) {
-        MemberPace pace = paceOf(layout, member);
-        return new Measures.OfMember(
-                pace.state(now, rate),
-                pace.capacity(),
-                pace.isMeasuredNow(),
-                pace.shows(Overload.GROWING),
-                pace.handled(),
-                pace.timingError(),
-                trustsStored ? stored.capacityOf(layout.members().get(member).stableId()) : 1);
-    }
-
-    static boolean isFlaggedStuck(Layout.Unit unit, Function<UnitId, Optional<OffsetSample>> offsets) {
-        return unit.partitions().stream()
-                .anyMatch(partition ->
-                        offsets.apply(partition).filter(OffsetSample::isStuck).isPresent());
+        pace.onSample(now, step, share.waitingAfterCommit >= MIN_BACKLOG ? step.waiting() : 0, share.processedByKey);
     }
 
     UnitRate rateOf(UnitId unit) {
@@ -202,9 +163,5 @@ final class GroupMeter {
 
     MemberPace paceOf(Layout layout, int member) {
         return Objects.requireNonNull(paces.get(layout.members().get(member).id()));
-    }
-
-    double typicalCapacity() {
-        return typicalCapacity;
     }
 }

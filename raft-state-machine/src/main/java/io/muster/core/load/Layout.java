@@ -10,6 +10,8 @@ import java.util.List;
  */
 public record Layout(List<Member> members, List<Unit> units, Fit fit, String obstacle) {
     public static final int NOBODY = -1;
+    /** The obstacle while moves or new members have yet to take effect. */
+    public static final String WARM_UPS = "tasks are waiting for their warm-ups";
 
     public Layout {
         members = List.copyOf(members);

@@ -13,7 +13,7 @@ import java.util.OptionalInt;
  * @param members in the layout's order
  * @param plan the measured weights, which are empty while the group is being measured, and the moves of {@link Verdict#MOVE} or
  *     {@link Verdict#UNDO}
- * @param culprit the unit of {@link Verdict#STUCK} or {@link Verdict#TOO_HOT}
+ * @param culprit the unit of {@link Verdict#STUCK} or {@link Verdict#TOO_HOT}. With {@link Verdict#DID_NOT_HELP}, one that no move made faster
  * @param membersNeeded the size that an autoscaler should give the group
  * @param isCapacityKnown if not, {@code membersNeeded} is the present size, or a smaller one to try
  */
@@ -33,7 +33,7 @@ public record LoadAdvice(
         /** There are too few samples or commits, as after a change of leader or a move. */
         MEASURING,
         KEEPS_UP,
-        /** A member has a backlog, but has not stayed behind or is working it off. */
+        /** There is a backlog, but it has not been seen to keep growing or to take long. */
         CATCHES_UP,
         /** Moves would help. They must wait while the layout has an obstacle. */
         MOVE,
@@ -45,10 +45,12 @@ public record LoadAdvice(
         TOO_HOT,
         /** No member has room, or all are equally slow. */
         BUSY,
-        /** No move that is allowed gains 10%: zones or subscriptions forbid it, or the units have moved already, are too large or have no committed offset. */
+        /** No move that is allowed gains 10%: zones or subscriptions forbid it, or the units are too large or have no committed offset. */
         NO_GAIN,
         /** Earlier moves did not help, so the planner holds still until the load or the members change. */
-        DID_NOT_HELP
+        DID_NOT_HELP,
+        /** Added members did not raise the throughput, so moves would not either. */
+        CAPPED
     }
 
     /** How a member keeps up. */
@@ -58,7 +60,7 @@ public record LoadAdvice(
         KEEPS_UP,
         /** It had a backlog at its last commit. */
         BEHIND,
-        /** It has stayed behind, and gets at least 90% of what it can handle. */
+        /** Its backlog grows, or takes more than five minutes to work off. */
         OVERLOADED,
         /** One of its partitions makes no progress at all. */
         STUCK

@@ -1,69 +1,71 @@
 package io.muster.core.load;
 
 import static io.muster.core.load.Layout.NOBODY;
+import static io.muster.core.load.Measures.CATCH_UP;
+import static io.muster.core.load.Measures.MARGIN;
+import static io.muster.core.load.Measures.MAX_BUSY;
 
 import io.muster.core.load.LoadAdvice.Verdict;
+import io.muster.core.load.Measures.OfMember;
 import io.muster.core.load.Measures.OfUnit;
-import io.muster.core.value.load.UnitId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** Finds the few moves that relieve a group's overloaded members most. A pure function of the measures. */
+/** Finds the fewest moves that relieve a group's overloaded members. A pure function of the measures. */
 final class LoadPlanner {
-    /** What a plan must take off an overloaded member, without making another as busy. */
-    private static final double MIN_GAIN = 0.1;
-
-    /** A move leaves no member busier than this. */
-    private static final double MAX_BUSY = 0.95;
-
-    /** A member that is this close to the average gives up nothing more. */
-    private static final double BAND = 1.1;
-
-    /** A member beyond this may be the next to fall behind, so it is relieved in the same round. */
-    private static final double WIDE_BAND = 1.15;
-
-    /** Backlogs weigh at most this share of the group's spare capacity, so that a large one takes longer and does not decide alone. */
-    private static final double MAX_BACKLOG_SHARE = 0.25;
-
-    private static final int MIN_MOVES_PER_ROUND = 10;
-    private static final int UNITS_PER_MOVE = 10;
-
-    /** How many of the least busy members, and of the heaviest units, a step looks at. */
-    private static final int CANDIDATES = 8;
-
+    /** A round moves this many units, or one in this many. A step looks at as many of the least busy members and the heaviest units. */
+    private static final int FEW = 10;
     /** Bounds the pairs of a unit and a member that one round compares. */
-    private static final long MAX_COMPARISONS = 20_000_000;
-
+    private static final long MAX_COMPARISONS = 5_000_000;
+    /** Below this share of a member's capacity, a move gains nothing. */
     private static final double EPSILON = 1e-3;
 
     private final Measures measures;
     private final Layout layout;
-    private final Set<UnitId> resting;
     private final Bins bins;
     private final int[] before;
+    /** The most careful guess of the capacities. */
+    private final double[] careful;
+
+    private final boolean seemSlow;
+    /** How busy all members would be if the load could be divided freely. */
     private final double level;
+    /** A member that is no busier gives up nothing more. */
+    private final double goal;
+
     private final int maxMoves;
     private final List<Integer> moved = new ArrayList<>();
     private long comparisons;
 
     /**
      * @param owners after the moves
-     * @param culprit the unit of {@link Verdict#TOO_HOT}
+     * @param capacities those that the moves were planned with
+     * @param culprit the unit of {@link Verdict#TOO_HOT} or {@link Verdict#STUCK}
+     * @param cures whether the moves leave room on every member that is overloaded now, or that they give more
      */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    record Outcome(Verdict verdict, int[] owners, int culprit) {}
+    record Outcome(Verdict verdict, int[] owners, double[] capacities, int culprit, boolean cures) {
+        static Outcome still(Verdict verdict, Measures measures, int culprit) {
+            return new Outcome(verdict, measures.owners(), new double[0], culprit, false);
+        }
 
-    private LoadPlanner(Measures measures, double[] capacities, Set<UnitId> resting) {
-        this.resting = resting;
+        /** False while moves may yet cure the overload, and if they have shown that a unit is no faster by itself. */
+        boolean leavesItToMembers() {
+            return !cures && verdict != Verdict.MEASURING && (verdict != Verdict.DID_NOT_HELP || culprit == NOBODY);
+        }
+    }
+
+    private LoadPlanner(Measures measures, double[] capacities, double[] careful, boolean weighsBacklogs) {
+        this.careful = careful;
+        seemSlow = Capacities.seemSlow(measures);
         this.measures = measures;
         layout = measures.layout();
         before = measures.owners();
-        maxMoves = Math.max(MIN_MOVES_PER_ROUND, before.length / UNITS_PER_MOVE);
+        maxMoves = Math.max(FEW, before.length / FEW);
         double capacity = Arrays.stream(capacities).sum();
         double largest = Arrays.stream(capacities).max().orElseThrow();
         // What exceeds a whole member is no burden for the others.
@@ -71,93 +73,113 @@ final class LoadPlanner {
                 .mapToDouble(unit -> Math.min(unit.rate(), largest))
                 .sum();
         double backlog = measures.units().stream().mapToDouble(OfUnit::backlog).sum();
-        double backlogRate = Math.min(backlog / Measures.CATCH_UP, MAX_BACKLOG_SHARE * Math.max(0, capacity - rate));
+        // A large backlog gets more time, or no member would have room.
+        double backlogRate =
+                weighsBacklogs ? Math.min(backlog / CATCH_UP, Math.max(0, MAX_BUSY * capacity - rate) * 2 / 3) : 0;
         double[] weights = measures.units().stream()
-                .mapToDouble(unit -> unit.rate() + backlogRate * (double) unit.backlog() / Math.max(1, backlog))
+                .mapToDouble(unit -> unit.rate() + backlogRate * unit.backlog() / Math.max(1, backlog))
                 .toArray();
         bins = new Bins(weights, capacities, before);
         level = (rate + backlogRate) / capacity;
+        goal = Math.min(MAX_BUSY, Math.max(MAX_BUSY / MARGIN, MARGIN * level));
     }
 
-    /**
-     * Some member must be overloaded.
-     *
-     * @param resting the units that must stay where they are
-     */
-    static Outcome plan(Measures measures, double[] capacities, Set<UnitId> resting) {
-        return Capacities.differ(measures)
-                ? new LoadPlanner(measures, capacities, resting).plan()
-                : new Outcome(Verdict.BUSY, measures.owners(), NOBODY);
+    /** The most careful plan that cures the overload, or else that gains something. Some member must be overloaded. */
+    static Outcome plan(Measures measures) {
+        if (Capacities.areUndecided(measures)) {
+            return Outcome.still(Verdict.MEASURING, measures, NOBODY);
+        }
+        List<Outcome> options = new ArrayList<>();
+        List<double[]> guesses = Capacities.guesses(measures);
+        for (double[] capacities : guesses) {
+            for (boolean weighsBacklogs : List.of(true, false)) {
+                Outcome option = new LoadPlanner(measures, capacities, guesses.get(0), weighsBacklogs).plan();
+                if (option.cures()) {
+                    return option;
+                }
+                options.add(option);
+            }
+        }
+        return options.stream()
+                .filter(option -> option.verdict() == Verdict.MOVE)
+                .findFirst()
+                .orElse(options.get(options.size() - 1));
     }
 
     private Outcome plan() {
-        double[] busyBefore = IntStream.range(0, bins.capacities.length)
-                .mapToDouble(bins::busy)
-                .toArray();
         relieve();
-        double busiestReceiver = moved.stream()
-                .mapToDouble(unit -> bins.busy(bins.owners[unit]))
-                .max()
-                .orElse(0);
-        if (overloaded()
-                .anyMatch(member ->
-                        Math.max(bins.busy(member), busiestReceiver) <= (1 - MIN_GAIN) * busyBefore[member])) {
-            return new Outcome(Verdict.MOVE, bins.owners, NOBODY);
+        BitSet affected = Outlook.affected(before, bins.owners);
+        Outlook present = Outlook.of(measures, bins.capacities, before, affected);
+        if (Outlook.of(measures, bins.capacities, bins.owners, affected).isBetterThan(present)) {
+            // Of a bold guess, only as much is kept as the moves put to the test.
+            double tested =
+                    MARGIN * Arrays.stream(measures.rates(bins.owners)).max().orElseThrow();
+            double[] kept = IntStream.range(0, careful.length)
+                    .mapToDouble(member -> Math.max(careful[member], Math.min(tested, bins.capacities[member])))
+                    .toArray();
+            double[] rates = measures.rates(bins.owners);
+            boolean cures = measures.overloaded().allMatch(member -> MARGIN * rates[member] < bins.capacities[member])
+                    && moved.stream()
+                            .map(unit -> bins.owners[unit])
+                            .allMatch(member -> rates[member] <= MAX_BUSY * bins.capacities[member]);
+            return new Outcome(Verdict.MOVE, bins.owners, kept, NOBODY, cures);
         }
-        int hottest = IntStream.range(0, before.length)
-                .filter(unit -> before[unit] != NOBODY
+        if (MARGIN * level >= MAX_BUSY
+                || measures.count(OfMember::isBehind) == measures.members().size()) {
+            return Outcome.still(Verdict.BUSY, measures, NOBODY);
+        }
+        double largest = measures.max(member -> true, member -> Math.max(member.capacity(), member.handled()));
+        return IntStream.range(0, before.length)
+                .filter(unit -> measures.units().get(unit).rate() > MAX_BUSY * largest
                         && measures.members().get(before[unit]).isOverloaded())
-                .boxed()
-                .max(Comparator.comparingDouble(
-                        unit -> measures.units().get(unit).rate()))
-                .orElseThrow();
-        if (level >= MAX_BUSY / BAND) {
-            return new Outcome(Verdict.BUSY, before, NOBODY);
-        }
-        return measures.units().get(hottest).rate()
-                        > MAX_BUSY * Arrays.stream(bins.capacities).max().orElseThrow()
-                ? new Outcome(Verdict.TOO_HOT, before, hottest)
-                : new Outcome(Verdict.NO_GAIN, before, NOBODY);
+                .mapToObj(unit -> Outcome.still(Verdict.TOO_HOT, measures, unit))
+                .findFirst()
+                .orElse(Outcome.still(Verdict.NO_GAIN, measures, NOBODY));
     }
 
-    private IntStream overloaded() {
-        return IntStream.range(0, bins.capacities.length)
-                .filter(member -> measures.members().get(member).isOverloaded());
-    }
-
-    /** Overloaded members give up units, and so do those that are far above the average or have received some in this round. */
+    /** Only overloaded members give up units, and those that make room for one of theirs. */
     private void relieve() {
         BitSet donors = new BitSet();
-        overloaded().forEach(donors::set);
-        IntStream.range(0, bins.capacities.length)
-                .filter(member -> measures.members().get(member).isKnown() && bins.busy(member) > WIDE_BAND * level)
-                .forEach(donors::set);
+        measures.overloaded().forEach(donors::set);
         while (!donors.isEmpty() && moved.size() < maxMoves && comparisons < MAX_COMPARISONS) {
             int donor = donors.stream()
                     .reduce((one, other) -> bins.busy(other) > bins.busy(one) ? other : one)
                     .orElseThrow();
+            double safe = MAX_BUSY * Math.min(1, bins.busy(donor));
+            // Receivers are filled only if they must be, and share an overload only by precise measures.
+            double limit = bins.busy(donor) * (1 - measures.members().get(donor).timingError()) - EPSILON;
             int done = moved.size();
-            double limit = Math.min(MAX_BUSY, bins.busy(donor) - EPSILON);
-            if (bins.busy(donor) <= Math.min(BAND * level, MAX_BUSY)
-                    || !(moveOne(donor, limit) || makeRoom(donor, limit))) {
+            if (bins.busy(donor) <= goalOf(donor)
+                    || DoubleStream.of(Math.min(goal, safe), safe, Math.max(safe, limit))
+                            .distinct()
+                            .noneMatch(each -> moveOne(donor, each) || makeRoom(donor, each))) {
                 donors.clear(donor);
             }
-            moved.subList(done, moved.size()).forEach(unit -> donors.set(bins.owners[unit]));
+            moved.subList(done, moved.size()).stream()
+                    .map(unit -> bins.owners[unit])
+                    .filter(member -> bins.busy(member) > 1)
+                    .forEach(donors::set);
         }
     }
 
-    /** Makes the move after which the busier of the two members is least busy, if one leaves its receiver within the limit. */
+    private double goalOf(int member) {
+        return goal - measures.members().get(member).timingError() / 2;
+    }
+
+    /** Makes the move after which the busier of the two members is least busy, and no larger one than the goal needs. */
     private boolean moveOne(int donor, double limit) {
         int bestUnit = NOBODY;
         int bestMember = NOBODY;
         double best = bins.busy(donor) - EPSILON;
         for (int unit : bins.unitsOf(donor)) {
-            if (bins.busyWithout(donor, unit) >= best) {
+            double left = Math.max(bins.busyWithout(donor, unit), Math.min(goalOf(donor), limit / MARGIN));
+            if (left >= best) {
                 break;
             }
             for (int member : receivers(unit, limit)) {
-                double busier = Math.max(bins.busyWithout(donor, unit), bins.busyWith(member, unit));
-                if (busier < best && bins.busyWith(member, unit) <= limit) {
+                double busy = bins.busyWith(member, unit);
+                double busier = Math.max(left, busy) + EPSILON * busy;
+                if (busier < best && busy <= limitOf(member, limit)) {
                     best = busier;
                     bestUnit = unit;
                     bestMember = member;
@@ -170,15 +192,19 @@ final class LoadPlanner {
         return bestUnit != NOBODY;
     }
 
+    /** A member is filled on a bold guess only to relieve a slow one. */
+    private double limitOf(int member, double limit) {
+        return seemSlow || bins.capacities[member] == careful[member] ? limit : Math.min(limit, MAX_BUSY);
+    }
+
     /** Moves a unit that fits nowhere as it is, to a member that passes smaller ones on. */
     private boolean makeRoom(int donor, double limit) {
-        List<Integer> heaviest = bins.unitsOf(donor).stream()
-                .filter(unit -> isMovable(unit) && bins.busy(donor) - bins.busyWithout(donor, unit) > EPSILON)
-                .limit(CANDIDATES)
-                .toList();
+        List<Integer> heaviest =
+                bins.unitsOf(donor).stream().filter(this::isMovable).limit(FEW).toList();
         for (int unit : heaviest) {
             for (int member : receivers(unit, limit)) {
-                if (bins.weights[unit] <= limit * bins.capacities[member] && exchange(unit, member, limit)) {
+                if (bins.weights[unit] <= limitOf(member, limit) * bins.capacities[member]
+                        && exchange(unit, member, limit)) {
                     return true;
                 }
             }
@@ -188,9 +214,10 @@ final class LoadPlanner {
 
     private boolean exchange(int unit, int member, double limit) {
         int done = moved.size();
+        double relieved = bins.busy(before[unit]) - FEW * EPSILON;
         move(unit, member);
-        while (bins.busy(member) > limit) {
-            if (moved.size() >= maxMoves || !moveOne(member, limit)) {
+        while (bins.busy(member) > limitOf(member, limit) || bins.busy(before[unit]) > relieved) {
+            if (moved.size() >= maxMoves || bins.busy(before[unit]) > relieved || !moveOne(member, limit)) {
                 while (moved.size() > done) {
                     int last = moved.remove(moved.size() - 1);
                     bins.move(last, before[last]);
@@ -205,7 +232,7 @@ final class LoadPlanner {
     private List<Integer> receivers(int unit, double limit) {
         List<Integer> receivers = new ArrayList<>();
         for (int member : isMovable(unit) ? bins.byBusy : List.<Integer>of()) {
-            if (receivers.size() == CANDIDATES || bins.busy(member) >= limit || ++comparisons > MAX_COMPARISONS) {
+            if (receivers.size() == FEW || bins.busy(member) >= limit || ++comparisons > MAX_COMPARISONS) {
                 break;
             }
             if (member != before[unit] && measures.members().get(member).isKnown() && layout.mayMove(unit, member)) {
@@ -216,9 +243,7 @@ final class LoadPlanner {
     }
 
     private boolean isMovable(int unit) {
-        return measures.units().get(unit).isMovable()
-                && !resting.contains(layout.units().get(unit).id())
-                && bins.owners[unit] == before[unit];
+        return measures.units().get(unit).isMovable() && bins.owners[unit] == before[unit];
     }
 
     private void move(int unit, int member) {

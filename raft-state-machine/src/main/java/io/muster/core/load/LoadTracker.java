@@ -1,6 +1,9 @@
 package io.muster.core.load;
 
 import static io.muster.core.load.Layout.NOBODY;
+import static io.muster.core.load.Measures.CATCH_UP;
+import static io.muster.core.load.Measures.MARGIN;
+import static io.muster.core.load.Measures.SETTLING;
 
 import io.muster.core.load.LoadAdvice.MemberLoad;
 import io.muster.core.load.LoadAdvice.State;
@@ -14,53 +17,51 @@ import io.muster.core.value.load.UnitId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.OptionalInt;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Follows one group through samples of its offsets, and advises. Deterministic, and not thread-safe. */
 public final class LoadTracker {
     /** Estimates of the heap, in bytes, with the last advice. */
-    public static final int UNIT_BYTES = 200;
+    public static final int UNIT_BYTES = 400;
 
-    public static final int MEMBER_BYTES = 600;
-
-    /** The intervals before weights are first stored without a move, and between two such writes. */
-    private static final double FIRST_STORE = 6;
-
-    private static final double STORE_PERIOD = 30;
-
-    /** With fewer offsets per unit in the time that rates are smoothed over, weights are noise. */
-    private static final int MIN_OFFSETS_TO_WEIGH = 50;
-
-    /** Capacities that differ less from the typical one are not stored. */
-    private static final double CAPACITY_BAND = 0.15;
+    public static final int MEMBER_BYTES = 1_400;
 
     private final long intervalMillis;
-    private final GroupMeter meter = new GroupMeter();
+    private final GroupMeter meter;
+    private final GroupSize size = new GroupSize();
+    private double targetBusy = 0.8;
     private @Nullable Attempts attempts;
-    private LoadWeights steadyWeights = LoadWeights.NONE;
-    private boolean hasTraffic;
-    private double nextStoreAt = FIRST_STORE;
+    /** Those of the last advice, if it has moves. */
+    private @Nullable Measures planned;
 
     private @Nullable Long startMillis;
-
     /** The time of the last sample, in intervals since the first. */
     private double now;
+
+    private int plannedFor;
+    private double behindAt;
+    private double restedAt;
+    /** A new leader takes the stored weights and capacities to be as old as itself. */
+    private double storedAt;
+
+    private double movedAt;
 
     /** @param intervalMillis the usual time between two samples; all time spans of the planner are multiples of it */
     public LoadTracker(long intervalMillis) {
         this.intervalMillis = intervalMillis;
+        meter = new GroupMeter(intervalMillis);
     }
 
-    /** @param share of its capacity that a member should use, from 0.1 to 1 */
-    public void setTargetBusy(double share) {}
+    /** @param share how busy the members should be, above 0 and at most 1 */
+    public void setTargetBusy(double share) {
+        targetBusy = share;
+    }
 
     /**
      * Costs O(units log units) unless a member is overloaded.
@@ -73,105 +74,98 @@ public final class LoadTracker {
             long nowMillis, Layout layout, Function<UnitId, Optional<OffsetSample>> offsets, LoadWeights stored) {
         startMillis = startMillis == null ? Long.valueOf(nowMillis) : startMillis;
         now = (double) (nowMillis - startMillis) / (double) intervalMillis;
-        Measures measures = meter.onSample(now, layout, offsets, stored);
-        double[] steady = rates(layout, false);
-        hasTraffic = Arrays.stream(steady).average().orElse(0) * UnitRate.STEADY >= MIN_OFFSETS_TO_WEIGH;
-        steadyWeights = weights(layout, steady, capacities(measures, Optional.empty()));
-        if (attempts != null) {
-            attempts.onSample(now, measures);
-            attempts = attempts.isOver(now, steadyWeights, layout) ? null : attempts;
-        }
-        if (measures.members().stream().noneMatch(OfMember::isOverloaded)) {
-            return advice(measures, withoutOverload(measures, offsets), steadyWeights);
-        }
-        List<LoadAdvice> options = new ArrayList<>();
-        for (double[] capacities : Capacities.guesses(measures.members())) {
-            LoadAdvice option = advice(measures, capacities, steady);
-            if (!option.plan().moves().isEmpty() && option.members().stream().noneMatch(LoadTracker::staysOverloaded)) {
-                return option;
-            }
-            options.add(option);
-        }
-        return options.stream()
-                .filter(option -> !option.plan().moves().isEmpty())
-                .findFirst()
-                .orElse(options.get(0));
-    }
 
-    private static boolean staysOverloaded(MemberLoad member) {
-        return member.state() == State.OVERLOADED
-                && member.rateAfter() >= MemberPace.FULL * member.capacity().orElseThrow();
-    }
-
-    private LoadAdvice advice(Measures measures, double[] capacities, double[] steady) {
-        Outcome outcome = decide(measures, capacities);
-        if (outcome.verdict() != Verdict.MOVE && outcome.verdict() != Verdict.UNDO) {
-            return advice(measures, outcome, steadyWeights);
+        LoadWeights trusted = restedAt - movedAt < Measures.HORIZON ? stored : LoadWeights.NONE;
+        Measures measures = meter.onSample(now, layout, offsets, trusted, restedAt);
+        behindAt = measures.count(OfMember::isMeasuredNow) > 0 ? now : behindAt;
+        if (now - behindAt > CATCH_UP
+                && measures.count(OfMember::keepsUp) == measures.members().size()) {
+            restedAt = now;
+            meter.costs.forget();
+            attempts = null;
         }
-        double[] rates = IntStream.range(0, steady.length)
-                .mapToDouble(unit -> measures.units().get(unit).isMovable()
-                        ? measures.units().get(unit).rate()
-                        : steady[unit])
-                .toArray();
+        LoadWeights weights = weights(layout, trusted.capacities());
+        if (attempts != null && attempts.isOutdated(measures, weights)) {
+            attempts = null;
+        }
+        Outcome outcome = decide(measures);
+        if (!layout.units().isEmpty() && !layout.members().isEmpty()) {
+            size.onSample(now, measures, outcome, targetBusy);
+        }
+        planned = outcome.capacities().length > 0 ? measures : null;
+        plannedFor = planned == null ? Math.max(0, Math.min(plannedFor, 2 * (int) SETTLING) - 1) : plannedFor + 1;
         return advice(
-                measures, outcome, weights(measures.layout(), rates, capacities(measures, Optional.of(capacities))));
+                measures,
+                outcome,
+                planned == null ? weights : new LoadWeights(weights.byKey(), percents(layout, outcome.capacities())));
     }
 
-    /** Whether the advice's plan should go to a group that is assigned by load: it has moves, or its weights are worth storing. */
+    /**
+     * Whether the advice's plan should go to a group that is assigned by load: it has moves, or the stored weights are out of date. A
+     * group that has never needed a move stores none, and so is placed by its assignor.
+     */
     public boolean isDue(LoadAdvice advice, LoadWeights stored) {
-        return !advice.plan().moves().isEmpty()
+        LoadWeights weights = advice.plan().weights();
+        return (!advice.plan().moves().isEmpty() && isConfirmed())
                 || (advice.verdict() == Verdict.KEEPS_UP
-                        && hasTraffic
-                        && now >= nextStoreAt
-                        && advice.plan().weights().differsFrom(stored));
+                        && now - storedAt >= CATCH_UP
+                        && !stored.equals(LoadWeights.NONE)
+                        && weights.differsFrom(stored));
     }
 
-    /** The group has taken the plan of this advice, or may have. */
-    public void onApplied(LoadAdvice advice) {
-        nextStoreAt = now + STORE_PERIOD;
-        if (!advice.plan().moves().isEmpty()) {
-            attempts = attempts == null ? new Attempts(steadyWeights, advice.members()) : attempts;
-            attempts.onRound(now, advice);
+    /**
+     * A plan must last for some samples. That takes longest if most members are behind, because they show a change of their common pace
+     * one after the other. So it does in an old overload, where a new plan may come from noise. A pace over several topics is unsteady too.
+     */
+    private boolean isConfirmed() {
+        Measures measures = Objects.requireNonNull(planned);
+        double[] rates = measures.rates(measures.owners());
+        boolean isSharp = measures.overloaded()
+                .anyMatch(member ->
+                        rates[member] > MARGIN * measures.members().get(member).capacity());
+        boolean isPrecise = measures.max(OfMember::isOverloaded, OfMember::timingError) < 1 / SETTLING;
+        double topics = measures.max(
+                OfMember::isOverloaded, member -> member.paceByKey().size());
+        boolean isNew = measures.max(OfMember::isOverloaded, OfMember::overloadedFor) < CATCH_UP;
+        if (isNew && (Capacities.areFew(measures) || (attempts != null && isSharp))) {
+            return plannedFor > Math.min(SETTLING, (isSharp ? 2 : 4) * topics - (isPrecise ? 2 : 0));
         }
+        return plannedFor > 2 * SETTLING;
     }
 
-    private static Outcome withoutOverload(Measures measures, Function<UnitId, Optional<OffsetSample>> offsets) {
-        int[] owners = measures.owners();
-        for (int unit = 0; unit < owners.length; unit++) {
-            if (owners[unit] != NOBODY
-                    && measures.members().get(owners[unit]).state() != State.BEHIND
-                    && GroupMeter.isFlaggedStuck(measures.layout().units().get(unit), offsets)) {
-                return new Outcome(Verdict.STUCK, owners, unit);
+    /** The group has taken the plan of the last advice, or may have. */
+    public void onApplied(LoadAdvice advice) {
+        storedAt = now;
+        if (planned != null) {
+            movedAt = now;
+            plannedFor = 0;
+            if (attempts == null) {
+                attempts = new Attempts(now, planned, advice.plan().weights(), meter.costs);
+            } else {
+                attempts.onRound(now, planned, advice.verdict());
             }
         }
-        List<State> states = measures.members().stream().map(OfMember::state).toList();
-        if (states.contains(State.BEHIND)) {
-            return new Outcome(Verdict.CATCHES_UP, owners, NOBODY);
-        }
-        return new Outcome(
-                states.isEmpty() || states.contains(State.UNKNOWN) ? Verdict.MEASURING : Verdict.KEEPS_UP,
-                owners,
-                NOBODY);
     }
 
-    private Outcome decide(Measures measures, double[] capacities) {
-        Attempts earlier = attempts;
-        if (earlier == null) {
-            return LoadPlanner.plan(measures, capacities, Set.of());
+    private Outcome decide(Measures measures) {
+        if (measures.count(OfMember::isOverloaded) > 0) {
+            if (size.isCapped()) {
+                return Outcome.still(Verdict.CAPPED, measures, NOBODY);
+            }
+            return attempts == null ? LoadPlanner.plan(meter.costs.weigh(measures)) : attempts.next(now, measures);
         }
-        int[] owners = measures.owners();
-        if (earlier.isSettling(now)) {
-            return new Outcome(Verdict.MEASURING, owners, NOBODY);
+        List<Layout.Unit> units = measures.layout().units();
+        for (int unit = 0; unit < units.size(); unit++) {
+            if (meter.rateOf(units.get(unit).id()).isStuck) {
+                return Outcome.still(Verdict.STUCK, measures, unit);
+            }
         }
-        List<MemberLoad> members = members(measures, owners);
-        Outcome next = earlier.hasGivenUp(members)
-                ? new Outcome(Verdict.DID_NOT_HELP, owners, NOBODY)
-                : LoadPlanner.plan(measures, capacities, earlier.moved());
-        return next.verdict() == Verdict.MOVE
-                ? next
-                : earlier.undo(measures, capacities)
-                        .map(undone -> new Outcome(Verdict.UNDO, undone, NOBODY))
-                        .orElse(next);
+        if (measures.count(member -> member.state() == State.BEHIND) > 0) {
+            return Outcome.still(Verdict.CATCHES_UP, measures, NOBODY);
+        }
+        boolean keepsUp = measures.count(OfMember::keepsUp)
+                == Math.max(1, measures.members().size());
+        return Outcome.still(keepsUp ? Verdict.KEEPS_UP : Verdict.MEASURING, measures, NOBODY);
     }
 
     private LoadAdvice advice(Measures measures, Outcome outcome, LoadWeights weights) {
@@ -186,6 +180,7 @@ public final class LoadTracker {
                         layout.members().get(outcome.owners()[index]).id()));
             }
         }
+
         return new LoadAdvice(
                 outcome.verdict(),
                 members(measures, outcome.owners()),
@@ -193,56 +188,35 @@ public final class LoadTracker {
                 outcome.culprit() == NOBODY
                         ? Optional.empty()
                         : Optional.of(layout.units().get(outcome.culprit()).id()),
-                membersNeeded(measures),
-                membersNeeded(measures).isPresent());
+                size.needed(),
+                size.isMeasured());
     }
 
     private List<MemberLoad> members(Measures measures, int[] ownersAfter) {
         double perSecond = 1_000.0 / (double) intervalMillis;
-        double[] rates = measures.rates(measures.owners());
-        double[] after = measures.rates(ownersAfter);
+        double[] rates = measures.sums(measures.owners(), Measures.OfUnit::arrivals);
+        double[] after = measures.sums(ownersAfter, Measures.OfUnit::arrivals);
         List<MemberLoad> members = new ArrayList<>();
         for (int index = 0; index < rates.length; index++) {
             OfMember member = measures.members().get(index);
+            MemberPace pace = meter.paceOf(measures.layout(), index);
+            double capacity = pace.shownCapacity(now);
             members.add(new MemberLoad(
                     measures.layout().members().get(index).id(),
                     member.state(),
                     rates[index] * perSecond,
                     after[index] * perSecond,
-                    member.capacity() > 0 ? OptionalDouble.of(member.capacity() * perSecond) : OptionalDouble.empty(),
+                    capacity > 0 ? OptionalDouble.of(capacity * perSecond) : OptionalDouble.empty(),
                     member.handled() * perSecond,
-                    meter.paceOf(measures.layout(), index).backlog()));
+                    pace.backlog()));
         }
         return members;
     }
 
-    /** Rises with the recent rates, and falls only with the steady ones. A backlog adds at most a quarter, and keeps the members that work on it. */
-    private OptionalInt membersNeeded(Measures measures) {
-        List<Layout.Unit> units = measures.layout().units();
-        if (meter.typicalCapacity() == 0
-                || units.isEmpty()
-                || !units.stream().allMatch(unit -> meter.rateOf(unit.id()).hasRate())) {
-            return OptionalInt.empty();
-        }
-        double[] recent = rates(measures.layout(), true);
-        double[] steady = rates(measures.layout(), false);
-        double[] rates = Arrays.stream(recent).sum() > Arrays.stream(steady).sum() ? recent : steady;
-        double[] weights = IntStream.range(0, rates.length)
-                .mapToDouble(unit -> rates[unit]
-                        + Math.min((double) measures.units().get(unit).backlog() / Measures.CATCH_UP, rates[unit] / 4))
+    private LoadWeights weights(Layout layout, SortedMap<String, Integer> capacities) {
+        double[] rates = layout.units().stream()
+                .mapToDouble(unit -> meter.rateOf(unit.id()).arrivals.get())
                 .toArray();
-        int behind = (int)
-                measures.members().stream().filter(OfMember::isMeasuredNow).count();
-        return OptionalInt.of(Math.max(behind, Capacities.membersNeeded(weights, meter.typicalCapacity())));
-    }
-
-    private double[] rates(Layout layout, boolean isRecent) {
-        return layout.units().stream()
-                .mapToDouble(unit -> meter.rateOf(unit.id()).rate(isRecent))
-                .toArray();
-    }
-
-    private static LoadWeights weights(Layout layout, double[] rates, SortedMap<String, Integer> capacities) {
         double mean = Arrays.stream(rates).average().orElse(0);
         if (mean == 0) {
             return LoadWeights.NONE;
@@ -259,16 +233,16 @@ public final class LoadTracker {
         return new LoadWeights(byKey, capacities);
     }
 
-    /** @param assumed those that moves were planned with; without moves, the stored ones stay */
-    private static SortedMap<String, Integer> capacities(Measures measures, Optional<double[]> assumed) {
-        double typical = assumed.map(Capacities::median).orElse(1.0);
+    /** Those that clearly differ from the median, by stable id. */
+    private static SortedMap<String, Integer> percents(Layout layout, double[] capacities) {
+        double typical = Arrays.stream(capacities).sorted().toArray()[capacities.length / 2];
         SortedMap<String, Integer> percents = new TreeMap<>();
-        for (int member = 0; member < measures.members().size(); member++) {
-            double relative = assumed.isPresent()
-                    ? assumed.get()[member] / typical
-                    : measures.members().get(member).storedCapacity();
-            if (Math.abs(relative - 1) > CAPACITY_BAND) {
-                percents.put(measures.layout().members().get(member).stableId(), Math.max(1, percent(relative)));
+        for (int member = 0; member < capacities.length; member++) {
+            double relative = capacities[member] / typical;
+            if (Math.max(relative, 1 / relative) > MARGIN) {
+                percents.put(
+                        layout.members().get(member).stableId(),
+                        Math.max(1, percent(Math.min(Capacities.ROOM, relative))));
             }
         }
         return percents;

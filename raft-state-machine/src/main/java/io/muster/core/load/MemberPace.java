@@ -1,210 +1,188 @@
 package io.muster.core.load;
 
+import static io.muster.core.load.Measures.CATCH_UP;
+import static io.muster.core.load.Measures.MARGIN;
+import static io.muster.core.load.Measures.SETTLING;
+
+import io.muster.core.load.CommitSeries.Commit;
 import io.muster.core.load.LoadAdvice.State;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
+import io.muster.core.load.Measures.OfMember;
+import io.muster.core.load.UnitRate.Step;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
 
-/**
- * What the samples show of one member since its assignment last changed, and of its capacity since it joined. Times are in sample
- * intervals, and rates in offsets per interval. Not thread-safe.
- */
+/** Concludes from one member's commits how it keeps up, and what it can handle. Units are those of {@link Measures}. Not thread-safe. */
 final class MemberPace {
-    /** How long a measured capacity is trusted. */
-    static final double CAPACITY_LIFE = 360;
+    /** A sink commits what it wrote out at some time since its last commit. Records are late once they are this many commits old. */
+    private static final double LATE = 1.35;
 
-    /** A member that gets this share of its capacity works a backlog off too slowly. */
-    static final double FULL = 0.9;
+    /** A member that skips samples may work in batches, and its records are then not late before this age. */
+    private static final double MAX_BATCH = 4;
 
-    /** Samples are not exactly one interval apart. */
-    private static final double SLACK = 0.25;
+    private static final double NEVER = Double.POSITIVE_INFINITY;
 
-    private static final int MIN_COMMITS = 3;
-    private static final double MIN_WINDOW = 3;
-    private static final double WINDOW = 12;
-
-    /** A member that has become this much faster is measured by its last commits alone. */
-    private static final double SPEED_UP = 1.25;
-
-    private static final int KEPT_AT_REST = 7;
-    private static final int KEPT_BEHIND = 34;
-
-    /** The sums at each sample that showed a commit, oldest first. */
-    private final List<Commit> commits = new ArrayList<>(0);
-
-    /** How many of the last commits left a backlog. */
-    private int behind;
-
+    private final TopicMix mix;
+    private CommitSeries commits = new CommitSeries();
     private long processed;
     private long arrived;
-    private long backlog;
+    private double committedAt = NEVER;
+    private double lastPause;
+    private double usualPause;
+
     private double handled;
     private double timingError;
-    private double peak;
     private double capacity;
     private double measuredAt;
+    /** The capacity, if the backlog that it was measured with was certainly not held on purpose. */
+    private double shownCapacity;
+
     private boolean isMeasuredNow;
+    private boolean isFarBehind;
+    private OptionalDouble trend = OptionalDouble.empty();
+    private double lateSince = NEVER;
+    private double overloadedSince = NEVER;
+    /** Since when it has often had a backlog, but only one that is usual for its topics. */
+    private double holdsSince = NEVER;
 
-    private record Commit(double at, long processed, long arrived) {}
+    private long heldThen;
 
-    /** Signs of overload. Each must hold in two spans in a row, so that one burst is none. */
-    enum Overload {
-        /** The backlog grows quickly. */
-        SHARP(2, 1.1),
-        /** The backlog grows, or shrinks too slowly. */
-        LASTING(4, FULL),
-        /** The backlog has grown for minutes, however slowly. */
-        GROWING(9, 1),
-        /** As {@link #LASTING}, with producers that write in batches, which leave short spans empty. */
-        ON_AVERAGE(15, FULL);
-
-        private final double span;
-        private final double minBusy;
-
-        Overload(double span, double minBusy) {
-            this.span = span;
-            this.minBusy = minBusy;
-        }
+    MemberPace(TopicCosts costs) {
+        mix = new TopicMix(costs);
     }
 
     /** Forgets the commits, because they were for other partitions or cannot be compared with the next. */
     void restart() {
-        commits.clear();
-        behind = 0;
-        backlog = 0;
+        commits = new CommitSeries();
+        committedAt = NEVER;
+        mix.end();
         isMeasuredNow = false;
+        trend = OptionalDouble.empty();
+        lateSince = NEVER;
     }
 
-    void add(UnitRate.Step step) {
+    /** @param backlog 0 if it has read to the end wherever it has committed */
+    void onSample(double now, Step step, long backlog, Map<String, Double> processedByKey) {
         processed += step.processed();
         arrived += step.arrived();
+        if (step.processed() == 0 && step.waiting() > 0) {
+            return;
+        }
+        boolean wasBehind = backlog() > 0;
+        double pause = Math.max(0, now - committedAt);
+        if (step.processed() > 0) {
+            // The pauses of a poll loop that falls behind only grow. Any other pause is part of the member's rhythm.
+            double usual = backlog == 0 ? Math.max(pause, lastPause) : MARGIN * (pause + 1) < lastPause ? lastPause : 0;
+            usualPause = Math.max(usualPause * Math.exp(-pause / (2 * CATCH_UP)), Math.min(usual, SETTLING));
+            lastPause = pause;
+            committedAt = now;
+        }
+        commits.add(
+                new Commit(now, step.processed() > 0 ? pause : 0, processed, arrived - processed, backlog, step.age()));
+        measurePace();
+        judgeBacklog(now, step);
+        if (wasBehind && backlog > 0) {
+            mix.onCommit(pause, processedByKey, trend.isPresent() || now - lateSince >= SETTLING);
+        } else {
+            mix.end();
+        }
+    }
+
+    private void measurePace() {
+        Optional<Commit> start = commits.startOfPresentPace();
+        isMeasuredNow = start.isPresent() && backlog() > 0;
+        overloadedSince = isMeasuredNow ? overloadedSince : NEVER;
+        start.ifPresent(first -> {
+            // One that keeps up may be between two batches.
+            handled = Math.max(
+                    isMeasuredNow ? 0 : handled, (double) (processed - first.processed()) / commits.since(first));
+            timingError = 1 / Math.max(2, commits.since(first));
+        });
+    }
+
+    private void judgeBacklog(double now, Step step) {
+        double rhythm = LATE * Math.max(commits.shortestPause(), usualPause);
+        double batch = Math.max(commits.longestPause(), usualPause) > LATE ? MAX_BATCH : 0;
+        double usualAge = Math.max(rhythm, batch);
+
+        isFarBehind = Double.isFinite(step.overdue()) && step.overdue() > usualAge + CATCH_UP;
+        lateSince = backlog() > 0 && step.overdue() > usualAge ? Math.min(lateSince, now) : NEVER;
+        // A backlog that is usually there swings, so one late commit says little.
+        boolean isLate = now - lateSince >= (now - holdsSince > CATCH_UP ? usualAge : 0);
+        // The usual delay of a topic may itself come from an overload. It then changes by minutes.
+        trend = isMeasuredNow && step.age() > usualAge
+                ? commits.trend(handled, isLate ? 1 : 2 * SETTLING + usualAge)
+                : OptionalDouble.empty();
+        boolean mayBeFull = trend.isPresent() || isLate || Double.isNaN(step.age());
+        if (mayBeFull && isMeasuredNow) {
+            capacity = handled;
+            measuredAt = now;
+        }
+        if (mayBeFull || (backlog() == 0 && commits.size() > SETTLING)) {
+            holdsSince = NEVER;
+        } else if (backlog() > 0) {
+            // A backlog that keeps doubling is not held.
+            if (holdsSince == NEVER || backlog() > 2 * heldThen) {
+                holdsSince = now;
+                heldThen = backlog();
+            }
+        }
     }
 
     /**
-     * The member has committed since the last sample, or has nothing to commit.
-     *
-     * @param waiting its backlog; 0 if it keeps up
+     * @param rate what arrives for it now, which may have fallen since its last commit
+     * @param followsOverload whether the group was lately seen to stay behind. A level backlog is then what that has left
+     * @param restedAt when the group was last at rest. What slowed the member before then may be gone
      */
-    void onCommit(double now, long waiting) {
-        commits.add(new Commit(now, processed, arrived));
-        backlog = waiting;
-        behind = waiting > 0 ? behind + 1 : 0;
-        commits.subList(0, Math.max(0, commits.size() - (behind > 0 ? KEPT_BEHIND : KEPT_AT_REST)))
-                .clear();
-        behind = Math.min(behind, commits.size());
-        Commit first = startOfWindow(behind, WINDOW);
-        isMeasuredNow = behind >= MIN_COMMITS && now - first.at() >= MIN_WINDOW - SLACK;
-        if (isMeasuredNow) {
-            Commit recent = startOfWindow(behind, MIN_WINDOW);
-            measureSince(paceSince(recent) > SPEED_UP * paceSince(first) ? recent : first, Long.MAX_VALUE);
-            capacity = handled;
-            measuredAt = now;
-            return;
+    OfMember measure(double now, double rate, boolean followsOverload, double restedAt, double storedCapacity) {
+        // A consumer that skips ahead has handled no more than has arrived.
+        handled = isMeasuredNow ? handled : Math.min(handled, rate);
+        boolean isBehind = !commits.isStale(now) && backlog() > 0 && now - holdsSince <= CATCH_UP;
+        boolean isCurrent = isBehind && isMeasuredNow;
+        boolean isLeftBehind = isCurrent
+                && (followsOverload || isFarBehind)
+                && commits.latest().at() - lateSince >= SETTLING;
+        boolean isSaturated = isLeftBehind || (isCurrent && trend.isPresent());
+        shownCapacity = isSaturated ? capacity : shownCapacity;
+        State state = isBehind ? State.BEHIND : commits.isStale(now) ? State.UNKNOWN : State.KEEPS_UP;
+        if (isCurrent && (isLeftBehind || staysBehind()) && takesLong(rate - capacity)) {
+            overloadedSince = Math.min(overloadedSince, now);
+            state = State.OVERLOADED;
         }
-        first = startOfWindow(commits.size(), WINDOW);
-        if (now - first.at() >= MIN_WINDOW - SLACK) {
-            // A consumer that skips ahead has handled no more than has arrived.
-            measureSince(first, arrived - first.arrived());
-            capacity = capacity == 0 ? 0 : Math.max(capacity, handled);
-        }
+        return new OfMember(
+                state,
+                measuredAt > restedAt ? capacity : 0,
+                isCurrent,
+                isSaturated,
+                Math.max(0, now - overloadedSince),
+                handled,
+                timingError,
+                storedCapacity,
+                mix.latest());
     }
 
-    private double paceSince(Commit first) {
-        return (double) (processed - first.processed()) / (latest().at() - first.at());
+    /** Whether its backlog grows, or shrinks too slowly. */
+    boolean staysBehind() {
+        return trend.isPresent() && takesLong(trend.getAsDouble());
     }
 
-    private void measureSince(Commit first, long maxProcessed) {
-        double elapsed = latest().at() - first.at();
-        handled = (double) Math.min(processed - first.processed(), maxProcessed) / elapsed;
-        timingError = 1 / elapsed;
-        peak = Math.max(peak, handled);
+    /** A long overload is allowed a longer end. */
+    private boolean takesLong(double growth) {
+        double allowed =
+                Math.max(CATCH_UP, Math.min(2 * (commits.latest().at() - overloadedSince), Measures.HORIZON / 2));
+        return (double) backlog() + growth * allowed > 0;
     }
 
-    /** The oldest of the last commits that is within the window, or that is needed to have enough. */
-    private Commit startOfWindow(int last, double window) {
-        int first = commits.size() - Math.max(1, last);
-        while (commits.size() - first > MIN_COMMITS
-                && latest().at() - commits.get(first + 1).at() >= window) {
-            first++;
-        }
-        return commits.get(first);
+    /** 0 if it is not known. */
+    double shownCapacity(double now) {
+        return shownCapacity == 0 || now - measuredAt > Measures.HORIZON ? 0 : Math.max(shownCapacity, handled);
     }
 
-    private Commit latest() {
-        return commits.get(commits.size() - 1);
-    }
-
-    /** @param rate what arrives for it now, which may have fallen since its last commit */
-    State state(double now, double rate) {
-        if (commits.size() < 2
-                || now - latest().at()
-                        > 2 * (latest().at() - commits.get(commits.size() - 2).at()) + 1 + SLACK) {
-            return State.UNKNOWN;
-        }
-        if (behind == 0) {
-            return State.KEEPS_UP;
-        }
-        return isMeasuredNow
-                        && rate >= FULL * capacity
-                        && Arrays.stream(Overload.values()).anyMatch(this::shows)
-                ? State.OVERLOADED
-                : State.BEHIND;
-    }
-
-    boolean shows(Overload sign) {
-        if (!isMeasuredNow) {
-            return false;
-        }
-        // A sharp overload shows before the backlog is certain.
-        int oldest = sign == Overload.SHARP ? 0 : commits.size() - behind;
-        int spans = 0;
-        Commit to = latest();
-        for (int index = commits.size() - 2; index >= oldest && spans < 2; index--) {
-            Commit from = commits.get(index);
-            double elapsed = to.at() - from.at();
-            if (elapsed >= sign.span - SLACK) {
-                // A member that has just become faster is judged by its new pace.
-                double couldHandle = Math.max(capacity * elapsed, (double) (to.processed() - from.processed()));
-                if ((double) (to.arrived() - from.arrived()) < sign.minBusy * couldHandle) {
-                    return false;
-                }
-                spans++;
-                to = from;
-            }
-        }
-        return spans == 2;
-    }
-
-    /** Whether its capacity is being measured by the backlog that it has now. */
-    boolean isMeasuredNow() {
-        return isMeasuredNow;
-    }
-
-    /** A slow machine may have recovered, and would never show it. */
-    void forgetOldCapacity(double now) {
-        capacity = now - measuredAt > CAPACITY_LIFE ? 0 : capacity;
-    }
-
-    /** 0 unless it was measured. */
-    double capacity() {
-        return capacity;
+    long backlog() {
+        return commits.backlog();
     }
 
     double handled() {
         return handled;
-    }
-
-    /** By what share {@link #handled} may be off, because a commit is seen up to one interval late. */
-    double timingError() {
-        return timingError;
-    }
-
-    /** The most that it has ever handled. */
-    double peak() {
-        return peak;
-    }
-
-    long backlog() {
-        return backlog;
     }
 }

@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.load.LoadAdvice.Verdict;
 import io.muster.core.load.SimulatedMember.Kind;
 import io.muster.core.value.load.UnitId;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The planner on groups in virtual time. {@code -Dload.from} and {@code -Dload.runs} choose the seeds of the random groups. */
 class LoadSimulationTest {
@@ -37,36 +37,129 @@ class LoadSimulationTest {
         }
     }
 
-    static LongStream seeds() {
+    /**
+     * The seeds of every build must all pass. Among many new ones, a few fail: a restart gives the twin a luckier assignment, or a slight
+     * overload shows late.
+     */
+    private static void checkSeeds(int allowedPerThousand, LongConsumer check) {
         long from = Long.getLong("load.from", 0);
-        return LongStream.range(from, from + Integer.getInteger("load.runs", 40));
+        int runs = Integer.getInteger("load.runs", 40);
+        List<String> failures = new ArrayList<>();
+        for (long seed = from; seed < from + runs; seed++) {
+            try {
+                check.accept(seed);
+            } catch (AssertionError failure) {
+                failures.add("seed " + seed + ": " + failure.getMessage().replaceAll("\\s+", " "));
+            }
+        }
+        failures.forEach(System.out::println);
+        assertThat(failures).hasSizeLessThanOrEqualTo(runs / 1_000 * allowedPerThousand);
     }
 
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
-    void randomGroup_endsItsMoves_andIsNoWorseOffThanWithoutThem(long seed) {
-        SimulatedLoad balanced = RandomLoads.any(seed).afterEvents().run(90 * MINUTE);
-        RandomLoads twin = RandomLoads.any(seed);
-        twin.group.isSampled = false;
-        SimulatedLoad unmoved = twin.afterEvents().run(90 * MINUTE);
+    @Test
+    void randomGroup_endsItsMoves_andIsNoWorseOffThanWithoutThem() {
+        checkSeeds(45, seed -> {
+            SimulatedLoad balanced = RandomLoads.any(seed).afterEvents().run(90 * MINUTE);
+            RandomLoads twin = RandomLoads.any(seed);
+            twin.group.isSampled = false;
+            SimulatedLoad unmoved = twin.afterEvents().run(90 * MINUTE);
 
-        assertThat(balanced.lastMove()).as("last move of %s", balanced).isLessThan(balanced.now - 15 * MINUTE);
-        // A move that was a guess costs its hand-over, and the minutes until it is taken back.
-        assertThat(balanced.meanDelay()).as("mean delay of %s", balanced).isLessThan(1.05 * unmoved.meanDelay() + 3);
-        assertThat((double) balanced.delay()).as("last delay of %s", balanced).isLessThan(1.05 * unmoved.delay() + 30);
+            // A move that was a guess costs its hand-over, and the minutes until it is taken back.
+            assertThat((double) balanced.delay())
+                    .as("last delay of %s", balanced)
+                    .isLessThan(1.05 * unmoved.delay() + 30);
+            assertThat(balanced.meanDelay())
+                    .as("mean delay of %s", balanced)
+                    .isLessThan(1.05 * unmoved.meanDelay() + 3);
+            assertThat(balanced.lastMove()).as("last move of %s", balanced).isLessThan(balanced.now - 15 * MINUTE);
+        });
     }
 
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
-    void healthyGroup_getsNoWarning_noMove_andNoAdviceToGrow(long seed) {
-        RandomLoads drawn = RandomLoads.healthy(seed);
-        drawn.group.explains = true;
+    @Test
+    void healthyGroup_getsNoWarning_noMove_andNoAdviceToGrow() {
+        checkSeeds(10, seed -> {
+            RandomLoads drawn = RandomLoads.healthy(seed);
+            drawn.group.explains = true;
 
-        SimulatedLoad group = drawn.afterEvents().run(10 * MINUTE);
+            SimulatedLoad group = drawn.afterEvents().run(10 * MINUTE);
 
-        assertThat(group.warnings).as("warnings of %s", group).isEmpty();
-        assertThat(group.writes).as("plans of %s", group).isZero();
-        assertThat(group.mostNeeded).as("members needed by %s", group).isLessThanOrEqualTo(group.members.size());
+            assertThat(group.warnings).as("warnings of %s", group).isEmpty();
+            assertThat(group.writes).as("plans of %s", group).isZero();
+            assertThat(group.mostNeeded).as("members needed by %s", group).isLessThanOrEqualTo(group.members.size());
+        });
+    }
+
+    @Test
+    void batchesThatTakeVaryingTimes_areNoOverload() {
+        checkSeeds(10, seed -> {
+            SimulatedLoad group = new SimulatedLoad(seed, 9, 3);
+            group.kind = Kind.BATCHES;
+            Arrays.setAll(group.rates, each -> each % 3 == 0 ? 2 : 0.7);
+
+            group.run(30 * MINUTE);
+
+            assertThat(group.writes).as("plans").isZero();
+            assertThat(group.mostNeeded).as("members needed").isEqualTo(3);
+        });
+    }
+
+    @Test
+    void costlyTopicBesideACheapOne_isSpreadInARollingRestart() {
+        SimulatedLoad group = ScaledWorkload.TWO_TOPICS.group(1).run(100);
+
+        group.roll(false);
+
+        assertThat(group.run(3 * MINUTE).p99()).isLessThan(10);
+        assertThat(group.writes).isZero();
+    }
+
+    @Test
+    void costlyTopicBesideACheapOne_isWhatASlowMemberGivesUpInTheEnd() {
+        SimulatedLoad group = ScaledWorkload.TWO_TOPICS.group(1).scaleRates(0.7);
+        group.capacities[0] /= 3;
+
+        assertThat(group.run(20 * MINUTE).delay()).isLessThanOrEqualTo(2);
+    }
+
+    @Test
+    void slowMember_givesUpTheFewestPartitions_andTheGroupNeedsNoMore() {
+        SimulatedLoad group = new SimulatedLoad(1, 18, 6);
+        Arrays.fill(group.rates, 7);
+        group.capacities[0] = 15;
+
+        group.run(30 * MINUTE);
+
+        assertThat(group.moveTimes).hasSize(2);
+        assertThat(group.mostNeeded).isEqualTo(6);
+    }
+
+    @Test
+    void storedCapacity_expiresAnHourAfterTheMoves_howeverOldTheLeaderIs() {
+        SimulatedLoad group = Client.LIBRDKAFKA.group().busy(0.5).run(2 * HOUR);
+        group.capacities[0] /= 3;
+
+        assertThat(group.run(50 * MINUTE).advice.plan().weights().capacities()).hasSize(1);
+        assertThat(group.run(20 * MINUTE).advice.plan().weights().capacities()).isEmpty();
+    }
+
+    @Test
+    void threadForEachPartition_getsOneRound_andTheSlowPartitionIsNamed() {
+        SimulatedLoad group = ScaledWorkload.WORKER_THREADS.group(1).run(2 * HOUR);
+
+        assertThat(group.writes).isEqualTo(1);
+        assertThat(group.advice.verdict()).isEqualTo(Verdict.DID_NOT_HELP);
+        assertThat(group.advice.culprit()).contains(new UnitId("orders", 0));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void backlogOfOneMember_withoutArrivals_isSpread(Client client) {
+        SimulatedLoad group = client.group().run(MINUTE).scaleRates(0).run(MINUTE);
+        IntStream.of(0, 6, 12, 18).forEach(each -> group.burst(each, 15_250));
+
+        assertThat(group.run(10 * MINUTE).delay())
+                .as("after half the time that it needs alone")
+                .isZero();
     }
 
     private static SimulatedLoad heat(SimulatedLoad group, int member) {
@@ -199,6 +292,7 @@ class LoadSimulationTest {
 
         assertThat(group.advice.verdict()).isEqualTo(Verdict.STUCK);
         assertThat(group.advice.culprit()).contains(new UnitId("orders", 3));
+        assertThat(group.advice.members().get(3).state()).isEqualTo(LoadAdvice.State.STUCK);
         assertThat(group.moveTimes).isEmpty();
     }
 
@@ -218,26 +312,26 @@ class LoadSimulationTest {
     @Test
     void groupThatIsBusyThroughout_movesNothing_andSaysHowManyMembersItNeeds() {
         SimulatedLoad group = Client.LIBRDKAFKA.group().busy(0.5).run(5 * MINUTE);
-        assertThat(group.advice.membersNeeded()).isEmpty();
+        assertThat(group.advice.isCapacityKnown()).isFalse();
 
         group.busy(1.2).run(10 * MINUTE);
 
         assertThat(group.advice.verdict()).isEqualTo(Verdict.BUSY);
         assertThat(group.moveTimes).isEmpty();
-        // Only two partitions of 15 records a second fit into 80% of a member.
-        assertThat(group.advice.membersNeeded()).hasValue(12);
+        // Each partition gets 15 records a second, and a sixth of the last ten minutes is to be worked off in 90 s.
+        assertThat(group.advice.membersNeeded().orElseThrow()).isBetween(15, 16);
         group.busy(0.3).run(2 * HOUR);
         assertThat(group.advice.membersNeeded()).hasValue(3);
     }
 
     @Test
-    void backlogWithoutArrivals_keepsTheMembersThatWorkOnIt() {
+    void backlogOfHours_withoutArrivals_needsAMemberForEachPartition() {
         SimulatedLoad group = Client.LIBRDKAFKA.group().busy(0.01).run(MINUTE);
 
         IntStream.range(0, 24).forEach(each -> group.burst(each, 100_000));
         group.run(HOUR);
 
-        assertThat(group.advice.membersNeeded()).hasValue(6);
+        assertThat(group.advice.membersNeeded()).hasValue(24);
     }
 
     @Test

@@ -2,11 +2,22 @@ package io.muster.core.load;
 
 import io.muster.core.load.SimulatedMember.Kind;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 
 /** Draws a group, and what happens to it. The same seed draws the same. */
 final class RandomLoads {
-    static final int EVENT_MINUTES = 30;
+    private static final int EVENT_MINUTES = 30;
+    private static final List<Kind> KINDS = List.of(
+            Kind.EVEN,
+            Kind.EVEN,
+            Kind.LIBRDKAFKA,
+            Kind.LIBRDKAFKA,
+            Kind.JAVA,
+            Kind.JAVA,
+            Kind.WORKERS,
+            Kind.RETRY,
+            Kind.SINK);
 
     final SimulatedLoad group;
     private final Random random;
@@ -24,7 +35,7 @@ final class RandomLoads {
         Arrays.setAll(group.rates, each -> Math.exp(skew * random.nextGaussian()) * (each < partitions ? 1 : busier));
         Arrays.fill(group.costs, partitions, topics * partitions, 1.0 / oneOf(1, 10, 250));
         Arrays.setAll(group.capacities, each -> random.nextInt(4) == 0 ? 15 + random.nextInt(70) : 50);
-        group.kind = Kind.values()[oneOf(0, 0, 1, 1, 2, 2, 3, 4, 5)];
+        group.kind = KINDS.get(random.nextInt(KINDS.size()));
         group.holdSeconds = oneOf(30, 60, 120, 300);
         group.commitSeconds = switch (group.kind) {
             case EVEN -> oneOf(1, 5, 30, 30, 120);
@@ -69,6 +80,7 @@ final class RandomLoads {
 
     /** Bursts, restarts and changes of the leader. */
     SimulatedLoad afterEvents() {
+        group.run(60);
         while (group.now < 60 * EVENT_MINUTES) {
             switch (random.nextInt(60)) {
                 case 0, 1, 2, 3, 4, 5 -> group.burst(random.nextInt(group.rates.length), random.nextInt(maxBurst));

@@ -7,6 +7,7 @@ import io.muster.core.load.LoadAdvice.Verdict;
 import io.muster.core.load.SimulatedMember.Kind;
 import io.muster.core.value.load.LoadPlan;
 import io.muster.core.value.load.UnitId;
+import io.muster.rpc.proto.AdminWire.GroupLagResponse;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -57,6 +58,8 @@ final class SimulatedLoad {
     int secondTopicFrom;
 
     Layout.Fit fit = Layout.Fit.ANY;
+    /** How long a new member waits for its share. */
+    int warmUpSeconds;
 
     final SimulatedPartition[] logs;
     final List<SimulatedMember> members = new ArrayList<>();
@@ -71,14 +74,15 @@ final class SimulatedLoad {
     int writes;
     LoadAdvice advice;
     LoadPlan stored = LoadPlan.NONE;
-    long lag;
+    GroupLagResponse lag;
     int mostNeeded;
     /** The seconds that records have waited, in all. */
     double waited;
 
-    private final SplittableRandom random;
+    final SplittableRandom random;
     private final double[] recordsByDelay = new double[3_600];
     private int joins;
+    private int warmAt;
 
     SimulatedLoad(long seed, int partitions, int size) {
         random = new SplittableRandom(seed);
@@ -134,7 +138,7 @@ final class SimulatedLoad {
         sampler = new SimulatedSampler(this);
     }
 
-    /** The member comes back under a new id, and gets what it had. */
+    /** A static member comes back under a new id, and gets what it had. */
     void restart(int member) {
         Arrays.stream(members.get(member).owned).forEach(this::handOver);
         members.get(member).id = nextId();
@@ -161,7 +165,12 @@ final class SimulatedLoad {
 
     void join(int slot) {
         members.add(new SimulatedMember(this, slot, nextId()));
-        rebalance();
+        warmAt = now + warmUpSeconds;
+        if (warmUpSeconds == 0) {
+            rebalance();
+        } else {
+            events.put(warmAt, this::rebalance);
+        }
     }
 
     void leave(int member) {
@@ -232,14 +241,14 @@ final class SimulatedLoad {
     private Layout layout() {
         return new Layout(
                 members.stream()
-                        .map(each -> new Layout.Member(each.id, each.id, true))
+                        .map(each -> new Layout.Member(each.id, each.instanceId, true))
                         .toList(),
                 IntStream.range(0, owners.length)
                         .mapToObj(each -> new Layout.Unit(
                                 idOf(each), List.of(idOf(each)), owners[each], now >= logs[each].readFrom))
                         .toList(),
                 fit,
-                "");
+                now < warmAt ? Layout.WARM_UPS : "");
     }
 
     private void sample() {
@@ -251,6 +260,7 @@ final class SimulatedLoad {
             trace();
         }
         if (balances
+                && layout.obstacle().isEmpty()
                 && layout.units().stream().allMatch(Layout.Unit::isRead)
                 && sampler.tracker.isDue(advice, stored.weights())) {
             sampler.tracker.onApplied(advice);

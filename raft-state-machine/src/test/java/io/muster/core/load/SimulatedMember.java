@@ -21,12 +21,15 @@ final class SimulatedMember {
         /** Holds each record until it has a certain age. */
         RETRY,
         /** Buffers each partition for a certain time, and commits only what it has written out. */
-        SINK
+        SINK,
+        /** Takes all that waits, and needs 5 to 27 seconds for it, however much that is. */
+        BATCHES
     }
 
     private record Fetched(int partition, double until) {}
 
     final int slot;
+    final String instanceId;
     String id;
     int[] owned = {};
     private final SimulatedLoad group;
@@ -38,6 +41,7 @@ final class SimulatedMember {
         this.group = group;
         this.slot = slot;
         this.id = id;
+        instanceId = id;
         commitAt = -1;
     }
 
@@ -72,6 +76,15 @@ final class SimulatedMember {
         commitAt = commitAt < 0 ? group.now + 7 * slot % group.commitSeconds : commitAt;
         switch (group.kind) {
             case LIBRDKAFKA, JAVA -> readInTurn(budget);
+            case BATCHES -> {
+                if (group.now >= commitAt) {
+                    for (Fetched fetched = buffer.poll(); fetched != null; fetched = buffer.poll()) {
+                        group.process(fetched.partition(), fetched.until() - group.logs[fetched.partition()].position);
+                    }
+                    commitIfDue();
+                    commitAt = group.now + (fetch() ? group.random.nextInt(5, 28) : 1);
+                }
+            }
             case WORKERS -> {
                 for (int each : owned) {
                     group.process(each, Math.min(waiting(each), budget / group.costs[each]));

@@ -27,9 +27,11 @@ final class SimulatedSampler {
     final LoadTracker tracker = new LoadTracker(INTERVAL_SECONDS * 1_000L);
     private final SimulatedLoad group;
     private final LagHistory history;
+    private final int startedAt;
 
     SimulatedSampler(SimulatedLoad group) {
         this.group = group;
+        startedAt = group.now;
         history = new LagHistory(SamplerSetup.OFF, () -> Instant.ofEpochSecond(1_000_000L + group.now));
     }
 
@@ -50,14 +52,23 @@ final class SimulatedSampler {
         }
         GroupLagResponse lag = history.add(
                 "g", new Reading(positions, Optional.empty()), new PartitionOwners(details.build(), List.of()), 0);
-        group.lag = lag.getTotalLag();
+        group.lag = lag;
         if (group.explains) {
             Explanations.withLag(GroupExplanation.getDefaultInstance(), lag).getFindingsList().stream()
                     .filter(finding -> finding.getSeverity() != Finding.Severity.SEVERITY_INFO)
+                    .filter(finding -> !finding.getKind().equals("STUCK") || knowsRhythm())
                     .forEach(finding ->
                             group.warnings.putIfAbsent(finding.getKind(), group.now + " s: " + finding.getText()));
         }
         Map<UnitId, OffsetSample> offsets = SampledOffsets.of(lag, false);
         return tracker.onSample(group.now * 1_000L, layout, id -> Optional.ofNullable(offsets.get(id)), stored);
+    }
+
+    /** Until a leader has seen two cycles, offsets cannot tell a group that waits for a minute by design from one that hangs. */
+    private boolean knowsRhythm() {
+        boolean holds = group.kind == SimulatedMember.Kind.RETRY || group.kind == SimulatedMember.Kind.SINK;
+        int cycle =
+                (holds ? group.holdSeconds + 20 : 0) + group.commitSeconds + group.writeSeconds + 2 * INTERVAL_SECONDS;
+        return (!holds && group.commitSeconds < 60) || group.now - startedAt > 2 * cycle;
     }
 }

@@ -96,7 +96,7 @@ public final class StreamsLayout {
 
     private String obstacle(GroupDraft draft) {
         String common = LoadPlans.obstacle(group, StreamsTargetAssignments.assignor(draft));
-        return common.isEmpty() && !PendingMoves.isFinal(draft) ? "tasks are waiting for their warm-ups" : common;
+        return common.isEmpty() && !PendingMoves.isFinal(draft) ? Layout.WARM_UPS : common;
     }
 
     /** The sources of a subtopology may differ in their numbers of partitions. */

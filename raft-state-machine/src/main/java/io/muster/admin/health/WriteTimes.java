@@ -6,7 +6,7 @@ import java.util.Arrays;
  * Tells when an offset was written, from a few earlier end offsets of its partition. When it is full, it drops the point that
  * interpolation replaces best, and so keeps those at which the traffic changed. Not thread-safe.
  */
-final class EndOffsets {
+final class WriteTimes {
     private static final int MAX_POINTS = 12;
 
     // The columns of a point. ERROR bounds, in milliseconds, what thinning has cost between the point before and this

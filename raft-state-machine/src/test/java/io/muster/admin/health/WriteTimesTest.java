@@ -8,7 +8,7 @@ import java.util.function.IntToDoubleFunction;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class EndOffsetsTest {
+class WriteTimesTest {
     private static final Map<String, IntToDoubleFunction> RATES = Map.of(
             "steps", second -> second / 700 % 2 == 0 ? 5 : 50,
             "bursts", second -> second % 900 < 60 ? 200 : 5,
@@ -23,7 +23,7 @@ class EndOffsetsTest {
 
     private static double worstErrorSeconds(int delaySeconds, IntToDoubleFunction rate) {
         Random random = new Random(1);
-        EndOffsets ends = new EndOffsets();
+        WriteTimes ends = new WriteTimes();
         long[] written = new long[20_000];
         double worst = 0;
         for (int second = 10; second < written.length; second += 10) {

@@ -1,0 +1,137 @@
+package io.muster.core.load;
+
+import static io.muster.core.load.Measures.MARGIN;
+import static io.muster.core.load.Measures.SETTLING;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.IntStream;
+
+/** A member's commits since it last fell behind or caught up, and the one before. Units are those of {@link Measures}. Not thread-safe. */
+final class CommitSeries {
+    /** Fewer show neither a pace nor a trend. */
+    private static final int MIN_COMMITS = 3;
+
+    private static final int MAX_COMMITS = 24;
+
+    private final List<Commit> commits = new ArrayList<>(0);
+
+    /**
+     * A sample in which the member had committed, or had nothing to commit.
+     *
+     * @param pause the time since it last committed anything; 0 if that is not known
+     * @param processed in all
+     * @param lag all that has arrived, less all that it has processed
+     * @param backlog 0 if it keeps up
+     * @param age as in {@link UnitRate.Step}
+     */
+    record Commit(double at, double pause, long processed, long lag, long backlog, double age) {}
+
+    void add(Commit commit) {
+        if ((commit.backlog() > 0) != (backlog() > 0)) {
+            commits.subList(0, Math.max(0, commits.size() - 1)).clear();
+        }
+        commits.add(commit);
+        if (commit.backlog() == 0 && commits.size() > SETTLING + 1) {
+            commits.remove(0);
+        } else if (commits.size() > MAX_COMMITS) {
+            commits.remove(leastMissed());
+        }
+    }
+
+    /** Older commits are kept further apart, because a slight overload takes long to show. */
+    private int leastMissed() {
+        return IntStream.range(2, commits.size() - MIN_COMMITS)
+                .boxed()
+                .min(Comparator.comparingDouble(index ->
+                        (commits.get(index + 1).at() - commits.get(index - 1).at()) / since(commits.get(index - 1))))
+                .orElseThrow();
+    }
+
+    int size() {
+        return commits.size();
+    }
+
+    Commit latest() {
+        return commits.get(commits.size() - 1);
+    }
+
+    double since(Commit earlier) {
+        return latest().at() - earlier.at();
+    }
+
+    long backlog() {
+        return commits.isEmpty() ? 0 : latest().backlog();
+    }
+
+    /** Whether the commits are too few or too old to say how the member is doing. */
+    boolean isStale(double now) {
+        return commits.size() < 2 || now - latest().at() > 2 * Math.max(1, longestPause()) + MARGIN;
+    }
+
+    double longestPause() {
+        return commits.stream().mapToDouble(Commit::pause).max().orElse(0);
+    }
+
+    /** 0 if none is known. */
+    double shortestPause() {
+        return commits.stream()
+                .mapToDouble(Commit::pause)
+                .filter(pause -> pause > 0)
+                .min()
+                .orElse(0);
+    }
+
+    /** Goes back for as long as one pace explains all commits, each of which was seen up to one interval late. Empty if they are too few. */
+    Optional<Commit> startOfPresentPace() {
+        int first = backlog() > 0 && commits.get(0).backlog() == 0 ? 1 : 0;
+        int last = commits.size() - MIN_COMMITS;
+        double least = 0;
+        double most = Double.POSITIVE_INFINITY;
+        for (int index = last; index >= first; index--) {
+            double done = (double) (latest().processed() - commits.get(index).processed());
+            double elapsed = since(commits.get(index));
+            if (done / elapsed < least || done / elapsed > most) {
+                // The pace changed some time before that shows.
+                return Optional.of(commits.get((index + last + 1) / 2));
+            }
+            least = Math.max(least, done / (elapsed + 1));
+            most = Math.min(most, done / Math.max(elapsed / 2, elapsed - 1));
+        }
+        return last < first ? Optional.empty() : Optional.of(commits.get(first));
+    }
+
+    /**
+     * How fast the backlog has lately grown at most, or shrunk at least if below 0. Empty if it is level. A trend must show in both halves
+     * of a span, so that one burst is none, and also in the age, because a retry topic holds more records when more arrive.
+     */
+    OptionalDouble trend(double lagError, double ageError) {
+        double growth = Double.NEGATIVE_INFINITY;
+        Commit last = latest();
+        int middle = commits.size() - 2;
+        for (int index = middle - 1; index >= 0; index--) {
+            Commit first = commits.get(index);
+            while (middle > index + 1 && since(commits.get(middle - 1)) <= since(first) / 2) {
+                middle--;
+            }
+            Commit half = commits.get(middle);
+            if ((half.lag() > first.lag()) == (last.lag() > half.lag())
+                    && differ(first, last, lagError, ageError)
+                    && differ(first, half, lagError / 4, ageError / 4)
+                    && differ(half, last, lagError / 4, ageError / 4)) {
+                growth = Math.max(growth, (double) (last.lag() - half.lag()) / since(half));
+            }
+        }
+        return Double.isFinite(growth) ? OptionalDouble.of(growth) : OptionalDouble.empty();
+    }
+
+    private boolean differ(Commit earlier, Commit later, double lagError, double ageError) {
+        double chance = 2 * Math.sqrt((double) later.backlog());
+        double aged = Math.abs(later.age() - earlier.age());
+        return (double) Math.abs(later.lag() - earlier.lag()) > Math.max(lagError, chance)
+                && (Double.isInfinite(latest().age()) || (Double.isFinite(aged) && aged > ageError));
+    }
+}
