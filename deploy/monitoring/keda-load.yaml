@@ -28,3 +28,15 @@ spec:
         threshold: "1"
         # An empty answer is an error, which keeps the replicas as they are. By default it would count as 0.
         ignoreNullValues: "false"
+    # The lag reacts sooner, because a capacity takes a few commits to measure. It counts only in the first two minutes of an unusual
+    # delay, or it would scale a retry topic or a group behind a rate limit to the maximum. KEDA follows the trigger that asks for more.
+    - type: prometheus
+      metadata:
+        serverAddress: http://prometheus-operated.monitoring.svc:9090
+        query: >-
+          max(muster_group_lag_records{job="muster", group="orders"})
+          and max(muster_group_lag_seconds{job="muster", group="orders"}) > 30
+          unless max(max_over_time(muster_group_lag_seconds{job="muster", group="orders"}[30m] offset 2m)) > 30
+          or vector(0)
+        # Records of lag per replica: about what one handles in a minute.
+        threshold: "1000"

@@ -328,6 +328,19 @@ tests:
       - {expr: *needed, eval_time: 8m20s, exp_samples: [{labels: '{}', value: 7}]}
       - {expr: *needed, eval_time: 1d, exp_samples: [{labels: '{}', value: 7}]}
 
+  # Its second trigger gives the lag for the first two minutes of a delay, and 0 at all other times.
+  - interval: 15s
+    input_series:
+      - {series: 'muster_group_lag_records{job="muster",instance="a",group="orders"}', values: 900x19 7000x40 stale}
+      - {series: 'muster_group_lag_seconds{job="muster",instance="a",group="orders"}', values: 4x19 45x40 stale}
+    promql_expr_test:
+      - expr: &sudden 'max(muster_group_lag_records{job="muster", group="orders"}) and max(muster_group_lag_seconds{job="muster", group="orders"}) > 30 unless max(max_over_time(muster_group_lag_seconds{job="muster", group="orders"}[30m] offset 2m)) > 30 or vector(0)'
+        eval_time: 6m
+        exp_samples: [{labels: '{}', value: 7000}]
+      - {expr: *sudden, eval_time: 4m, exp_samples: [{labels: '{}', value: 0}]}
+      - {expr: *sudden, eval_time: 8m, exp_samples: [{labels: '{}', value: 0}]}
+      - {expr: *sudden, eval_time: 1h, exp_samples: [{labels: '{}', value: 0}]}
+
   # It is 1 before the group exists, 0 while it rests, more once records wait, and 1 after it has expired.
   - interval: 15s
     input_series:

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,14 +17,11 @@ final class MonitoringFiles {
     private MonitoringFiles() {}
 
     static List<String> kedaQueries() throws IOException {
-        return List.of(queryOf("monitoring/keda.yaml"), queryOf("monitoring/keda-load.yaml"));
-    }
-
-    private static String queryOf(String file) throws IOException {
-        return new YAMLMapper()
-                .readTree(Path.of(file).toFile())
-                .findValue("query")
-                .asText();
+        List<String> queries = new ArrayList<>();
+        for (String file : List.of("monitoring/keda.yaml", "monitoring/keda-load.yaml")) {
+            queries.addAll(new YAMLMapper().readTree(Path.of(file).toFile()).findValuesAsText("query"));
+        }
+        return queries;
     }
 
     /** The PromQL of all alerts, panels and dashboard variables, and of the KEDA examples. */
