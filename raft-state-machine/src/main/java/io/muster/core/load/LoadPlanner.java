@@ -137,10 +137,13 @@ final class LoadPlanner {
                 .orElse(Outcome.still(Verdict.NO_GAIN, measures, NOBODY));
     }
 
-    /** Only overloaded members give up units, and those that make room for one of theirs. */
+    /** Units leave only members that are overloaded or have begun to fall behind, and those that make room for one of theirs. */
     private void relieve() {
         BitSet donors = new BitSet();
         measures.overloaded().forEach(donors::set);
+        IntStream.range(0, careful.length)
+                .filter(member -> measures.members().get(member).isBehind() && bins.busy(member) > 1)
+                .forEach(donors::set);
         while (!donors.isEmpty() && moved.size() < maxMoves && comparisons < MAX_COMPARISONS) {
             int donor = donors.stream()
                     .reduce((one, other) -> bins.busy(other) > bins.busy(one) ? other : one)

@@ -1,5 +1,6 @@
 package io.muster.core.load;
 
+import io.muster.core.collection.SafeCopies;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -22,7 +23,7 @@ final class TopicMix {
         Map<String, Double> next = new HashMap<>();
         running.forEach((key, pace) -> next.put(key, (1 - share) * pace));
         processed.forEach((key, offsets) -> next.merge(key, share * offsets / gap, Double::sum));
-        running = Map.copyOf(next);
+        running = SafeCopies.mapOf(next);
         latest = time > gap ? running : latest;
         if (isSaturated && time >= Measures.SETTLING / 2 && !earlier.isEmpty()) {
             costs.learn(earlier, latest);
