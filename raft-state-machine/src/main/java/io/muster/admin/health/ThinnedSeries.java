@@ -31,6 +31,10 @@ final class ThinnedSeries {
         return points[index * width + 1 + column];
     }
 
+    void set(int index, int column, long value) {
+        points[index * width + 1 + column] = value;
+    }
+
     /** Replaces the points that are not older, as after the clock was set back. */
     void add(long atMillis, long... values) {
         while (size() > 0 && timeAt(size() - 1) >= atMillis) {

@@ -9,7 +9,6 @@ import io.muster.core.load.LoadAdvice.State;
 import io.muster.core.load.LoadPlanner.Outcome;
 import io.muster.core.load.Measures.OfMember;
 import io.muster.core.load.Measures.OfUnit;
-import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
@@ -58,49 +57,10 @@ final class GroupSize {
     private double wait = 2 * CATCH_UP;
     private double retryAt;
     /** The overloaded group at the last decision, before it last grew, and before it grew for nothing. */
-    private @Nullable Output last;
+    private @Nullable GroupOutput last;
 
-    private @Nullable Output beforeStep;
-    private @Nullable Output cap;
-
-    /** @param capacity of a typical member, so one that is known to be slow counts for more than it shows */
-    private record Output(double at, int size, double throughput, double capacity, int behind, double backlog) {
-        static Output of(double now, Measures measures) {
-            double capacity = measures.median(
-                    OfMember::isSaturated, member -> member.capacity() / Math.min(1, member.storedCapacity()));
-            double[] rates = measures.sums(measures.owners(), OfUnit::arrivals);
-            double throughput = 0;
-            for (int index = 0; index < rates.length; index++) {
-                OfMember member = measures.members().get(index);
-                throughput += member.isMeasuredNow()
-                        ? member.handled()
-                        : member.keepsUp() ? rates[index] : Math.min(capacity, rates[index]);
-            }
-            // The new members of a frozen group get nothing to do.
-            long working = measures.layout().obstacle().isEmpty()
-                    ? rates.length
-                    : Arrays.stream(measures.owners())
-                            .filter(owner -> owner != Layout.NOBODY)
-                            .distinct()
-                            .count();
-            return new Output(
-                    now,
-                    (int) working,
-                    throughput,
-                    capacity,
-                    rates.length - measures.count(OfMember::keepsUp),
-                    measures.total(OfUnit::backlog));
-        }
-
-        /** Whether members were added, have left the throughput as it was, and have relieved none without slowing the rest. */
-        boolean isCappedLike(Output before) {
-            double gain = Math.cbrt((double) size / before.size);
-            return size > before.size
-                    && throughput < before.throughput * gain
-                    && throughput * gain * MARGIN > before.throughput
-                    && (behind >= before.behind || capacity * gain < before.capacity);
-        }
-    }
+    private @Nullable GroupOutput beforeStep;
+    private @Nullable GroupOutput cap;
 
     void onSample(double now, Measures measures, Outcome outcome, double targetBusy) {
         int size = measures.members().size();
@@ -126,7 +86,7 @@ final class GroupSize {
         peak = Math.max(peak, measures.max(OfMember::isKnown, OfMember::proven));
         if (measures.count(OfMember::isOverloaded) > 0) {
             if (isSettled || last == null || isDue) {
-                onOverload(Output.of(now, measures), measures, outcome, targetBusy);
+                onOverload(GroupOutput.of(now, measures), measures, outcome, targetBusy);
             }
         } else if (measures.count(member -> member.state() == State.UNKNOWN) == 0) {
             if (last != null && measures.count(OfMember::isBehind) == 0) {
@@ -144,7 +104,7 @@ final class GroupSize {
         needed = Math.max(1, Math.min(needed, measures.units().size()));
     }
 
-    private void onOverload(Output output, Measures measures, Outcome outcome, double targetBusy) {
+    private void onOverload(GroupOutput output, Measures measures, Outcome outcome, double targetBusy) {
         concludedAt = output.at();
         last = output;
         drainPace = 0;
@@ -154,7 +114,7 @@ final class GroupSize {
         if (retryAt > 0 && output.at() >= retryAt && (cap != null || output.size() <= needed)) {
             wait = Math.min(MAX_WAIT, 4 * wait);
         }
-        Output before = beforeStep != null && output.isCappedLike(beforeStep) ? beforeStep : output;
+        GroupOutput before = beforeStep != null && output.isCappedLike(beforeStep) ? beforeStep : output;
         // One added member proves little, because records may have become costlier at the same time.
         cap = output.size() > before.size() + 1 ? before : null;
         boolean hasMoves = outcome.verdict() == LoadAdvice.Verdict.MOVE;
@@ -178,7 +138,7 @@ final class GroupSize {
         }
     }
 
-    private void grow(Output output, Measures measures, double targetBusy) {
+    private void grow(GroupOutput output, Measures measures, double targetBusy) {
         double rate = measures.total(OfUnit::rate);
         tooMuch = rate > output.throughput() ? rate / output.size() : tooMuch;
         capacity = Math.max(output.capacity(), measures.max(OfMember::isKnown, OfMember::proven));
