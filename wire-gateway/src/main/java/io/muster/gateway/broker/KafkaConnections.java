@@ -185,7 +185,8 @@ final class KafkaConnections implements AutoCloseable {
         } else if (open && System.nanoTime() - waiting.deadlineNanos() < 0) {
             notReady.add(waiting);
         } else {
-            UpstreamException failure = connection.failure(open ? "took too long to connect" : "cannot be reached");
+            UpstreamException failure =
+                    connection.failure(open ? "took too long to connect" : "cannot be reached", open);
             connection.closeAsFailed();
             waiting.ready().completeExceptionally(failure);
         }
@@ -241,7 +242,7 @@ final class KafkaConnections implements AutoCloseable {
                 waiting.completeExceptionally(received.versionMismatch());
             } else if (received.wasDisconnected()) {
                 UpstreamException failure =
-                        failure("did not answer " + received.requestHeader().apiKey().name);
+                        failure("did not answer " + received.requestHeader().apiKey().name, received.wasTimedOut());
                 closeAsFailed();
                 waiting.completeExceptionally(failure);
             } else {
@@ -263,9 +264,12 @@ final class KafkaConnections implements AutoCloseable {
         }
 
         /** A refused login, which may be a re-authentication, says more than {@code what} happened. */
-        UpstreamException failure(String what) {
+        UpstreamException failure(String what, boolean timedOut) {
             AuthenticationException refusal = client.authenticationException(node);
-            return refusal == null ? UpstreamException.at(node, what) : UpstreamException.refusedLogin(node, refusal);
+            if (refusal != null) {
+                return UpstreamException.refusedLogin(node, refusal);
+            }
+            return timedOut ? UpstreamException.timedOut(node, what) : UpstreamException.at(node, what);
         }
 
         @Override

@@ -4,6 +4,7 @@ import io.muster.support.Futures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.AuthenticationException;
@@ -18,13 +19,17 @@ public final class UpstreamException extends Exception {
         super(message);
     }
 
-    private UpstreamException(String message, Throwable cause) {
+    UpstreamException(String message, Throwable cause) {
         super(message, cause);
     }
 
     /** @param what the rest of a sentence about the broker */
     static UpstreamException at(Node broker, String what) {
         return new UpstreamException(nameOf(broker) + " " + what);
+    }
+
+    static UpstreamException timedOut(Node broker, String what) {
+        return new UpstreamException(nameOf(broker) + " " + what, new TimeoutException());
     }
 
     static UpstreamException answered(Errors error) {

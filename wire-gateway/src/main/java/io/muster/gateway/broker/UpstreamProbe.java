@@ -16,11 +16,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.IllegalSaslStateException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.utils.Utils;
-import org.jspecify.annotations.Nullable;
 
 /** Tries the settings for upstream without starting a gateway. */
 public final class UpstreamProbe {
@@ -62,10 +65,15 @@ public final class UpstreamProbe {
      * @throws IllegalArgumentException with one line, if no client can be made with the properties
      */
     public static List<BrokerAnswer> ask(UpstreamConfig config, Collection<String> addresses) {
+        return ask(config, addresses, Long.MAX_VALUE);
+    }
+
+    /** @param limitMillis for all IP addresses of a name together */
+    public static List<BrokerAnswer> ask(UpstreamConfig config, Collection<String> addresses, long limitMillis) {
         try (BrokerClient client = new BrokerClient(config)) {
             client.logIn();
             return Futures.all(addresses.stream()
-                            .map(address -> ask(client, address))
+                            .map(address -> ask(client, address, limitMillis))
                             .toList())
                     .join();
         }
@@ -92,15 +100,12 @@ public final class UpstreamProbe {
         throw new UpstreamException("no broker answers. " + String.join("; ", failures));
     }
 
-    private static CompletableFuture<BrokerAnswer> ask(BrokerClient client, String address) {
+    private static CompletableFuture<BrokerAnswer> ask(BrokerClient client, String address, long limitMillis) {
         return ClusterView.of(client, new Node(-1, Utils.getHost(address), Utils.getPort(address)))
                 .thenApply(view -> answerOf(address, view))
+                .orTimeout(limitMillis, TimeUnit.MILLISECONDS)
                 .exceptionallyAsync(
-                        failure -> new BrokerAnswer(
-                                address,
-                                "",
-                                Map.of(),
-                                failureOf(Futures.unwrap(failure).getCause(), address)),
+                        failure -> new BrokerAnswer(address, "", Map.of(), failureOf(Futures.unwrap(failure), address)),
                         task -> DaemonThreads.start("upstream-probe", task));
     }
 
@@ -111,7 +116,17 @@ public final class UpstreamProbe {
     }
 
     /** Kafka's client reports most failures with one message, so a plain connection distinguishes them. */
-    private static String failureOf(@Nullable Throwable cause, String address) {
+    private static String failureOf(Throwable failure, String address) {
+        Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+        if (cause instanceof TimeoutException) {
+            return "the request timed out; the broker or this machine may be busy, or a firewall may drop the connection";
+        }
+        if (cause instanceof SslAuthenticationException && cause.getCause() != null) {
+            return cause.getMessage() + ": " + cause.getCause().getMessage();
+        }
+        if (cause instanceof IllegalSaslStateException) {
+            return "this listener does not use SASL; check security.protocol";
+        }
         if (cause instanceof AuthenticationException) {
             return String.valueOf(cause.getMessage());
         }
@@ -127,7 +142,7 @@ public final class UpstreamProbe {
         for (InetAddress address : addresses) {
             try (Socket socket = new Socket()) {
                 socket.connect(new InetSocketAddress(address, port), ClusterView.TIMEOUT_MILLIS);
-                return "it accepts connections, but does not answer as a broker; check security.protocol in upstream.properties";
+                return "it accepts connections, but does not answer as a broker; check the port, and security.protocol in --command-config or upstream.properties";
             } catch (IOException e) {
                 failure = String.valueOf(e.getMessage());
             }

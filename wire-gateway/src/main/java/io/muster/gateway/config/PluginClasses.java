@@ -2,6 +2,7 @@ package io.muster.gateway.config;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -34,8 +35,14 @@ public final class PluginClasses {
         while (root.getCause() != null) {
             root = root.getCause();
         }
-        String reason =
-                root instanceof ClassNotFoundException ? missing(String.valueOf(root.getMessage())) : root.getMessage();
+        String reason = String.valueOf(root.getMessage());
+        if (root instanceof ClassNotFoundException) {
+            reason = missing(reason);
+        } else if (root instanceof FileSystemException file) {
+            reason = "the file " + file.getFile() + " cannot be read";
+        } else if (reason.contains("'KafkaClient' entry")) {
+            reason += "; give the user and password in " + JaasSyntax.KEY + ", as for Kafka's Java client";
+        }
         return new IllegalArgumentException("upstream.properties: " + reason, failure);
     }
 
