@@ -79,6 +79,7 @@ class DirectSetUpTest {
                     "--listener-port=" + port);
             AdminRun before = AdminRun.of(check);
             assertThat(before.exit()).as(before.output()).isEqualTo(3);
+            assertThat(before.output()).contains("0 problem(s)", "not set up yet");
 
             // When
             for (int id = 0; id < brokers.count(); id++) {

@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
             "0:Everything holds.",
             "1:The checks could not run, for example for lack of a right.",
             "2:Wrong usage.",
-            "3:A problem: do not use Muster with these brokers, or with this layout.",
+            "3:A problem: do not use Muster with these brokers, or with this layout as it is now.",
             "4:Warnings or skipped checks, and no problem."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
@@ -133,25 +133,42 @@ public final class CheckBrokerCommand implements Callable<Integer> {
         }
     }
 
+    /** For a script, a step that is left to do counts as a problem, because clients must not use the layout yet. */
     private static Output show(BrokerReport report, LayoutPlan plan) {
         LayoutSteps steps = LayoutSteps.of(plan);
-        long problems = report.count(Verdict.PROBLEM);
+        long toDo = report.count(Verdict.TO_DO);
+        long problems = report.count(Verdict.PROBLEM) + toDo;
         long warnings = report.count(Verdict.WARNING);
         long skipped = report.count(Verdict.SKIPPED);
-        List<Row> results = report.findings().stream()
-                .map(each -> new Row(
-                        each.check(), each.verdict().name().toLowerCase(Locale.ROOT), each.summary(), each.advice()))
-                .toList();
         return new Output(
                 "%s%nKafka cluster %s: %s problem(s), %s warning(s), %s skipped%s"
                         .formatted(
-                                DoctorCommand.table(results),
+                                DoctorCommand.table(rows(report, "to do")),
                                 Printable.line(report.clusterId()),
-                                problems,
+                                problems - toDo,
                                 warnings,
                                 skipped,
-                                steps.text()),
-                new ReportJson(report.clusterId(), report.scratchName(), problems, warnings, skipped, results, steps),
+                                (toDo > 0 ? ". Direct records are not set up yet." : "") + steps.text()),
+                new ReportJson(
+                        report.clusterId(),
+                        report.scratchName(),
+                        problems,
+                        warnings,
+                        skipped,
+                        rows(report, "problem"),
+                        steps),
                 problems > 0 ? ClusterHealth.UNHEALTHY_EXIT : warnings + skipped > 0 ? DoctorCommand.WARNINGS_EXIT : 0);
+    }
+
+    private static List<Row> rows(BrokerReport report, String toDo) {
+        return report.findings().stream()
+                .map(each -> new Row(
+                        each.check(),
+                        each.verdict() == Verdict.TO_DO
+                                ? toDo
+                                : each.verdict().name().toLowerCase(Locale.ROOT),
+                        each.summary(),
+                        each.advice()))
+                .toList();
     }
 }

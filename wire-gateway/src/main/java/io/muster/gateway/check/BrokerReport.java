@@ -21,6 +21,8 @@ public record BrokerReport(String clusterId, String scratchName, List<Finding> f
         SKIPPED,
         /** A feature does not work, and offsets are safe. */
         WARNING,
+        /** A step of a set-up that has not begun. */
+        TO_DO,
         /** Offsets are not safe, or Muster cannot work. */
         PROBLEM
     }

@@ -83,10 +83,12 @@ public record LayoutCheck(List<Finding> findings, LayoutPlan plan) {
     }
 
     private static List<Finding> verdicts(String check, List<String> faults, BrokerLayout layout, String otherwise) {
+        Verdict verdict =
+                layout.coordinators().isEmpty() && layout.unchecked().isEmpty() ? Verdict.TO_DO : Verdict.PROBLEM;
         return faults.isEmpty() && layout.unchecked().isEmpty()
                 ? List.of(new Finding(check, Verdict.OK, otherwise, ""))
                 : faults.stream()
-                        .map(fault -> new Finding(check, Verdict.PROBLEM, sentence(fault), ""))
+                        .map(fault -> new Finding(check, verdict, sentence(fault), ""))
                         .toList();
     }
 
