@@ -13,6 +13,7 @@ import io.muster.support.ByteSizes;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,6 +24,14 @@ import picocli.CommandLine.Parameters;
 @Command(name = "tenants", description = "Shows and limits what the groups of a principal or an address take.")
 public final class TenantsCommand {
     private static final int INCOMPLETE_EXIT = 3;
+    private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
+    private static final String HEXTET = "(0|[1-9a-f][0-9a-f]{0,3})";
+
+    /** A principal without a wildcard, or an address as Java writes it. */
+    private static final Pattern POSSIBLE =
+            Pattern.compile("User:(?!ANONYMOUS$)[^*\\s]([^*]*[^*\\s])?|/(?!0\\.0\\.0\\.0)(" + OCTET + "\\.){3}" + OCTET
+                    + "|/(" + HEXTET + ":){7}" + HEXTET + "(%.+)?");
+
     private static final String TENANT = "As tenants list shows it: User:alice or /10.0.0.1.";
 
     @Command(
@@ -91,10 +100,19 @@ public final class TenantsCommand {
                 Objects.requireNonNullElse(members, TenantLimit.ANY));
         return options.read(stub -> {
             var unused = stub.limitTenant(request.build());
+            if ((groups != null || members != null) && !isPossible(tenant)) {
+                options.progress(
+                        "Warning: no client is likely to be this tenant. A limit is for one principal or one IP address, spelled as"
+                                + " muster tenants list shows it. Networks, wildcards, host names and User:ANONYMOUS match nobody.");
+            }
             return new Output(
                     "Tenant " + tenant + " may have " + limit.text() + " in each shard.",
                     new Json().put("tenant", tenant).put("maxGroups", groups).put("maxMembers", members));
         });
+    }
+
+    static boolean isPossible(String tenant) {
+        return POSSIBLE.matcher(tenant).matches();
     }
 
     private static Output show(ListTenantsResponse list) {
