@@ -1,6 +1,7 @@
 # Three nodes in front of one Kafka 3.9 broker, for trying Muster on one machine (docs/install.md).
 # Run it in the unpacked distribution: docker compose -f container/compose.yaml up --build --wait
 # Clients on this machine use bootstrap.servers=localhost:18091,localhost:18191,localhost:18291
+# The console is at http://localhost:9180/
 name: muster
 
 x-node: &node
@@ -54,17 +55,17 @@ services:
 
   muster1:
     <<: *node
-    ports: ["127.0.0.1:19093:19093", "127.0.0.1:18091:18091"]
+    ports: ["127.0.0.1:19093:19093", "127.0.0.1:18091:18091", "127.0.0.1:9180:9180"]
     volumes: ["./node1.yaml:/etc/muster/muster.yaml:ro", "tls:/etc/muster/tls:ro", "node1:/var/lib/muster"]
 
   muster2:
     <<: *node
-    ports: ["127.0.0.1:19193:19193", "127.0.0.1:18191:18191"]
+    ports: ["127.0.0.1:19193:19193", "127.0.0.1:18191:18191", "127.0.0.1:9181:9180"]
     volumes: ["./node2.yaml:/etc/muster/muster.yaml:ro", "tls:/etc/muster/tls:ro", "node2:/var/lib/muster"]
 
   muster3:
     <<: *node
-    ports: ["127.0.0.1:19293:19293", "127.0.0.1:18291:18291"]
+    ports: ["127.0.0.1:19293:19293", "127.0.0.1:18291:18291", "127.0.0.1:9182:9180"]
     volumes: ["./node3.yaml:/etc/muster/muster.yaml:ro", "tls:/etc/muster/tls:ro", "node3:/var/lib/muster"]
 
 # They outlast docker compose down, unless it is given --volumes.

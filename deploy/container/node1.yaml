@@ -9,3 +9,5 @@ nodes:
 gateway: {advertisedHost: localhost, basePort: 19092, advertise: all}
 upstream: {bootstrapServers: ["kafka:9092"]}
 monitoring: {port: 9190}
+# Compose publishes it on the host's loopback only.
+console: {port: 9180, listenHost: 0.0.0.0, useTls: false, allowPlaintext: true}

@@ -12,8 +12,9 @@ import java.util.List;
  *
  * @param port 1 to 65535; 0 if there is no console
  * @param hostNames the names under which a console without TLS answers, besides localhost and IP addresses
+ * @param useTls false to serve plain HTTP even in a cluster with TLS
  */
-public record ConsoleConfig(String listenHost, int port, List<String> hostNames) {
+public record ConsoleConfig(String listenHost, int port, List<String> hostNames, boolean useTls) {
     private static final int MAX_PORT = 65_535;
 
     public ConsoleConfig {
@@ -26,7 +27,8 @@ public record ConsoleConfig(String listenHost, int port, List<String> hostNames)
         ConsoleConfig config = new ConsoleConfig(
                 ConfigHosts.host(section, "listenHost", "127.0.0.1", port != 0, "console.port"),
                 port,
-                section.has("hostNames") ? section.strings("hostNames") : List.of());
+                section.has("hostNames") ? section.strings("hostNames") : List.of(),
+                section.flag("useTls", true));
         config.hostNames()
                 .forEach(name -> ConfigHosts.whyInvalid(name, "console.port")
                         .ifPresent(cause -> section.warn(
@@ -36,6 +38,11 @@ public record ConsoleConfig(String listenHost, int port, List<String> hostNames)
         section.requireNothingElse();
         if (config.isOn() && !node.has(Role.COORDINATOR) && root.isValid("node.roles")) {
             section.refuse("port", "is set, but only a node with the role coordinator serves the console");
+        }
+        if (!config.useTls() && !allowPlaintext) {
+            section.refuse(
+                    "useTls",
+                    "is false, so the console would ask for no certificate. Confirm that with console.allowPlaintext");
         }
         boolean open = !(cluster.credentials() instanceof ClusterTls) && !Loopback.is(config.listenHost());
         if (config.isOn() && open && !allowPlaintext && root.isValid("cluster.tlsDirectory")) {

@@ -80,7 +80,8 @@ public final class ConsoleServer implements AutoCloseable {
      */
     public static ConsoleServer start(
             ConsoleConfig config, ConfiguredNode self, @Nullable ClusterCredentials credentials) throws StartException {
-        Optional<ClusterTls> tls = credentials instanceof ClusterTls own ? Optional.of(own) : Optional.empty();
+        Optional<ClusterTls> tls =
+                config.useTls() && credentials instanceof ClusterTls own ? Optional.of(own) : Optional.empty();
         ConsoleServer server =
                 new ConsoleServer(listen(config, tls), new ConsoleAccess(tls, config.hostNames()), self, credentials);
         server.http.createContext("/", server::handle);

@@ -202,6 +202,16 @@ class ConsoleServerTest {
         assertThatThrownBy(() -> read("{port: 9180, listenHost: 0.0.0.0}"))
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContaining("console.allowPlaintext");
+        assertThatThrownBy(() -> read("{port: 9180, useTls: false}")).hasMessageContaining("console.allowPlaintext");
+    }
+
+    @Test
+    void withoutUseTls_servesPlainHttp_inAClusterWithTls() throws Exception {
+        CommandRun.of("certs --out %s --node node=127.0.0.1", directory).assertSucceeded();
+
+        start(tls("node"), false);
+
+        assertThat(get("/api/groups")).contains(" 200 ", "orders");
     }
 
     private ConsoleConfig read(String console) throws Exception {
@@ -216,13 +226,17 @@ class ConsoleServerTest {
     }
 
     private void start(@Nullable ClusterTls tls) throws Exception {
+        start(tls, true);
+    }
+
+    private void start(@Nullable ClusterTls tls, boolean useTls) throws Exception {
         RpcServer node =
                 new RpcServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), tls, List.of(new OneGroup()));
         opened.push(node);
         port = TestPorts.findOne();
         Address rpc = new Address(HOST, node.port());
         opened.push(ConsoleServer.start(
-                new ConsoleConfig(HOST, port, List.of("muster1")), new ConfiguredNode("a", rpc, rpc), tls));
+                new ConsoleConfig(HOST, port, List.of("muster1"), useTls), new ConfiguredNode("a", rpc, rpc), tls));
     }
 
     private ClusterTls tls(String holder) throws InvalidConfigException {
