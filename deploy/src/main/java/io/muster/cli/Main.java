@@ -31,6 +31,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:Done.", "1:Refused or failed.", "2:Wrong usage."},
         subcommands = {
+            HelpCommand.class,
             CompletionCommand.class,
             QuickstartCommand.class,
             CertsCommand.class,

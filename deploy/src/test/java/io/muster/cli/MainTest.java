@@ -187,4 +187,11 @@ class MainTest {
     private String said() {
         return said.toString(StandardCharsets.UTF_8);
     }
+
+    @Test
+    void help_isACommand() {
+        assertThat(CommandRun.of("help").output())
+                .isEqualTo(CommandRun.of("--help").output());
+        assertThat(CommandRun.of("help groups explain").output()).contains("Usage: muster groups explain");
+    }
 }
