@@ -26,7 +26,7 @@ final class QuickstartCommand implements Callable<Integer> {
             names = "--port",
             defaultValue = "9092",
             description =
-                    "Bootstrap port of the first gateway, which also uses the next port. The other two follow in steps of ten. Default: ${DEFAULT-VALUE}")
+                    "Bootstrap port of the first gateway, which also uses the next port. The other two follow in steps of ten. Default: ${DEFAULT-VALUE}, or a free one")
     private int port;
 
     @Option(
@@ -82,6 +82,9 @@ final class QuickstartCommand implements Callable<Integer> {
             err.println(
                     "muster quickstart: --direct-records cannot be combined with --no-demo, --load-balancing, --secure or --data");
             return ExitCode.USAGE;
+        }
+        if (!spec.commandLine().getParseResult().hasMatchedOption("--port")) {
+            port = Quickstart.freePortFrom(port, directRecords);
         }
         boolean wordCount = !noDemo && !loadBalancing && !directRecords;
         QuickstartOptions options =

@@ -1,7 +1,7 @@
 package io.muster.quickstart;
 
 import io.muster.quickstart.QuickstartLayout.NodeLayout;
-import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The further ports that direct records need. They fill the gaps between the gateways' ports.
@@ -43,15 +43,16 @@ record DirectPorts(int first) {
         return QuickstartLayout.HOST + ":" + listenerPort(QuickstartKafka.SECOND_BROKER_ID);
     }
 
-    void requireFree(List<NodeLayout> nodes) throws QuickstartException {
-        FreePorts.requireFree(secondBroker());
-        FreePorts.requireFree(listenerPort(QuickstartKafka.BROKER_ID));
-        FreePorts.requireFree(listenerPort(QuickstartKafka.SECOND_BROKER_ID));
-        for (NodeLayout node : nodes) {
-            FreePorts.requireFree(node.brokerPort() + QuickstartKafka.SECOND_BROKER_ID);
-            FreePorts.requireFree(gateway(node));
-            FreePorts.requireFree(metrics(node));
-        }
+    IntStream all() {
+        IntStream ofNodes = QuickstartLayout.gatewayPorts(first)
+                .flatMap(port -> IntStream.of(
+                        port + 1 + QuickstartKafka.SECOND_BROKER_ID, port + GATEWAY_OFFSET, port + METRICS_OFFSET));
+        return IntStream.concat(
+                IntStream.of(
+                        secondBroker(),
+                        listenerPort(QuickstartKafka.BROKER_ID),
+                        listenerPort(QuickstartKafka.SECOND_BROKER_ID)),
+                ofNodes);
     }
 
     private int listenerPort(int brokerId) {

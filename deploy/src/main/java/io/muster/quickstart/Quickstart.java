@@ -1,6 +1,7 @@
 package io.muster.quickstart;
 
 import io.muster.quickstart.QuickstartLayout.NodeLayout;
+import io.muster.server.FreePorts;
 import io.muster.support.FileTrees;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 
 /** Everything on one machine: Kafka, three nodes with gateways, and a word-count application. */
 public final class Quickstart {
@@ -52,6 +54,16 @@ public final class Quickstart {
         }
     }
 
+    /** The first gateway's port: this one, or a multiple of 100 more if the demo needs a port that is taken. */
+    public static int freePortFrom(int usual, boolean directRecords) throws IOException {
+        return FreePorts.firstFrom(usual, 100, first -> ports(first, directRecords));
+    }
+
+    private static IntStream ports(int first, boolean directRecords) {
+        IntStream gateways = QuickstartLayout.gatewayPorts(first).flatMap(port -> IntStream.of(port, port + 1));
+        return directRecords ? IntStream.concat(gateways, new DirectPorts(first).all()) : gateways;
+    }
+
     private Path directory() throws IOException {
         Path directory = options.data() == null ? Files.createTempDirectory("muster-quickstart") : options.data();
         Files.createDirectories(directory);
@@ -73,10 +85,12 @@ public final class Quickstart {
     }
 
     private void runIn(Path directory) throws QuickstartException, IOException, InterruptedException {
-        QuickstartLayout layout = QuickstartLayout.of(directory, options.port(), options.secure());
-        if (options.directRecords()) {
-            new DirectPorts(options.port()).requireFree(layout.nodes());
+        for (int port : ports(options.port(), options.directRecords()).toArray()) {
+            if (!FreePorts.isFree(port)) {
+                throw new QuickstartException("port " + port + " is in use; choose another with --port (see --help)");
+            }
         }
+        QuickstartLayout layout = QuickstartLayout.of(directory, options.port(), options.secure());
         QuickstartFile.forget(directory);
         layout.security().prepare(layout.nodes());
         out.println("Starting Apache Kafka " + options.release() + " and three Muster nodes in " + directory + " ...");

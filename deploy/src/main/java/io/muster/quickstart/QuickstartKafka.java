@@ -1,5 +1,6 @@
 package io.muster.quickstart;
 
+import io.muster.server.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,13 @@
 package io.muster.quickstart;
 
+import io.muster.server.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Directories and ports of one quickstart.
@@ -62,10 +64,6 @@ record QuickstartLayout(
      * @param port of the first gateway; the others follow in steps of ten
      */
     static QuickstartLayout of(Path directory, int port, boolean secure) throws IOException, QuickstartException {
-        for (int id = 1; id <= NODES; id++) {
-            FreePorts.requireFree(gatewayPort(port, id));
-            FreePorts.requireFree(gatewayPort(port, id) + 1);
-        }
         List<Integer> kept = KeptPorts.of(directory, 2 + 2 * NODES);
         List<NodeLayout> nodes = new ArrayList<>();
         for (int id = 1; id <= NODES; id++) {
@@ -90,6 +88,10 @@ record QuickstartLayout(
     /** The URL of a node's console. */
     String console(NodeLayout node) {
         return (security.tls() ? "https://" : "http://") + HOST + ":" + node.consolePort() + "/";
+    }
+
+    static IntStream gatewayPorts(int first) {
+        return IntStream.rangeClosed(1, NODES).map(id -> gatewayPort(first, id));
     }
 
     private static int gatewayPort(int port, int id) {

@@ -1,6 +1,7 @@
 package io.muster.quickstart;
 
 import io.muster.quickstart.QuickstartLayout.NodeLayout;
+import io.muster.server.FreePorts;
 import io.muster.server.NodeMain;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -3,6 +3,7 @@ package io.muster.quickstart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.muster.server.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -62,5 +63,14 @@ final class KeptPortsTest {
         assertThatThrownBy(() -> KeptPorts.of(dir, 8))
                 .isInstanceOf(QuickstartException.class)
                 .hasMessageContaining("earlier quickstart");
+    }
+
+    @Test
+    void demo_whoseUsualPortIsTaken_findsOthers() throws IOException {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            int usual = taken.getLocalPort() - 11;
+
+            assertThat(Quickstart.freePortFrom(usual, false)).isGreaterThan(taken.getLocalPort());
+        }
     }
 }

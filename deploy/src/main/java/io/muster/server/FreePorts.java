@@ -1,4 +1,4 @@
-package io.muster.quickstart;
+package io.muster.server;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -6,13 +6,26 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /** Finds loopback ports that nobody listens on. */
-final class FreePorts {
+public final class FreePorts {
+    private static final int MAX_STEPS = 100;
+
     private FreePorts() {}
 
+    /** The first port, counting up in steps, for which all the ports that follow from it are free. */
+    public static int firstFrom(int usual, int step, IntFunction<IntStream> needed) throws IOException {
+        return IntStream.iterate(usual, port -> port + step)
+                .limit(MAX_STEPS)
+                .filter(port -> needed.apply(port).allMatch(FreePorts::isFree))
+                .findFirst()
+                .orElseThrow(() -> new IOException("there are no free ports from " + usual + " on"));
+    }
+
     /** Distinct free ports; another process may still take one before it is used. */
-    static List<Integer> find(int count) throws IOException {
+    public static List<Integer> find(int count) throws IOException {
         List<ServerSocket> held = new ArrayList<>();
         try {
             List<Integer> ports = new ArrayList<>();
@@ -29,15 +42,8 @@ final class FreePorts {
         }
     }
 
-    /** Fails with one readable line if the port is taken. */
-    static void requireFree(int port) throws QuickstartException {
-        if (!isFree(port)) {
-            throw new QuickstartException("port " + port + " is in use; choose another with --port (see --help)");
-        }
-    }
-
     /** Whether a loopback port accepts a connection. Unlike {@link #isFree}, this cannot take the port from a process that is starting. */
-    static boolean accepts(int port) {
+    public static boolean accepts(int port) {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             return socket.isConnected();
         } catch (IOException e) {
@@ -46,7 +52,7 @@ final class FreePorts {
     }
 
     /** Whether nobody listens on a loopback port. */
-    static boolean isFree(int port) {
+    public static boolean isFree(int port) {
         try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             return socket.isBound();
         } catch (IOException e) {
