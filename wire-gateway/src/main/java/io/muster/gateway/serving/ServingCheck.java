@@ -31,6 +31,10 @@ public final class ServingCheck implements ComparedGateway {
     private final Map<Integer, StepAside> forBrokers = new HashMap<>();
     private Shortfall shortfall = Shortfall.NONE;
     private int mostOthers;
+
+    /** Whether this was the only gateway of a single node when it last had a leader. Nobody would answer it through the witness. */
+    private boolean isAlone;
+
     private int startingTicks = STARTING_TICKS;
     private int leaderlessTicks;
     private volatile boolean stopping;
@@ -73,6 +77,7 @@ public final class ServingCheck implements ComparedGateway {
     public ReachReport compare(NodeAnswers answers) {
         Reach others = answers.others();
         mostOthers = Math.max(mostOthers, others.gateways());
+        isAlone = answers.leaders() ? answers.nodes() == 1 && mostOthers == 0 : isAlone;
         startingTicks = answers.leaders() ? 0 : Math.max(0, startingTicks - 1);
         leaderlessTicks = answers.leaders() ? 0 : Math.min(StepAside.LEAVE_TICKS, leaderlessTicks + 1);
         Map<Integer, Boolean> probed = mostOthers > 0 ? brokers.probe() : Map.of();
@@ -122,7 +127,8 @@ public final class ServingCheck implements ComparedGateway {
                     others.leaders()
                             && (reached.isEmpty() || !others.brokerIds().isEmpty()));
         }
-        boolean confirmed = !stopping && leaderlessTicks >= WITNESS_TICKS && witness.ask(answers.gatewayId());
+        boolean confirmed =
+                !stopping && !isAlone && leaderlessTicks >= WITNESS_TICKS && witness.ask(answers.gatewayId());
         if (confirmed && leaderlessTicks == StepAside.LEAVE_TICKS) {
             forLeaders.leaveNow();
         }

@@ -181,6 +181,15 @@ class ServingCheckTest {
         assertThat(changes).isEmpty();
     }
 
+    @Test
+    void onlyGatewayOfASingleNode_neverJoinsTheWitnessGroup() {
+        check.compare(new NodeAnswers("gateway", true, 1, 1, Reach.NONE));
+
+        IntStream.range(0, LONG).forEach(tick -> check.compare(new NodeAnswers("gateway", false, 1, 0, Reach.NONE)));
+
+        assertThat(around.asked).isFalse();
+    }
+
     private void isolate() {
         pass(1);
         leaders = false;
