@@ -9,7 +9,7 @@ import io.muster.capacity.DiskState;
 import io.muster.capacity.DiskWatch;
 import io.muster.capacity.MemoryPlan;
 import io.muster.gateway.broker.BrokerClient;
-import io.muster.gateway.broker.claim.ClassicGroupReader;
+import io.muster.gateway.broker.claim.CoordinatedGroupReader;
 import io.muster.gateway.broker.metadata.BrokerListReader;
 import io.muster.gateway.broker.metadata.BrokerRefresh;
 import io.muster.gateway.broker.metadata.GroupOffsets;
@@ -107,6 +107,7 @@ final class CoordinatorNode implements AutoCloseable {
         NodeIdentity identity = membership.identity();
         AdminPeers peers = new AdminPeers(List.of(), config.cluster().credentials());
         identity.nodes().follow(directory -> peers.update(AdminPeers.of(directory)));
+        MemoryPlan memory = MemoryPlan.ofThisJvm(shards.count());
         NodeEnvironment environment = new NodeEnvironment(
                 config.cluster().sharedSettings(),
                 host.certificates(),
@@ -116,8 +117,12 @@ final class CoordinatorNode implements AutoCloseable {
                 new SamplerSetup(
                         config.health(),
                         host.brokers().map(GroupOffsets::forSampler),
-                        host.brokers().map(ClassicGroupReader::new),
-                        MemoryPlan.ofThisJvm(shards.count()).lagHistoryBytes()));
+                        host.brokers()
+                                .map(client -> new CoordinatedGroupReader(
+                                        client, config.health().allGroups())),
+                        config.health().allGroups()
+                                ? () -> memory.lagHistoryBytes(usedStateBytes())
+                                : memory::lagHistoryBytes));
         this.admin = new AdminService(identity, shards, shards, peers, shards.gateways(), environment);
         this.refusals = RefusalFile.open(
                 config.node().dataDirectory(), shards.gateways().refusals());
@@ -332,5 +337,16 @@ final class CoordinatorNode implements AutoCloseable {
 
     boolean leads() {
         return !shards.led().isEmpty();
+    }
+
+    boolean holdsClaims() {
+        return IntStream.range(0, shards.count())
+                .anyMatch(shard -> shards.leader(shard).groupCounts().claims().held() > 0);
+    }
+
+    private long usedStateBytes() {
+        return IntStream.range(0, shards.count())
+                .mapToLong(shard -> shards.health(shard).stateBytes())
+                .sum();
     }
 }

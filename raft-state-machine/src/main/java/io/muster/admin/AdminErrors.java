@@ -2,14 +2,18 @@ package io.muster.admin;
 
 import com.google.protobuf.Message;
 import com.google.rpc.BadRequest;
+import com.google.rpc.ResourceInfo;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
+import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.rpc.transport.ErrorDetails;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Turns refusals and failures into gRPC statuses with readable messages. */
@@ -58,6 +62,21 @@ final class AdminErrors {
         }
         Status status = statusOf(failure instanceof CompletionException ? failure.getCause() : failure);
         return ErrorDetails.error(status, status.getCode().name());
+    }
+
+    /** As {@link #errorOf(Throwable)}, but a group that {@code groups list} shows is not simply called missing. */
+    static StatusRuntimeException errorOf(Throwable failure, Function<String, Optional<GroupListing>> atBrokers) {
+        String reason = GroupError.GROUP_ID_NOT_FOUND.name();
+        return ErrorDetails.find(failure, ResourceInfo.class)
+                .filter(resource -> ErrorDetails.reasonOf(failure).equals(reason))
+                .flatMap(resource -> atBrokers.apply(resource.getResourceName()))
+                .map(group -> ErrorDetails.error(
+                        Status.NOT_FOUND.withDescription("Group " + group.getGroupId()
+                                + " not found among those that this cluster coordinates, and this command works only for those. The brokers have it, so Kafka's own tools can delete it or reset its offsets. "
+                                + group.getMigration().getText()),
+                        reason,
+                        ErrorDetails.resource("group", group.getGroupId())))
+                .orElseGet(() -> errorOf(failure));
     }
 
     static Status statusOf(@Nullable Throwable failure) {

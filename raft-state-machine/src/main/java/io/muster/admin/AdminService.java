@@ -3,8 +3,8 @@ package io.muster.admin;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
-import io.muster.admin.health.ClassicGroups;
 import io.muster.admin.health.ForeignClaimSearch;
+import io.muster.admin.health.GroupsAtBrokers;
 import io.muster.admin.health.HealthSampler;
 import io.muster.admin.health.LagHistory;
 import io.muster.admin.health.SampledGroups;
@@ -33,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Answers operators for the whole cluster, forwarding requests to other nodes where needed. */
 public final class AdminService implements BindableService, AutoCloseable {
@@ -63,7 +64,8 @@ public final class AdminService implements BindableService, AutoCloseable {
         Executor threads = pool("admin", 2);
         this.states = new NodeStatusCalls(self, node, peers, gateways, threads, pool("admin-digest", 1));
         this.leaders = new LeaderCalls(self, shards, peers);
-        this.methods = new MethodTable(leaders);
+        this.samples = new SampledGroups(shards, node::leader);
+        this.methods = new MethodTable(leaders, samples);
 
         LocalGroups local = new LocalGroups(node, leaders);
         StartOffsets startOffsets =
@@ -73,20 +75,20 @@ public final class AdminService implements BindableService, AutoCloseable {
         TopicDriftCalls drifts = new TopicDriftCalls(environment.topicSettings(), explainThread);
         TopologyCalls topologies = new TopologyCalls(local, leaders, drifts, explainThread);
         LagHistory lagHistory = new LagHistory(environment.sampler(), InstantSource.system());
-        this.samples = new SampledGroups(shards, node::leader);
+
         HealthCalls health = new HealthCalls(
                 leaders,
                 local,
                 groups,
                 topologies,
                 new LagCalls(environment.offsets(), lagHistory, threads),
-                new ClassicGroups(
-                        environment.sampler().classicGroups(), gateways.brokerOperations(), samples, threads));
+                new GroupsAtBrokers(environment.sampler(), gateways.brokerOperations(), samples, threads));
         ForeignClaimSearch foreignClaims = new ForeignClaimSearch(
                 self.clusterName(),
-                environment.sampler().classicGroups(),
+                environment.sampler().brokerGroups(),
                 shards,
-                shard -> node.leader(shard).groupIds(),
+                shard -> Stream.concat(node.leader(shard).groupIds().stream(), samples.unclaimed(shard))
+                        .toList(),
                 gateways.refusals(),
                 InstantSource.system(),
                 threads);
@@ -123,7 +125,13 @@ public final class AdminService implements BindableService, AutoCloseable {
                 .add(AdminServiceGrpc.getRaiseFeatureLevelMethod(), this::raiseFeatureLevel)
                 .add(
                         AdminServiceGrpc.getListGroupsMethod(),
-                        new ListGroupsCalls(shards.count(), node, leaders, samples, foreignClaims)::list)
+                        new ListGroupsCalls(
+                                shards.count(),
+                                node,
+                                leaders,
+                                samples,
+                                foreignClaims,
+                                environment.sampler().config().allGroups())::list)
                 .addStream(AdminServiceGrpc.getBackupMethod(), new BackupCalls(node, pool("admin-backup", 1))::start);
     }
 
@@ -143,7 +151,13 @@ public final class AdminService implements BindableService, AutoCloseable {
                 InstantSource.system(),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 executor);
-        thread.every(setup.config().interval().toMillis(), sampler.tickMillis(), sampler::tick);
+        // The brokers' groups are there from the start, and somebody may be waiting to see them.
+        thread.every(
+                setup.config().allGroups()
+                        ? sampler.tickMillis()
+                        : setup.config().interval().toMillis(),
+                sampler.tickMillis(),
+                sampler::tick);
     }
 
     /** The groups whose shards this node leads, by id, as they were last sampled. Does not block. */

@@ -5,6 +5,8 @@ import io.muster.admin.explain.Explanations;
 import io.muster.admin.explain.TopicDrift;
 import io.muster.admin.explain.WhatIf;
 import io.muster.admin.health.ForeignClaimSearch;
+import io.muster.admin.health.StandIns;
+import io.muster.core.GroupSnapshot;
 import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
@@ -18,6 +20,7 @@ import io.muster.runtime.query.LeaderSnapshot;
 import io.muster.session.RefusalTable;
 import io.muster.wire.RefusalCodec;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -58,7 +61,8 @@ record ExplainCalls(
                                 CallDeadlines.sameCall()));
         return LeaderCalls.isForwarded(request)
                 ? ofLeader
-                : ofLeader.thenComposeAsync(found -> health.withClassic(request, found), CallDeadlines.sameCall())
+                : ofLeader.thenComposeAsync(
+                                found -> health.withBrokers(request, found, isBlank(found)), CallDeadlines.sameCall())
                         .thenComposeAsync(explanation -> complete(request, explanation), CallDeadlines.sameCall());
     }
 
@@ -81,12 +85,16 @@ record ExplainCalls(
                     .handle((lag, failure) ->
                             lag != null ? Explanations.withLag(explanation, lag) : withoutLag(explanation, failure));
         }
-        if (explanation.getRebalancesCount() == 0
-                && explanation.getRefusalsCount() == 0
-                && explanation.getWaitsCount() == 0) {
+        if (isBlank(explanation)) {
             throw notFound(request.getGroupId());
         }
         return CompletableFuture.completedFuture(explanation);
+    }
+
+    /** Whether nothing is known of a group that Muster does not have. */
+    private boolean isBlank(GroupExplanation explanation) {
+        return explanation.getRebalancesCount() + explanation.getWaitsCount() == 0
+                && refusalsOf(explanation.getGroupId()).isEmpty();
     }
 
     /** A caller with more time gives the brokers more. */
@@ -117,20 +125,47 @@ record ExplainCalls(
     }
 
     private CompletableFuture<WhatIfResponse> whatIf(WhatIfRequest request) {
-        return withSnapshot(
-                request.getGroupId(),
-                snapshot -> {
-                    try {
-                        return WhatIf.of(
-                                        snapshot,
-                                        request,
-                                        health.lags().history().adviceOf(request.getGroupId()))
-                                .orElseThrow(() -> notFound(request.getGroupId()));
-                    } catch (WhatIf.InvalidWhatIfException e) {
-                        throw AdminErrors.invalid(e.field(), String.valueOf(e.getMessage()));
-                    }
-                },
-                assignorThread);
+        GroupRequest any = GroupRequest.newBuilder()
+                .setGroupId(request.getGroupId())
+                .setIncludeClassic(true)
+                .build();
+        return groups.snapshot(request.getGroupId())
+                .thenComposeAsync(
+                        leader -> !leader.snapshot().group().typed().isEmpty()
+                                        || !health.brokerGroups().findsAll()
+                                ? CallDeadlines.supply(() -> whatIf(leader, request), assignorThread)
+                                : health.describe(any)
+                                        .thenApplyAsync(
+                                                group -> group.hasMigration()
+                                                        ? whatIf(leader, group, request)
+                                                        : whatIf(leader, request),
+                                                assignorThread),
+                        CallDeadlines.sameCall());
+    }
+
+    private WhatIfResponse whatIf(LeaderSnapshot absent, AdminWire.GroupDetails group, WhatIfRequest request) {
+        GroupSnapshot standIn = StandIns.of(absent.snapshot(), group)
+                .orElseThrow(() -> AdminErrors.invalid(
+                        "group_id",
+                        "the brokers show no assignment to start from, because " + StandIns.whyNone(group)));
+        boolean isStreams = StandIns.isStreams(group);
+        if (isStreams && (!request.getByLoad() || request.getAdd() != 0 || request.getRemoveCount() > 0)) {
+            throw AdminErrors.invalid(
+                    "group_id",
+                    "the brokers coordinate this Streams application, so Muster does not know where its state is; only moves by load can be shown");
+        }
+        WhatIfResponse answer =
+                whatIf(new LeaderSnapshot(standIn, absent.claim(), Map.of(), Map.of(), absent.atMillis()), request);
+        return isStreams ? answer.toBuilder().addNotes(StandIns.ABOUT_STREAMS).build() : answer;
+    }
+
+    private WhatIfResponse whatIf(LeaderSnapshot leader, WhatIfRequest request) {
+        try {
+            return WhatIf.of(leader, request, health.lags().history().adviceOf(request.getGroupId()))
+                    .orElseThrow(() -> notFound(request.getGroupId()));
+        } catch (WhatIf.InvalidWhatIfException e) {
+            throw AdminErrors.invalid(e.field(), String.valueOf(e.getMessage()));
+        }
     }
 
     private <A> CompletableFuture<A> withSnapshot(String groupId, Function<LeaderSnapshot, A> work, Executor thread) {

@@ -2,12 +2,15 @@ package io.muster.admin;
 
 import io.grpc.Status;
 import io.muster.core.GroupSnapshot;
+import io.muster.core.assignor.task.TaskAssignors;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.limit.ClientText;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
 import io.muster.core.state.GroupConfigs;
+import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
+import io.muster.core.value.assignment.AssignorChoice;
 import io.muster.rpc.Callers;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire.AlterGroupConfigsRequest;
@@ -24,6 +27,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
 /**
  * Describes and alters group configs at the group's leader, whose defaults and bounds are the ones in force.
@@ -51,8 +55,31 @@ record GroupConfigCalls(LocalGroups groups, LeaderCalls leaders, Executor counti
                 AdminServiceGrpc.getAlterGroupConfigsMethod(),
                 leaders.shardOf(request.getGroupId()),
                 Callers.isLimited() ? withPrefix(request) : request,
-                led -> submit(decode(led), led.getLimitedPrefix())
+                led -> withKnownAssignor(decode(led))
+                        .thenCompose(alter -> submit(alter, led.getLimitedPrefix()))
                         .thenApply(done -> GroupResponse.getDefaultInstance()));
+    }
+
+    /** The decision would answer in Kafka's words, which name only Kafka's assignor. */
+    private CompletableFuture<GroupCommand.AlterConfigs> withKnownAssignor(GroupCommand.AlterConfigs alter) {
+        Optional<String> name = alter.changes()
+                .getOrDefault(GroupConfigs.STREAMS_ASSIGNOR_NAME, Optional.empty())
+                .map(String::trim);
+        if (name.isEmpty()) {
+            return CompletableFuture.completedFuture(alter);
+        }
+        return groups.snapshot(alter.groupId()).thenApply(leader -> {
+            AssignorChoice<?> choice =
+                    TaskAssignors.of(leader.snapshot().context().config());
+            if (!choice.offers(name.get())) {
+                throw ErrorDetails.error(
+                        Status.INVALID_ARGUMENT.withDescription(
+                                GroupConfigs.unknownAssignor(name.get(), choice.names())),
+                        GroupError.INVALID_CONFIG.name(),
+                        ErrorDetails.resource("group", alter.groupId()));
+            }
+            return alter;
+        });
     }
 
     private static AlterGroupConfigsRequest withPrefix(AlterGroupConfigsRequest request) {
@@ -107,6 +134,15 @@ record GroupConfigCalls(LocalGroups groups, LeaderCalls leaders, Executor counti
         SortedMap<String, Optional<String>> changes = new TreeMap<>();
         for (Change change : request.getChangesList()) {
             String name = change.getName();
+            List<String> meant = Stream.of("consumer." + name, "streams." + name)
+                    .filter(GroupConfigs.all()::contains)
+                    .toList();
+            if (!meant.isEmpty()) {
+                throw AdminErrors.invalid(
+                        "changes",
+                        "a group config begins with the group's type. Did you mean " + String.join(" or ", meant)
+                                + "?");
+            }
             if (!GroupConfigs.isKept(name)) {
                 throw AdminErrors.invalid(
                         "changes",
@@ -138,18 +174,19 @@ record GroupConfigCalls(LocalGroups groups, LeaderCalls leaders, Executor counti
                 .setMembers(snapshot.group().typed().members().size());
         Map<String, String> own = snapshot.group().configs();
         for (String name : GroupConfigs.all()) {
-            if (own.containsKey(name)
-                    || snapshot.group()
-                            .typed()
-                            .type()
-                            .map(type -> applies(name, type))
-                            .orElse(true)) {
+            boolean applies = snapshot.group()
+                    .typed()
+                    .type()
+                    .map(type -> applies(name, type))
+                    .orElse(true);
+            if (own.containsKey(name) || applies) {
                 String standard =
                         GroupConfigs.defaultText(name, snapshot.context().config());
                 response.addConfigsBuilder()
                         .setName(name)
                         .setValue(own.getOrDefault(name, standard))
                         .setDefaultValue(standard)
+                        .setIgnored(!applies)
                         .setSetOnGroup(own.containsKey(name));
             }
         }

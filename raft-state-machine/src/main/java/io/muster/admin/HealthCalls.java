@@ -3,29 +3,33 @@ package io.muster.admin;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.grpc.Context;
 import io.grpc.Status;
-import io.muster.admin.explain.ClassicExplanations;
-import io.muster.admin.health.ClassicGroups;
+import io.muster.admin.explain.BrokerExplanations;
+import io.muster.admin.health.GroupsAtBrokers;
+import io.muster.core.value.GroupState;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupExplanation;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
 import io.muster.rpc.proto.AdminWire.GroupType;
+import io.muster.rpc.transport.ErrorDetails;
 import io.muster.runtime.query.LeaderSnapshot;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
-/** Answers DescribeGroup and GroupLag, which cover a classic group on request. Needs the call's gRPC context. */
+/** Answers DescribeGroup and GroupLag, which cover a group of the brokers on request. Needs the call's gRPC context. */
 record HealthCalls(
         LeaderCalls leaders,
         LocalGroups groups,
         GroupCalls descriptions,
         TopologyCalls topologies,
         LagCalls lags,
-        ClassicGroups classicGroups) {
-    private static final long CLASSIC_TIMEOUT_MILLIS = 3_000;
+        GroupsAtBrokers brokerGroups) {
+    private static final long BROKERS_TIMEOUT_MILLIS = 3_000;
 
     void addTo(MethodTable methods) {
         methods.add(AdminServiceGrpc.getDescribeGroupMethod(), this::describe)
@@ -44,15 +48,24 @@ record HealthCalls(
                         CallDeadlines.sameCall());
     }
 
-    /** Adds what is known of a classic group to the explanation of one that Muster does not have. */
-    CompletableFuture<GroupExplanation> withClassic(GroupRequest request, GroupExplanation explanation) {
-        if (!request.getIncludeClassic() || explanation.getType() != GroupType.GROUP_TYPE_UNSPECIFIED) {
+    /**
+     * Adds what the brokers know to the explanation of a group that has no members in Muster.
+     *
+     * @param required whether nothing else is known of it, so that a failure of the brokers is the answer
+     */
+    CompletableFuture<GroupExplanation> withBrokers(
+            GroupRequest request, GroupExplanation explanation, boolean required) {
+        boolean mayBeThere = explanation.getType() == GroupType.GROUP_TYPE_UNSPECIFIED
+                || (brokerGroups.findsAll() && explanation.getState().equals(GroupState.EMPTY.name()));
+        if (!request.getIncludeClassic() || !mayBeThere) {
             return completedFuture(explanation);
         }
-        return describe(request)
-                .handle((group, failure) -> failure == null && group.hasMigration()
-                        ? ClassicExplanations.of(explanation, group)
-                        : explanation);
+        return describe(request).handle((group, failure) -> {
+            if (failure != null && LagCalls.isUpstreamFailure(failure) && required) {
+                throw AdminErrors.errorOf(failure);
+            }
+            return failure == null && group.hasMigration() ? BrokerExplanations.of(explanation, group) : explanation;
+        });
     }
 
     private CompletableFuture<GroupLagResponse> lagHere(GroupRequest request) {
@@ -66,21 +79,30 @@ record HealthCalls(
                         ? groups.snapshotIfLeader(group.getGroupId())
                         : completedFuture(Optional.empty());
         return leader.thenComposeAsync(
-                found -> found.map(here -> lags.withLoad(group, here.snapshot(), topologies::describe))
+                found -> found.map(here -> lags.withLoad(
+                                group, brokerGroups.measured(here.snapshot(), group), topologies::describe))
                         .orElseGet(() -> lags.of(group, 0, topologies::describe)),
-                CallDeadlines.sameCall());
+                Context.current().fixedContextExecutor(lags.thread()));
     }
 
-    private CompletableFuture<GroupDetails> describe(GroupRequest request) {
+    CompletableFuture<GroupDetails> describe(GroupRequest request) {
         return leaders.ask(
                 AdminServiceGrpc.getDescribeGroupMethod(),
                 leaders.shardOf(request.getGroupId()),
                 request,
                 led -> descriptions
                         .describe(led)
+                        .thenComposeAsync(
+                                own -> led.getIncludeClassic() && brokerGroups.hasReturned(own)
+                                        ? describeAtBrokers(led.getGroupId(), () -> own)
+                                                .exceptionally(failure -> own)
+                                        : completedFuture(own),
+                                CallDeadlines.sameCall())
                         .exceptionallyComposeAsync(
                                 failure -> led.getIncludeClassic() && isNotFound(failure)
-                                        ? describeClassic(led.getGroupId(), failure)
+                                        ? describeAtBrokers(led.getGroupId(), () -> {
+                                            throw AdminErrors.errorOf(failure);
+                                        })
                                         : failedFuture(failure),
                                 CallDeadlines.sameCall()));
     }
@@ -89,13 +111,23 @@ record HealthCalls(
         return Status.fromThrowable(failure).getCode() == Status.Code.NOT_FOUND;
     }
 
-    /** Whatever the brokers say, it stays true that Muster has no such group. */
-    private CompletableFuture<GroupDetails> describeClassic(String groupId, Throwable notFound) {
+    /** Only a node that shows all groups reports a failure of the brokers. Otherwise it is enough that Muster has no such group. */
+    private CompletableFuture<GroupDetails> describeAtBrokers(String groupId, Supplier<GroupDetails> otherwise) {
         return groups.snapshot(groupId)
-                .thenComposeAsync(classicGroups::find, classicGroups.thread())
-                .orTimeout(CallDeadlines.partMillis(CLASSIC_TIMEOUT_MILLIS), TimeUnit.MILLISECONDS)
-                .exceptionally(failure -> Optional.empty())
-                .thenApply(found -> found.orElseThrow(() -> AdminErrors.errorOf(notFound)).toBuilder()
+                .thenComposeAsync(brokerGroups::find, brokerGroups.thread())
+                .orTimeout(
+                        CallDeadlines.partMillis(
+                                brokerGroups.findsAll() ? LeaderCalls.TIMEOUT_MILLIS : BROKERS_TIMEOUT_MILLIS),
+                        TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> {
+                    if (!brokerGroups.findsAll()) {
+                        return Optional.empty();
+                    }
+                    throw ErrorDetails.reasonOf(failure).isEmpty()
+                            ? LagCalls.upstreamFailure("group " + groupId + " cannot be described", failure)
+                            : AdminErrors.errorOf(failure);
+                })
+                .thenApply(found -> found.orElseGet(otherwise).toBuilder()
                         .setShard(leaders.shardOf(groupId))
                         .setLeaderId(descriptions.nodeId())
                         .build());

@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.muster.admin.health.LagHistory;
 import io.muster.admin.health.PartitionOwners;
 import io.muster.admin.health.StallLimit;
+import io.muster.admin.health.StandIns;
 import io.muster.core.GroupSnapshot;
 import io.muster.rpc.proto.AdminWire.DescribeTopologyRequest;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
@@ -14,6 +15,7 @@ import io.muster.rpc.transport.ErrorDetails;
 import io.muster.session.BrokerOffsets;
 import io.muster.support.Futures;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -45,7 +47,9 @@ record LagCalls(Optional<BrokerOffsets> offsets, LagHistory history, Executor th
         return of(group, StallLimit.configOf(snapshot), topologies)
                 .thenApplyAsync(
                         lag -> history.loadOf(snapshot)
-                                .map(load -> lag.toBuilder().setLoad(load).build())
+                                .map(load -> lag.toBuilder()
+                                        .setLoad(StandIns.qualified(load, group))
+                                        .build())
                                 .orElse(lag),
                         thread);
     }
@@ -85,14 +89,19 @@ record LagCalls(Optional<BrokerOffsets> offsets, LagHistory history, Executor th
                 .handleAsync(
                         (reading, failure) -> {
                             if (failure != null) {
-                                throw failure(
-                                        UPSTREAM_FAILED,
-                                        "the committed offsets cannot be read: "
-                                                + Futures.unwrap(failure).getMessage());
+                                throw upstreamFailure("the committed offsets cannot be read", failure);
                             }
                             return history.add(group.getGroupId(), reading, owners, stuckAfterMillis);
                         },
                         thread);
+    }
+
+    static RuntimeException upstreamFailure(String what, Throwable cause) {
+        return failure(
+                UPSTREAM_FAILED,
+                what + ": "
+                        + Objects.requireNonNullElse(
+                                Futures.unwrap(cause).getMessage(), "the brokers did not answer in time"));
     }
 
     private static RuntimeException failure(String reason, String message) {

@@ -1,5 +1,6 @@
 package io.muster.admin;
 
+import io.grpc.Status;
 import io.muster.admin.explain.ForeignClaimFindings;
 import io.muster.admin.health.ForeignClaimSearch;
 import io.muster.admin.health.GroupOrder;
@@ -34,11 +35,20 @@ import java.util.stream.Stream;
 
 /** Lists the groups of all shards in pages. Each shard's leader joins its groups with their last samples. */
 record ListGroupsCalls(
-        int shards, LocalNode node, LeaderCalls leaders, SampledGroups samples, ForeignClaimSearch foreignClaims) {
+        int shards,
+        LocalNode node,
+        LeaderCalls leaders,
+        SampledGroups samples,
+        ForeignClaimSearch foreignClaims,
+        boolean allGroups) {
     private static final AdminWire.GroupType CLASSIC = AdminWire.GroupType.GROUP_TYPE_CLASSIC;
     private static final int MAX_PREFIXES_TO_ASK = 8;
 
-    CompletableFuture<ListGroupsResponse> list(ListGroupsRequest request) {
+    CompletableFuture<ListGroupsResponse> list(ListGroupsRequest asked) {
+        ListGroupsRequest request = asked.toBuilder()
+                .clearIncludeWatched()
+                .setIncludeClassic(asked.getIncludeClassic() || (allGroups && asked.getIncludeWatched()))
+                .build();
         GroupSelection selection = selection(request);
         GroupScope scope = Callers.groups();
         IntFunction<CompletableFuture<ListGroupsResponse>> part =
@@ -56,13 +66,22 @@ record ListGroupsCalls(
     private CompletableFuture<ListGroupsResponse> ofShard(
             int shard, ListGroupsRequest request, GroupSelection selection) {
         return leaders.ask(
-                AdminServiceGrpc.getListGroupsMethod(),
-                shard,
-                request,
-                led -> node.leader(shard)
-                        .listGroups(selection)
-                        .thenCombine(
-                                foreign(shard, request), (owned, foreign) -> join(shard, owned, foreign, request)));
+                        AdminServiceGrpc.getListGroupsMethod(),
+                        shard,
+                        request,
+                        led -> node.leader(shard)
+                                .listGroups(selection)
+                                .thenCombine(
+                                        foreign(shard, request),
+                                        (owned, foreign) -> join(shard, owned, foreign, request)))
+                .thenApply(part -> {
+                    if (!part.getTopic().equals(request.getTopic())) {
+                        throw Status.UNIMPLEMENTED
+                                .withDescription("the leader is too old to filter by topic")
+                                .asRuntimeException();
+                    }
+                    return part;
+                });
     }
 
     /**
@@ -75,6 +94,7 @@ record ListGroupsCalls(
         Stream<CompletableFuture<ListGroupsResponse>> answers = prefixesToAsk(scope, shard).stream()
                 .map(prefix -> ListGroupsRequest.newBuilder()
                         .setIdPrefix(prefix)
+                        .setTopic(request.getTopic())
                         .setIncludeClassic(includesClassic(request) || needsHealth(request))
                         .setIncludeHealth(needsHealth(request))
                         .build())
@@ -87,7 +107,7 @@ record ListGroupsCalls(
                     .forEach(group -> byId.put(group.getGroupId(), group));
             Stream<GroupListing> wanted = byId.values().stream()
                     .filter(group -> includesClassic(request)
-                            || group.getType() != CLASSIC
+                            || !AdminGroupCodec.isAtBrokers(group)
                             || (request.getIllOnly()
                                     && ForeignClaimFindings.is(group.getHealth().getWorst())));
             ListGroupsResponse.Builder part = ListGroupsResponse.newBuilder().addAllGroups(next(wanted, request));
@@ -131,9 +151,12 @@ record ListGroupsCalls(
         Map<String, GroupListing> byId = new HashMap<>();
         owned.forEach(group -> byId.put(group.groupId(), AdminGroupCodec.encode(group)));
         for (GroupListing sample : sampled) {
-            if (withClassic && sample.getType() == CLASSIC) {
-                byId.putIfAbsent(
-                        sample.getGroupId(), sample.toBuilder().clearHealth().build());
+            if (withClassic && sample.hasMigration()) {
+                // The members of an empty group of Muster's may have returned to the brokers.
+                byId.merge(
+                        sample.getGroupId(),
+                        sample.toBuilder().clearHealth().build(),
+                        (own, returned) -> allGroups && needsHealth(request) && own.getMembers() == 0 ? returned : own);
             }
             if (needsHealth(request)) {
                 byId.computeIfPresent(
@@ -145,8 +168,15 @@ record ListGroupsCalls(
         // A classic client that waits for such a claim makes its group look like a classic one.
         foreign.forEach(group -> byId.merge(
                 group.getGroupId(), group, (known, claimed) -> known.getType() == CLASSIC ? claimed : known));
-        ListGroupsResponse.Builder part =
-                ListGroupsResponse.newBuilder().addAllGroups(next(byId.values().stream(), request));
+        if (!request.getTopic().isEmpty()) {
+            byId.keySet().removeIf(groupId -> !samples.reads(groupId, request.getTopic()));
+        }
+        ListGroupsResponse.Builder part = ListGroupsResponse.newBuilder()
+                .setTopic(request.getTopic())
+                .addAllGroups(next(byId.values().stream(), request));
+        if (allGroups && withClassic) {
+            part.addAllGaps(samples.unseen().gaps());
+        }
         if (needsHealth(request)) {
             part.setCounts(HealthTotals.of(sampled).toBuilder().clearWorst().setUnsampled(samples.unsampled(shard)));
         }
@@ -177,7 +207,9 @@ record ListGroupsCalls(
         List<GroupListing> groups = next(parts.stream().flatMap(part -> part.getGroupsList().stream()), request);
         int size = Math.min(pageSize(request), groups.size());
         ShardRouter router = new ShardRouter(shards);
-        ListGroupsResponse.Builder page = ListGroupsResponse.newBuilder();
+        ListGroupsResponse.Builder page =
+                ListGroupsResponse.newBuilder().setTopic(request.getTopic()).setAllGroups(allGroups);
+        parts.stream().flatMap(part -> part.getGapsList().stream()).distinct().forEach(page::addGaps);
         groups.subList(0, size)
                 .forEach(group -> page.addGroups(group.toBuilder().setShard(router.shardOf(group.getGroupId()))));
         parts.forEach(part -> page.addAllMissingShards(part.getMissingShardsList()));
@@ -196,7 +228,7 @@ record ListGroupsCalls(
     }
 
     private static boolean dependsOnSamples(ListGroupsRequest request) {
-        return request.getIllOnly() || request.getOrder() != Order.ORDER_UNSPECIFIED;
+        return request.getIllOnly() || !request.getTopic().isEmpty() || request.getOrder() != Order.ORDER_UNSPECIFIED;
     }
 
     /** A shard can cut the page itself only if samples do not decide what is on it. Checks the whole request. */

@@ -9,6 +9,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
+import io.muster.admin.health.SampledGroups;
 import io.muster.rpc.Callers;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import java.util.concurrent.CompletableFuture;
@@ -20,8 +21,10 @@ final class MethodTable {
     private final ServerServiceDefinition.Builder service =
             ServerServiceDefinition.builder(AdminServiceGrpc.getServiceDescriptor());
     private final LeaderCalls leaders;
+    private final SampledGroups samples;
 
-    MethodTable(LeaderCalls leaders) {
+    MethodTable(LeaderCalls leaders, SampledGroups samples) {
+        this.samples = samples;
         this.leaders = leaders;
     }
 
@@ -75,13 +78,13 @@ final class MethodTable {
         return ServerInterceptors.intercept(service.build(), new ForwardingHeader());
     }
 
-    private static <A> void send(CompletableFuture<A> answer, StreamObserver<A> out) {
+    private <A> void send(CompletableFuture<A> answer, StreamObserver<A> out) {
         var unused = answer.whenComplete((value, failure) -> {
             if (failure == null) {
                 out.onNext(value);
                 out.onCompleted();
             } else {
-                out.onError(AdminErrors.errorOf(failure));
+                out.onError(AdminErrors.errorOf(failure, samples::atBrokers));
             }
         });
     }

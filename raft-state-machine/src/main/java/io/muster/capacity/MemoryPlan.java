@@ -78,6 +78,11 @@ public record MemoryPlan(long heapBytes, int shards) {
         return heapBytes / 32;
     }
 
+    /** With {@code health.allGroups}, the past also borrows half of what Muster's own groups leave of their budget. */
+    public long lagHistoryBytes(long usedStateBytes) {
+        return lagHistoryBytes() + Math.max(0, stateBytes() - usedStateBytes) / 2;
+    }
+
     /** Ratis caches whole segments, so their size bounds the cache. */
     public long logSegmentBytes() {
         return clamp(heapBytes / 16 / shards / CACHED_SEGMENTS, MIN_SEGMENT_BYTES, MAX_SEGMENT_BYTES);

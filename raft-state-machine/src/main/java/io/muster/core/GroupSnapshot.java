@@ -6,14 +6,17 @@ import io.muster.core.message.Command;
 import io.muster.core.message.GroupInspection;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
+import io.muster.core.migration.ConvertedMembers;
 import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
 import io.muster.core.value.assignment.TaskAssignment;
+import io.muster.core.value.classic.ClassicGroup;
 import io.muster.core.value.history.HistoryEntry;
 import io.muster.core.value.steering.HypotheticalChange;
+import io.muster.core.value.topic.TopicCatalogue;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -23,8 +26,26 @@ import java.util.function.BiPredicate;
  * A group with all that a decision on it would know. It is immutable, so any thread can work on it without holding up the shard.
  *
  * @param history oldest first
+ * @param isStandIn whether it only shows what a group of the brokers would be in Muster
  */
-public record GroupSnapshot(GroupEngine engine, Group group, DecisionContext context, List<HistoryEntry> history) {
+public record GroupSnapshot(
+        GroupEngine engine, Group group, DecisionContext context, List<HistoryEntry> history, boolean isStandIn) {
+    public GroupSnapshot(GroupEngine engine, Group group, DecisionContext context, List<HistoryEntry> history) {
+        this(engine, group, context, history, false);
+    }
+
+    /** What a new group with this id and these configs would be once these consumers have migrated with their assignments. */
+    public GroupSnapshot standIn(ClassicGroup consumers, String assignor, TopicCatalogue topics) {
+        DecisionContext known = new DecisionContext(context.nowMillis(), topics, context.config(), context.memory());
+        GroupDraft draft = new GroupDraft(Group.absent(group.id()).withConfigs(group.configs()), known, engine::evolve);
+        ConvertedMembers.storeAsMigrated(draft, consumers, assignor);
+        return new GroupSnapshot(engine, draft.group(), known, List.of(), true);
+    }
+
+    public boolean balancesLoad() {
+        return !isStandIn && GroupConfigs.balancesLoad(group, context);
+    }
+
     /** Empty if the group does not exist. */
     public Optional<GroupInspection> inspect() {
         return dryRun(new OperatorCommand.Inspect(group.id())) instanceof GroupInspection inspection

@@ -9,6 +9,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** Reads from the brokers how far many groups have got, with a few requests for all of them. Thread-safe; no method blocks. */
 public interface BatchedOffsets {
+    /** What {@link #countLeadingGaps} counts in a topic that Muster's principal may not READ. */
+    long DENIED = -1;
+
     /**
      * As {@link BrokerOffsets#read} for each group. A group or a broker that fails does not fail the others.
      *

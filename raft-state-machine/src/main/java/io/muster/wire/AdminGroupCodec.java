@@ -74,6 +74,11 @@ public final class AdminGroupCodec {
         };
     }
 
+    /** Whether this cluster does not coordinate the group. One with a foreign claim is listed as classic, without a migration. */
+    public static boolean isAtBrokers(AdminWire.GroupListing group) {
+        return group.hasMigration() || group.getType() == AdminWire.GroupType.GROUP_TYPE_CLASSIC;
+    }
+
     /** Whether a listed group passes the request's filters. A node of feature level 4 ignores them, so its callers check. */
     public static boolean passes(AdminWire.GroupListing group, AdminWire.ListGroupsRequest filters) {
         return group.getGroupId().startsWith(filters.getIdPrefix())

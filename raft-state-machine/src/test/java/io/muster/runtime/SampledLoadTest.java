@@ -357,10 +357,10 @@ class SampledLoadTest {
 
     private SamplerSetup setup(boolean enabled, long bytes) {
         return new SamplerSetup(
-                new SamplerConfig(enabled, Duration.ofSeconds(10), Duration.ofMinutes(1)),
+                new SamplerConfig(enabled, Duration.ofSeconds(10), Duration.ofMinutes(1), false),
                 Optional.of(brokers),
                 Optional.empty(),
-                bytes);
+                () -> bytes);
     }
 
     private HealthSampler sampler() {

@@ -22,9 +22,9 @@ import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.rpc.proto.AdminWire.GroupType;
 import io.muster.rpc.proto.AdminWire.MigrationCheck.Verdict;
 import io.muster.session.BatchedOffsets;
-import io.muster.session.BrokerClassicGroups;
 import io.muster.session.BrokerOffsets.Position;
 import io.muster.session.BrokerOffsets.Reading;
+import io.muster.session.CoordinatedGroups;
 import io.muster.session.OneShard;
 import io.muster.session.RefusalTable;
 import io.muster.session.ShardLeadership;
@@ -316,10 +316,10 @@ class SampledShardTest {
 
     private HealthSampler sampler(boolean enabled) {
         SamplerSetup setup = new SamplerSetup(
-                new SamplerConfig(enabled, Duration.ofSeconds(10), Duration.ofMinutes(1)),
+                new SamplerConfig(enabled, Duration.ofSeconds(10), Duration.ofMinutes(1), false),
                 Optional.of(brokers),
                 Optional.of(brokers),
-                Long.MAX_VALUE);
+                () -> Long.MAX_VALUE);
         InstantSource clock = () -> Instant.ofEpochMilli(shard.wallMillis() + samplerMillis);
         return new HealthSampler(
                 setup,
@@ -346,7 +346,7 @@ class SampledShardTest {
         }
     }
 
-    private static final class Brokers implements BatchedOffsets, BrokerClassicGroups {
+    private static final class Brokers implements BatchedOffsets, CoordinatedGroups {
         final List<Integer> batches = new ArrayList<>();
         final List<String> read = new ArrayList<>();
         CompletableFuture<Boolean> answer = completedFuture(true);
@@ -400,12 +400,16 @@ class SampledShardTest {
         }
 
         @Override
+        public CompletableFuture<GroupIds> listAll() {
+            throw new AssertionError("is off by default");
+        }
+
+        @Override
         public CompletableFuture<Optional<Description>> describe(String groupId) {
             return completedFuture(Optional.ofNullable(classicMembers)
                     .map(ids -> new Description(
+                            WatchedGroupsTest.classic(groupId, ids, 1).build(),
                             ClassicConversion.State.STABLE,
-                            "range",
-                            false,
                             ids.stream().map(id -> member(id, ids.indexOf(id))).toList())));
         }
 

@@ -71,6 +71,9 @@ final class GroupTable {
         if (!group.hasHealth()) {
             return "not sampled";
         }
+        if (health.getTooEarly()) {
+            return "too early to tell";
+        }
         return health.getLagTrouble().isEmpty() ? "ok" : "lag unknown";
     }
 
@@ -82,6 +85,13 @@ final class GroupTable {
         return switch (group.getMigration().getVerdict()) {
             case VERDICT_READY -> ", can migrate";
             case VERDICT_BLOCKED -> ", cannot migrate";
+            case VERDICT_NOT_BEGUN -> ", at the brokers";
+            case VERDICT_NOT_APPLICABLE ->
+                switch (group.getMigration().getClients()) {
+                    case CLIENTS_OFFSETS_ONLY -> ", only offsets";
+                    case CLIENTS_OTHER_CLUSTER -> ", in another Muster cluster";
+                    default -> ", at the brokers";
+                };
             case VERDICT_UNKNOWN, VERDICT_UNSPECIFIED, UNRECOGNIZED -> "";
         };
     }
@@ -102,7 +112,11 @@ final class GroupTable {
         String obstacle = group.getMigration().getVerdict() == Verdict.VERDICT_BLOCKED
                 ? group.getMigration().getText()
                 : "";
-        String text = (group.getHealth().getWorst().getText() + " " + obstacle).strip();
+        GroupHealth health = group.getHealth();
+        String finding = health.hasWorst() || health.getLagTrouble().isEmpty()
+                ? health.getWorst().getText()
+                : "The lag is not fully known: " + health.getLagTrouble() + ".";
+        String text = (finding + " " + obstacle).strip();
         return text.isEmpty() ? Stream.empty() : Stream.of(group.getGroupId() + ": " + text);
     }
 }

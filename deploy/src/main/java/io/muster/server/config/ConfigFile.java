@@ -314,7 +314,11 @@ public final class ConfigFile {
         SamplerConfig sampler = new SamplerConfig(
                 section.flag("enabled", true),
                 section.duration("interval", "10s", "100ms", "1h"),
-                section.duration("stuckAfter", "1m", "1s", "1d"));
+                section.duration("stuckAfter", "1m", "1s", "1d"),
+                section.flag("allGroups", false));
+        if (sampler.allGroups() && !sampler.enabled()) {
+            section.refuse("allGroups", "needs health.enabled");
+        }
         section.requireNothingElse();
         return sampler;
     }

@@ -2,8 +2,8 @@ package io.muster.server.monitoring;
 
 import io.muster.rpc.proto.AdminWire.GroupHealth;
 import io.muster.rpc.proto.AdminWire.GroupListing;
-import io.muster.rpc.proto.AdminWire.GroupType;
 import io.muster.rpc.proto.AdminWire.Rebalance;
+import io.muster.wire.AdminGroupCodec;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
@@ -130,7 +130,7 @@ final class GroupMetrics implements MultiCollector {
     }
 
     private static List<MetricSnapshot> loads(List<GroupListing> all) {
-        List<GroupListing> groups = withoutClassic(all);
+        List<GroupListing> groups = own(all);
         return List.of(
                 gauge(
                         "muster_group_members_needed",
@@ -151,15 +151,15 @@ final class GroupMetrics implements MultiCollector {
                         group -> (double) group.getHealth().getLoadMoves()));
     }
 
-    private static List<GroupListing> withoutClassic(List<GroupListing> groups) {
+    private static List<GroupListing> own(List<GroupListing> groups) {
         return groups.stream()
-                .filter(group -> group.getType() != GroupType.GROUP_TYPE_CLASSIC)
+                .filter(group -> !AdminGroupCodec.isAtBrokers(group))
                 .toList();
     }
 
-    /** The brokers rebalance a classic group, and do not say when. */
+    /** The brokers rebalance their own groups, and do not say when. */
     private static List<MetricSnapshot> rebalances(List<GroupListing> all) {
-        List<GroupListing> groups = withoutClassic(all);
+        List<GroupListing> groups = own(all);
         return List.of(
                 counter("muster_group_rebalances", "Rebalances that have ended", groups, group ->
                         (double) group.getHealth().getEndedRebalances()),

@@ -38,7 +38,7 @@ class ConfigFileTest {
         assertThat(config.self().rpc()).hasToString("localhost:7070");
         assertThat(config.monitoring())
                 .isEqualTo(new MonitoringConfig(
-                        "127.0.0.1", 0, false, "", 1_000, new ConsoleConfig("127.0.0.1", 0, List.of())));
+                        "127.0.0.1", 0, false, "", 1_000, new ConsoleConfig("127.0.0.1", 0, List.of(), true)));
     }
 
     @ParameterizedTest

@@ -92,19 +92,21 @@ public final class Explanations {
 
     /** Adds what the group's lag suggests. */
     public static GroupExplanation withLag(GroupExplanation explanation, GroupLagResponse lag) {
+        StallFindings stalls = new StallFindings(explanation, lag);
         GroupExplanation found = with(
                 lag.hasLoad() ? explanation.toBuilder().setLoad(lag.getLoad()).build() : explanation,
                 Stream.of(
                                 new RetentionFindings(lag).all(),
-                                new StallFindings(explanation, lag).all(),
+                                stalls.all(),
                                 LoadFindings.addTo(LagFindings.of(explanation.getGroupId(), lag), lag.getLoad()))
                         .flatMap(List::stream)
+                        .map(stalls::tempered)
                         .toList());
-        return lag.getTrouble().isEmpty()
-                ? found
-                : found.toBuilder()
-                        .addGaps("The lag of some partitions is unknown: " + lag.getTrouble() + ".")
-                        .build();
+        GroupExplanation.Builder all = found.toBuilder().setTooEarly(stalls.tooEarly());
+        if (!lag.getTrouble().isEmpty()) {
+            all.addGaps("The lag of some partitions is unknown: " + lag.getTrouble() + ".");
+        }
+        return all.addAllGaps(stalls.gaps()).build();
     }
 
     /** Adds how the internal topics differ from the topology. */

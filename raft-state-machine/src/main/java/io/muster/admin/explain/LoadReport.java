@@ -3,7 +3,6 @@ package io.muster.admin.explain;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.load.LoadAdvice;
 import io.muster.core.load.LoadAdvice.MemberLoad;
-import io.muster.core.state.GroupConfigs;
 import io.muster.core.value.load.LoadMove;
 import io.muster.rpc.proto.AdminWire.GroupLoad;
 import java.util.Comparator;
@@ -37,7 +36,7 @@ public final class LoadReport {
     public GroupLoad of(LoadAdvice advice, String obstacle) {
         LoadSentences.Said said = sentences.of(advice, obstacle);
         GroupLoad.Builder load = GroupLoad.newBuilder()
-                .setBalancing(GroupConfigs.balancesLoad(snapshot.group(), snapshot.context()))
+                .setBalancing(snapshot.balancesLoad())
                 .setVerdict(
                         GroupLoad.Verdict.valueOf("VERDICT_" + advice.verdict().name()))
                 .setText(said.text())

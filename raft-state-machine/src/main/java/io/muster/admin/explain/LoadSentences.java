@@ -229,8 +229,12 @@ final class LoadSentences {
 
     private String howToMove(String obstacle) {
         String blocked = obstacle.isEmpty() ? "" : "Nothing moves while " + obstacle + ".";
-        if (GroupConfigs.balancesLoad(snapshot.group(), snapshot.context())) {
+        if (snapshot.balancesLoad()) {
             return blocked.isEmpty() ? "Assignment by load is on, so Muster makes these moves by itself." : blocked;
+        }
+        if (snapshot.isStandIn()) {
+            return ("The brokers assign by count. Muster can assign by load once it coordinates the group. " + blocked)
+                    .strip();
         }
         String level = snapshot.context().featureLevel() < FeatureLevel.LOAD_PLANS
                 ? "Assignment by load needs feature level " + FeatureLevel.LOAD_PLANS + ". "

@@ -168,6 +168,7 @@ final class RefusalFindings {
         return fatal
                 && MEMBERSHIP.contains(refusal.getRequest())
                 && explanation.getType() != AdminWire.GroupType.GROUP_TYPE_CLASSIC
+                && !explanation.hasMigration()
                 && entriesAfter(refusal, explanation)
                         .noneMatch(entry -> entry.getReason().equals(Reason.JOINED.name()));
     }

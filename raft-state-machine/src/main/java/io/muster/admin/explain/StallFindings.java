@@ -10,6 +10,7 @@ import io.muster.rpc.proto.AdminWire.Finding.Severity;
 import io.muster.rpc.proto.AdminWire.GroupExplanation;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
 import io.muster.rpc.proto.AdminWire.GroupType;
+import io.muster.rpc.proto.AdminWire.MigrationCheck.Clients;
 import io.muster.rpc.proto.AdminWire.PartitionLag;
 import io.muster.rpc.proto.AdminWire.PartitionLag.Progress;
 import io.muster.rpc.proto.AdminWire.Rebalance;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 record StallFindings(GroupExplanation explanation, GroupLagResponse lag) {
     private static final long NO_COMMITS_MILLIS = 120_000;
     private static final long LONG_RESTORE_MILLIS = 1_800_000;
+    private static final long LONG_CHECKPOINT_MILLIS = 900_000;
     private static final long QUIET_MILLIS = 3_600_000;
 
     /** The default of the brokers' {@code transaction.max.timeout.ms}. */
@@ -37,8 +39,74 @@ record StallFindings(GroupExplanation explanation, GroupLagResponse lag) {
                 PartitionLags.with(lag, Progress.PROGRESS_NO_MEMBERS).map(this::noMembers),
                 PartitionLags.with(lag, Progress.PROGRESS_RESTORING).map(this::restoring),
                 PartitionLags.with(lag, Progress.PROGRESS_OPEN_TRANSACTION).map(this::openTransaction),
+                BrokerExplanations.longRebalance(explanation, lag),
                 awaitingCommit());
         return Stream.concat(stuck(), others.flatMap(Optional::stream)).toList();
+    }
+
+    /** Most clusters have abandoned groups, which must not rank with one that has just broken. */
+    Finding.Builder tempered(Finding.Builder finding) {
+        if (!lag.getWatched().getDormant() || finding.getSeverity() == Severity.SEVERITY_INFO) {
+            return finding;
+        }
+        return finding.setSeverity(mayStillGetRecords() ? Severity.SEVERITY_WARNING : Severity.SEVERITY_INFO);
+    }
+
+    /** Empty unless a group of the brokers has yet to show whether it reads the records that wait. */
+    String tooEarly() {
+        if (!lag.hasWatched()) {
+            return "";
+        }
+        long firstMillis = lag.getWatched().getSinceMillis();
+        Optional<String> unknown =
+                neverCommitted().filter(text -> lag.getSampledAtMillis() - firstMillis <= NO_COMMITS_MILLIS);
+        if (unknown.isPresent()) {
+            return unknown.get();
+        }
+        long leftMillis = firstMillis + lag.getStuckAfterMillis() - lag.getSampledAtMillis();
+        return PartitionLags.where(
+                        lag,
+                        each -> leftMillis > 0
+                                && each.getProgress() == Progress.PROGRESS_OK
+                                && each.hasStalledSinceMillis()
+                                && each.getStalledSinceMillis() <= firstMillis)
+                .map(some -> "Records wait on " + some.names() + ", where Muster has seen no commit yet. Ask again in "
+                        + Durations.text((leftMillis / 1_000 + 1) * 1_000) + ".")
+                .orElse("");
+    }
+
+    private Optional<String> neverCommitted() {
+        return PartitionLags.where(lag, each -> each.getUncountedRecords() > 0)
+                .filter(some -> lag.hasWatched()
+                        && lag.getPartitionsList().stream().noneMatch(PartitionLag::hasCommittedOffset))
+                .map(some -> "The group has never committed, so nothing shows whether it reads " + some.names() + ".");
+    }
+
+    /** What Muster's rights, or the brokers' answers, leave open. */
+    List<String> gaps() {
+        List<String> gaps = new ArrayList<>();
+        PartitionLags.where(lag, each -> each.getMayHoldNoRecords() && each.getProgress() != Progress.PROGRESS_OK)
+                .ifPresent(
+                        some -> gaps.add(
+                                "Muster's principal may not READ " + some.names()
+                                        + ". If producers use transactions there, what waits may be only markers and aborted records."));
+        neverCommitted().filter(text -> tooEarly().isEmpty()).ifPresent(gaps::add);
+        if (lag.hasWatched()
+                && !lag.getWatched().getCommitted()
+                && PartitionLags.with(lag, Progress.PROGRESS_STUCK).isPresent()) {
+            gaps.add("Muster has watched the group for "
+                    + Durations.text(lag.getSampledAtMillis() - lag.getWatched().getSinceMillis())
+                    + ", and seen no commit. One that commits more rarely looks the same.");
+        }
+        Clients clients = explanation.getMigration().getClients();
+        if (clients == Clients.CLIENTS_STREAMS
+                && lag.getPartitionsList().stream().anyMatch(PartitionLag::getStuck)) {
+            gaps.add("At the brokers, a task that restores its state can look the same as one that is stuck.");
+        }
+        if (lag.hasWatched() && clients != Clients.CLIENTS_OTHER_PROTOCOL && lag.getPartitionsCount() == 0) {
+            gaps.add("The group has no offsets, unless they are on topics that Muster's principal may not DESCRIBE.");
+        }
+        return gaps;
     }
 
     /** A hung member stalls all its partitions, and the first to reach the limit need not hold the cause. */
@@ -89,7 +157,7 @@ record StallFindings(GroupExplanation explanation, GroupLagResponse lag) {
 
     private String stuckAdvice() {
         String look = "Take a thread dump of that client, and read its log. " + configAdvice();
-        return explanation.getType() == GroupType.GROUP_TYPE_CLASSIC
+        return explanation.hasMigration()
                 ? look
                 : look
                         + " If the log names a record that it cannot get past, use that record's topic, partition and offset:"
@@ -99,13 +167,16 @@ record StallFindings(GroupExplanation explanation, GroupLagResponse lag) {
 
     private String configAdvice() {
         return "If such waits are normal, set the group config "
-                + (explanation.getType() == GroupType.GROUP_TYPE_STREAMS
+                + (explanation.getType() == GroupType.GROUP_TYPE_STREAMS && !explanation.hasMigration()
                         ? GroupConfigs.STREAMS_STUCK_AFTER
                         : GroupConfigs.CONSUMER_STUCK_AFTER)
                 + ".";
     }
 
     private Finding.Builder noMembers(PartitionLags some) {
+        if (explanation.getMigration().getClients() == Clients.CLIENTS_OFFSETS_ONLY) {
+            return withoutCommits(some);
+        }
         long periodMillis = jobPeriodMillis();
         if (waitedMillis(some) < periodMillis * 3 / 2) {
             String text = "The group runs about every " + Durations.text(periodMillis) + ". Until then, nobody reads";
@@ -118,9 +189,20 @@ record StallFindings(GroupExplanation explanation, GroupLagResponse lag) {
                         + " If the application is retired, delete the group.");
     }
 
+    /** Such a group has no members while its application runs, and may commit only at checkpoints. */
+    private Finding.Builder withoutCommits(PartitionLags some) {
+        boolean isLong = waitedMillis(some) >= LONG_CHECKPOINT_MILLIS && mayStillGetRecords();
+        return finding(
+                        FindingKind.AWAITING_COMMIT,
+                        isLong ? Severity.SEVERITY_WARNING : Severity.SEVERITY_INFO,
+                        "Nobody has committed lately on",
+                        some)
+                .setAdvice("Check that the application runs, because the brokers cannot tell. " + configAdvice());
+    }
+
     /** A retired application leaves a backlog too, but one that does not grow. Incomplete samples are not kept. */
     private boolean mayStillGetRecords() {
-        return !lag.getTrouble().isEmpty()
+        return (!lag.getTrouble().isEmpty() && !lag.getWatched().getDormant())
                 || IntStream.range(1, lag.getPastCount())
                         .filter(i -> lag.getSampledAtMillis() - lag.getPast(i).getAtMillis() < QUIET_MILLIS)
                         .anyMatch(i ->

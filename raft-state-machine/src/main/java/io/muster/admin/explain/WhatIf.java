@@ -8,7 +8,6 @@ import io.muster.core.group.LoadPlans;
 import io.muster.core.group.MemberSelection;
 import io.muster.core.load.Layout;
 import io.muster.core.load.LoadAdvice;
-import io.muster.core.state.GroupConfigs;
 import io.muster.core.streams.state.TaskFootprints;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
@@ -322,8 +321,7 @@ public final class WhatIf {
                     + response.getLoad().getText());
         } else if (response.getByLoad()) {
             notes.add("The group is assigned by load, so more may move later if a member stays behind.");
-        } else if (GroupConfigs.balancesLoad(facts.group(), facts.snapshot().context())
-                && facts.group().loadPlan().isEmpty()) {
+        } else if (facts.snapshot().balancesLoad() && facts.group().loadPlan().isEmpty()) {
             notes.add("Assignment by load is on, but the group has no weights yet, so " + response.getAssignor()
                     + " decides.");
         }
@@ -345,6 +343,10 @@ public final class WhatIf {
                             : "Added members are assumed to join together, without a rack, and to subscribe as "
                                     + Phrases.name(facts.members().get(0).origin()) + " does.");
             notes.add("Their real member ids are random, so other " + facts.units() + " may move than those shown.");
+        }
+        if (facts.snapshot().isStandIn()) {
+            notes.add(
+                    "The brokers coordinate the group. This is what Muster would do in their place, without regard to racks.");
         }
         if (facts.freeze().isFrozen()) {
             notes.add("The group is frozen; this is what a thaw would bring.");

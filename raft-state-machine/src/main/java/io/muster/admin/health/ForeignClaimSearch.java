@@ -16,8 +16,8 @@ import io.muster.rpc.proto.AdminWire.GroupHealth;
 import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.rpc.proto.AdminWire.GroupType;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
-import io.muster.session.BrokerClassicGroups;
-import io.muster.session.BrokerClassicGroups.GroupIds;
+import io.muster.session.CoordinatedGroups;
+import io.muster.session.CoordinatedGroups.GroupIds;
 import io.muster.session.LocalShards;
 import io.muster.session.RefusalTable;
 import io.muster.support.Futures;
@@ -60,9 +60,9 @@ public final class ForeignClaimSearch {
     private static final int MAX_NAMED = 5;
 
     private final String clusterName;
-    private final Optional<BrokerClassicGroups> brokers;
+    private final Optional<CoordinatedGroups> brokers;
     private final LocalShards shards;
-    private final IntFunction<List<String>> ownGroupIds;
+    private final IntFunction<List<String>> knownGroupIds;
     private final RefusalTable refusals;
     private final InstantSource clock;
     private final Executor thread;
@@ -87,20 +87,20 @@ public final class ForeignClaimSearch {
 
     /**
      * @param brokers empty if this node knows none
-     * @param ownGroupIds of a shard that this node leads
+     * @param knownGroupIds those of a shard that this node leads which can have no foreign claim
      */
     public ForeignClaimSearch(
             String clusterName,
-            Optional<BrokerClassicGroups> brokers,
+            Optional<CoordinatedGroups> brokers,
             LocalShards shards,
-            IntFunction<List<String>> ownGroupIds,
+            IntFunction<List<String>> knownGroupIds,
             RefusalTable refusals,
             InstantSource clock,
             Executor thread) {
         this.clusterName = clusterName;
         this.brokers = brokers;
         this.shards = shards;
-        this.ownGroupIds = ownGroupIds;
+        this.knownGroupIds = knownGroupIds;
         this.refusals = refusals;
         this.clock = clock;
         this.thread = thread;
@@ -211,7 +211,7 @@ public final class ForeignClaimSearch {
     private CompletableFuture<Boolean> describe(List<String> live, List<Integer> led) {
         Set<String> others = new HashSet<>(live);
         others.removeIf(groupId -> !led.contains(router.shardOf(groupId)));
-        led.forEach(shard -> ownGroupIds.apply(shard).forEach(others::remove));
+        led.forEach(shard -> knownGroupIds.apply(shard).forEach(others::remove));
         found.keySet().retainAll(others);
         unclaimedAtMillis.keySet().retainAll(others);
         long now = clock.millis();

@@ -3,6 +3,7 @@ package io.muster.admin.health;
 import io.muster.admin.health.MemberProgress.Sampled;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
+import io.muster.rpc.proto.AdminWire.GroupLagResponse.Watched;
 import io.muster.rpc.proto.AdminWire.PartitionLag;
 import io.muster.rpc.proto.AdminWire.PartitionLag.Progress;
 import io.muster.session.BrokerOffsets.Position;
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
 
 /** The past of one group's lag: its totals, and its way through each partition. Thread-safe. */
 final class GroupProgress {
+    private static final Watched UNSEEN = Watched.newBuilder().setDormant(true).build();
     private static final int MAX_TOTALS = 48;
     private static final long KEPT_MILLIS = Duration.ofDays(1).toMillis();
 
@@ -29,6 +31,7 @@ final class GroupProgress {
     private final Map<String, MemberProgress> members = new HashMap<>();
     private final ReplayWatch replay = new ReplayWatch();
     private List<Position> toScan = List.of();
+    private Watched watched = UNSEEN;
 
     /** A reading by itself, without what only the past shows. */
     static GroupLagResponse.Builder withoutPast(Reading reading, PartitionOwners owners, long nowMillis) {
@@ -103,6 +106,26 @@ final class GroupProgress {
                         .onSample(held, owners, limit, nowMillis));
         markStuck(response.getPartitionsBuilderList());
         return withTotals(withTotalLag(response)).build();
+    }
+
+    /** As {@link #add}, for a group that has no history in Muster. */
+    synchronized GroupLagResponse addWatched(
+            Reading reading, PartitionOwners owners, StallLimit limit, long nowMillis) {
+        GroupLagResponse lag = add(reading, owners, limit, nowMillis);
+        boolean committed = watched.getCommitted()
+                || partitions.values().stream()
+                        .flatMap(topic -> topic.values().stream())
+                        .anyMatch(each -> each.commitsInARow() > 0);
+        Watched.Builder next = Watched.newBuilder()
+                .setSinceMillis(watched.equals(UNSEEN) ? nowMillis : watched.getSinceMillis())
+                .setCommitted(committed)
+                .setDormant(watched.getDormant() && !owners.hasMembers() && !committed);
+        if (owners.isUnstable()) {
+            next.setUnstableSinceMillis(
+                    watched.hasUnstableSinceMillis() ? watched.getUnstableSinceMillis() : nowMillis);
+        }
+        watched = next.build();
+        return lag.toBuilder().setWatched(watched).build();
     }
 
     private static void markStuck(List<PartitionLag.Builder> lags) {

@@ -1,13 +1,12 @@
 package io.muster.admin.health;
 
-import io.muster.admin.explain.ClassicExplanations;
+import io.muster.admin.explain.BrokerExplanations;
 import io.muster.admin.explain.Explanations;
 import io.muster.admin.explain.Symptoms;
 import io.muster.admin.explain.TopologyReport;
 import io.muster.admin.health.SampledGroups.Sample;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.limit.ClientText;
-import io.muster.core.state.GroupConfigs;
 import io.muster.core.versions.TopologyOverview;
 import io.muster.rpc.proto.AdminWire.Constraint;
 import io.muster.rpc.proto.AdminWire.Finding;
@@ -38,7 +37,7 @@ import java.util.stream.Stream;
  *
  * @param listing without health
  * @param term of the leadership in which it was read
- * @param snapshot of a group that does not exist, for a classic group
+ * @param snapshot for a group of the brokers, its stand-in or a group that does not exist
  */
 record GroupReading(
         GroupListing listing, long term, PartitionOwners owners, GroupExplanation explanation, GroupSnapshot snapshot) {
@@ -54,12 +53,12 @@ record GroupReading(
         return of(group, versions(group, snapshot), Explanations.of(leader), snapshot, leadership);
     }
 
-    static GroupReading ofClassic(GroupDetails group, GroupSnapshot absent, ShardLeadership leadership) {
+    static GroupReading atBrokers(GroupDetails group, GroupSnapshot snapshot, ShardLeadership leadership) {
         GroupExplanation unknown = GroupExplanation.newBuilder()
                 .setGroupId(group.getGroupId())
                 .setObservedAtMillis(group.getObservedAtMillis())
                 .build();
-        return of(group, List.of(), ClassicExplanations.of(unknown, group), absent, leadership);
+        return of(group, List.of(), BrokerExplanations.of(unknown, group), snapshot, leadership);
     }
 
     private static GroupReading of(
@@ -98,13 +97,13 @@ record GroupReading(
         return listing.getGroupId();
     }
 
-    /** Whether it is a group of Muster's with members. */
-    boolean hasOwnMembers() {
+    /** Whether the snapshot has members, whose load can be measured. */
+    boolean hasMembers() {
         return snapshot.group().typed().members().size() > 0;
     }
 
     boolean balancesLoad() {
-        return hasOwnMembers() && GroupConfigs.balancesLoad(snapshot.group(), snapshot.context());
+        return hasMembers() && snapshot.balancesLoad();
     }
 
     /**
@@ -115,7 +114,7 @@ record GroupReading(
             GroupLagResponse lag, Optional<TrackedLoad> load, List<Refusal> refusals, Optional<Sample> previous) {
         GroupHealth.Builder health = GroupHealth.newBuilder().setSampledAtMillis(lag.getSampledAtMillis());
         addLag(health, lag);
-        if (snapshot.group().exists()) {
+        if (!listing.hasMigration()) {
             addLoad(health, load, previous);
         }
         addFindings(health, Explanations.withLag(Explanations.withRefusals(explanation, refusals), lag));
@@ -128,7 +127,18 @@ record GroupReading(
         long countedSequence = ended.stream()
                 .mapToLong(GroupReading::lastSequence)
                 .reduce(previous.map(Sample::countedSequence).orElse(-1L), Math::max);
-        return new Sample(listing.toBuilder().setHealth(health).build(), term, countedSequence);
+        return new Sample(listing.toBuilder().setHealth(health).build(), term, countedSequence, topics(lag));
+    }
+
+    /** Many groups read the same topics, so they share the names. */
+    private List<String> topics(GroupLagResponse lag) {
+        Stream<String> withOffsets = lag.getPartitionsList().stream()
+                .filter(each -> each.getProgress() != PartitionLag.Progress.PROGRESS_NOT_SUBSCRIBED)
+                .map(PartitionLag::getTopic);
+        return Stream.concat(owners.topics(), withOffsets)
+                .distinct()
+                .map(String::intern)
+                .toList();
     }
 
     private static void addLag(GroupHealth.Builder health, GroupLagResponse lag) {
@@ -152,7 +162,7 @@ record GroupReading(
                         .filter(last -> last.advice().isCapacityKnown())
                         .isPresent());
         OptionalInt tracked = load.map(TrackedLoad::membersNeeded).orElse(OptionalInt.empty());
-        if (hasOwnMembers()) {
+        if (hasMembers()) {
             health.setMembersNeeded(tracked.orElse(listing.getMembers()));
         } else if (health.hasLag()
                 && health.getLag() == 0
@@ -173,6 +183,7 @@ record GroupReading(
                         .clearAdvice()
                         .clearMemberIds()));
         health.setStuck(symptoms.stuck())
+                .setTooEarly(!explained.getTooEarly().isEmpty())
                 .setFlapping(symptoms.flapping())
                 .setReadsNothing(symptoms.readsNothing())
                 .setStuckPartitions(symptoms.stuckPartitions());

@@ -2,12 +2,10 @@ package io.muster.admin.health;
 
 import io.muster.cluster.ShardRouter;
 import io.muster.core.GroupSnapshot;
-import io.muster.rpc.proto.AdminWire.GroupListing;
-import io.muster.rpc.proto.AdminWire.GroupType;
 import io.muster.runtime.port.BrokerOperations;
 import io.muster.runtime.query.GroupQueries;
 import io.muster.runtime.query.LeaderSnapshot;
-import io.muster.session.BrokerClassicGroups.GroupIds;
+import io.muster.session.CoordinatedGroups.DeniedException;
 import io.muster.session.LocalShards;
 import io.muster.session.RefusalTable;
 import io.muster.session.ShardLeadership;
@@ -17,7 +15,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +30,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -55,17 +51,6 @@ public final class HealthSampler {
     /** The most groups whose timers a shard's thread copies while a heartbeat waits. */
     private static final int GROUPS_PER_STEP = 25;
 
-    private static final int MAX_CLASSIC_GROUPS = 10_000;
-
-    /** Beyond these, a group is found only with a member. Jobs with fresh group ids would otherwise crowd the live groups out. */
-    private static final int MAX_EMPTY_CLASSIC_GROUPS = 1_000;
-
-    /** The brokers may have far more classic groups than use a gateway. Those not known to do so take turns. */
-    private static final int CANDIDATES_PER_ROUND = 500;
-
-    /** Empty groups take turns among themselves, because the brokers may keep thousands that nobody uses. */
-    private static final int EMPTY_CANDIDATES_PER_ROUND = 250;
-
     private static final long SHARD_TIMEOUT_MILLIS = 2_000;
     private static final long BATCH_TIMEOUT_MILLIS = 60_000;
     private static final Logger LOG = LoggerFactory.getLogger(HealthSampler.class);
@@ -73,15 +58,14 @@ public final class HealthSampler {
     private final SamplerConfig config;
     private final LocalShards shards;
     private final IntFunction<GroupQueries> leaders;
-    private final ClassicGroups classicGroups;
+    private final GroupsAtBrokers brokerGroups;
     private final LagHistory history;
     private final SampledGroups samples;
     private final Executor thread;
     private final SampleBatch batches;
     private final BalancingTurns balancing;
     private final LogThrottle failures = LogThrottle.oncePer(Duration.ofMinutes(1));
-    private final Turns liveCandidates = new Turns(CANDIDATES_PER_ROUND);
-    private final Turns emptyCandidates = new Turns(EMPTY_CANDIDATES_PER_ROUND);
+    private final GroupDiscovery discovery;
 
     /** What is left of the round. */
     private final Queue<Step> steps = new ArrayDeque<>();
@@ -93,33 +77,13 @@ public final class HealthSampler {
     private long ticks;
     private long roundBeganTick;
     private int inFlight;
-    private boolean listingClassic;
 
     private record Step(int shard, List<String> groupIds) {}
-
-    /** Goes through changing group ids in their order, some at a time. */
-    private static final class Turns {
-        private final int limit;
-        private String last = "";
-
-        Turns(int limit) {
-            this.limit = limit;
-        }
-
-        List<String> next(Stream<String> groupIds) {
-            List<String> next = groupIds.sorted(Comparator.comparing((String groupId) -> groupId.compareTo(last) <= 0)
-                            .thenComparing(Comparator.naturalOrder()))
-                    .limit(limit)
-                    .toList();
-            last = next.isEmpty() ? last : next.get(next.size() - 1);
-            return next;
-        }
-    }
 
     /** The groups of one tick. */
     private static final class Batch {
         final List<GroupReading> owned = new ArrayList<>();
-        final List<CompletableFuture<Optional<GroupReading>>> classic = new ArrayList<>();
+        final List<CompletableFuture<Optional<GroupReading>>> atBrokers = new ArrayList<>();
         final Set<Integer> silentShards = new HashSet<>();
         int groups;
         int partitions;
@@ -143,7 +107,8 @@ public final class HealthSampler {
         this.config = setup.config();
         this.shards = shards;
         this.leaders = leaders;
-        this.classicGroups = new ClassicGroups(setup.classicGroups(), gateways, samples, thread);
+        this.brokerGroups = new GroupsAtBrokers(setup, gateways, samples, thread);
+        this.discovery = new GroupDiscovery(setup, samples, thread);
         this.history = history;
         this.samples = samples;
         this.thread = thread;
@@ -230,46 +195,17 @@ public final class HealthSampler {
                 .filter(this::leads)
                 .forEach(shard -> enqueue(shard, leaders.apply(shard).groupIds()));
         // A broker that fails to list its groups must not make them vanish.
-        enqueueByShard(knownClassicIds());
+        enqueueByShard(discovery.known());
         samples.retain(inRound);
         history.retain(inRound);
         balancing.retain(inRound);
         if (!config.enabled()) {
             steps.clear();
-        } else if (leadsAny && !listingClassic) {
-            listClassic();
+        } else if (leadsAny) {
+            ShardRouter router = new ShardRouter(shards.count());
+            discovery.list(
+                    groupId -> !inRound.contains(groupId) && leads(router.shardOf(groupId)), this::enqueueByShard);
         }
-    }
-
-    private void listClassic() {
-        CompletableFuture<GroupIds> listed = classicGroups.candidates();
-        listingClassic = true;
-        var unused = listed.whenCompleteAsync(
-                (groupIds, failure) -> {
-                    listingClassic = false;
-                    if (failure == null && knownClassicIds().size() < MAX_CLASSIC_GROUPS) {
-                        enqueueByShard(liveCandidates.next(unknownAmong(groupIds.live())));
-                        if (groupIds.empty().stream()
-                                        .filter(samples::hasClassic)
-                                        .count()
-                                < MAX_EMPTY_CLASSIC_GROUPS) {
-                            enqueueByShard(emptyCandidates.next(unknownAmong(groupIds.empty())));
-                        }
-                    }
-                },
-                thread);
-    }
-
-    private Stream<String> unknownAmong(List<String> groupIds) {
-        ShardRouter router = new ShardRouter(shards.count());
-        return groupIds.stream().filter(groupId -> !inRound.contains(groupId) && leads(router.shardOf(groupId)));
-    }
-
-    private List<String> knownClassicIds() {
-        return samples.all().stream()
-                .filter(group -> group.getType() == GroupType.GROUP_TYPE_CLASSIC)
-                .map(GroupListing::getGroupId)
-                .toList();
     }
 
     private boolean leads(int shard) {
@@ -336,7 +272,12 @@ public final class HealthSampler {
         GroupSnapshot snapshot = leader.snapshot();
         int lastRead = history.partitionsOf(snapshot.group().id());
         balancing.remove(snapshot.group().id());
-        if (snapshot.group().exists()) {
+        if (snapshot.group().isDormant() && discovery.isLive(snapshot.group().id())) {
+            batch.atBrokers.add(readAtBrokers(leader, leadership)
+                    .thenApplyAsync(
+                            found -> found.or(() -> Optional.of(GroupReading.ofOwned(leader, leadership))), thread));
+            batch.partitions += lastRead;
+        } else if (snapshot.group().exists()) {
             GroupReading group = GroupReading.ofOwned(leader, leadership);
             if (group.balancesLoad()) {
                 balancing.onRead(group.groupId(), leadership.shard(), ticks);
@@ -344,41 +285,58 @@ public final class HealthSampler {
             batch.owned.add(group);
             batch.partitions += Math.max(lastRead, group.owners().size());
         } else {
-            batch.classic.add(readClassic(leader, leadership));
+            batch.atBrokers.add(readAtBrokers(leader, leadership));
             batch.partitions += lastRead;
         }
     }
 
     /** A group about which a gateway or its broker cannot tell keeps its last sample, whose time shows its age. */
-    private CompletableFuture<Optional<GroupReading>> readClassic(LeaderSnapshot absent, ShardLeadership leadership) {
+    private CompletableFuture<Optional<GroupReading>> readAtBrokers(LeaderSnapshot absent, ShardLeadership leadership) {
         String groupId = absent.snapshot().group().id();
-        return classicGroups
+        return brokerGroups
                 .find(absent)
                 .thenApplyAsync(
                         found -> {
-                            if (found.isEmpty()) {
+                            samples.unseen().onDescribed(groupId);
+                            if (found.isEmpty() && !absent.snapshot().group().exists()) {
                                 samples.remove(groupId);
                             }
-                            return found.map(group -> GroupReading.ofClassic(group, absent.snapshot(), leadership));
+                            return found.map(group -> GroupReading.atBrokers(
+                                    group, brokerGroups.measured(absent.snapshot(), group), leadership));
                         },
                         thread)
-                .exceptionally(failure -> {
-                    LOG.atDebug()
-                            .addKeyValue("groupId", groupId)
-                            .setCause(failure)
-                            .log("a classic group cannot be described");
-                    return Optional.empty();
-                });
+                .exceptionallyAsync(
+                        failure -> {
+                            onUndescribed(groupId, Futures.unwrap(failure));
+                            return Optional.empty();
+                        },
+                        thread);
     }
 
-    /** Muster's own groups do not wait until the gateways and brokers have described the classic ones. */
+    private void onUndescribed(String groupId, Throwable failure) {
+        LOG.atDebug()
+                .addKeyValue("groupId", groupId)
+                .setCause(failure)
+                .log("a group of the brokers cannot be described");
+        if (config.allGroups()) {
+            history.find(groupId).ifPresent(GroupProgress::onFailedSample);
+            if (failure instanceof DeniedException) {
+                samples.unseen().onDenied(groupId, String.valueOf(failure.getMessage()));
+                samples.remove(groupId);
+            } else {
+                samples.markOutdated(groupId, "the group cannot be described: " + failure.getMessage());
+            }
+        }
+    }
+
+    /** Muster's own groups do not wait until the gateways and brokers have described the others. */
     private void send(Batch batch) {
         CompletableFuture<?> owned = batches.complete(batch.owned);
-        CompletableFuture<?> classic = Futures.all(batch.classic)
+        CompletableFuture<?> atBrokers = Futures.all(batch.atBrokers)
                 .thenApply(found -> found.stream().flatMap(Optional::stream).toList())
                 .thenComposeAsync(batches::complete, thread);
         inFlight++;
-        var unused = CompletableFuture.allOf(owned, classic)
+        var unused = CompletableFuture.allOf(owned, atBrokers)
                 .orTimeout(BATCH_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .whenCompleteAsync((done, failure) -> inFlight--, thread);
     }

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** Divides a number of bytes among holders. When it is used up, a holder takes the room of those of lower ranks. Not thread-safe. */
@@ -11,12 +12,16 @@ final class HeapShare {
     enum Rank {
         /** The load of a group without members, which may never return. */
         EMPTY(0),
+        /** The load of a group that {@code health.allGroups} watches at the brokers. */
+        WATCHED_ADVICE(1),
+        /** The past of such a group's lag. */
+        WATCHED_PAST(2),
         /** The load of a group that only gets advice. */
-        ADVICE(1),
+        ADVICE(3),
         /** The past of a group's lag, which tells whether the group is stuck. */
-        PAST(2),
+        PAST(4),
         /** Both, of a group that is assigned by load. */
-        BALANCING(3);
+        BALANCING(5);
 
         private final int level;
 
@@ -27,13 +32,13 @@ final class HeapShare {
 
     private record Room(long bytes, Runnable evict) {}
 
-    private final long limitBytes;
+    private final LongSupplier limitBytes;
     private final long[] usedBytes = new long[Rank.values().length];
     private final List<Map<Object, Room>> rooms = Stream.of(Rank.values())
             .<Map<Object, Room>>map(rank -> new LinkedHashMap<>())
             .toList();
 
-    HeapShare(long limitBytes) {
+    HeapShare(LongSupplier limitBytes) {
         this.limitBytes = limitBytes;
     }
 
@@ -44,11 +49,12 @@ final class HeapShare {
      */
     boolean reserve(Object holder, Rank rank, long bytes, Runnable evict) {
         release(holder);
-        if (bytes > freeFrom(rank.level)) {
+        long others = limitBytes.getAsLong() - bytes;
+        if (usedFrom(rank.level) > others) {
             return false;
         }
         for (Map<Object, Room> lower : rooms.subList(0, rank.level)) {
-            while (bytes > freeFrom(0) && !lower.isEmpty()) {
+            while (usedFrom(0) > others && !lower.isEmpty()) {
                 Map.Entry<Object, Room> oldest = lower.entrySet().iterator().next();
                 oldest.getValue().evict().run();
                 release(oldest.getKey());
@@ -75,8 +81,8 @@ final class HeapShare {
         }
     }
 
-    /** What this rank and the higher ones leave. */
-    private long freeFrom(int rank) {
-        return limitBytes - Arrays.stream(usedBytes, rank, usedBytes.length).sum();
+    /** By this rank and the higher ones. */
+    private long usedFrom(int rank) {
+        return Arrays.stream(usedBytes, rank, usedBytes.length).sum();
     }
 }

@@ -5,7 +5,6 @@ import io.muster.admin.explain.LoadReport;
 import io.muster.admin.health.HeapShare.Rank;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.load.LoadAdvice;
-import io.muster.core.state.GroupConfigs;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
 import io.muster.rpc.proto.AdminWire.GroupLoad;
 import io.muster.session.BrokerOffsets.Reading;
@@ -54,8 +53,11 @@ public final class LagHistory {
     public GroupLagResponse add(String groupId, Reading reading, PartitionOwners owners, long groupStuckAfterMillis) {
         long nowMillis = clock.millis();
         StallLimit limit = new StallLimit(config.stuckAfter().toMillis(), groupStuckAfterMillis);
-        return reserve(groupId, reading.partitions().size())
-                .map(progress -> progress.add(reading, owners, limit, nowMillis))
+        boolean isWatched = config.allGroups() && owners.isAtBrokers();
+        return reserve(groupId, reading.partitions().size(), isWatched)
+                .map(progress -> isWatched
+                        ? progress.addWatched(reading, owners, limit, nowMillis)
+                        : progress.add(reading, owners, limit, nowMillis))
                 .orElseGet(() ->
                         GroupProgress.withoutPast(reading, owners, nowMillis).build());
     }
@@ -75,9 +77,7 @@ public final class LagHistory {
         return findLoad(groupId)
                 .flatMap(TrackedLoad::last)
                 .map(last -> report.of(last.advice(), last.obstacle()))
-                .or(() -> GroupConfigs.balancesLoad(snapshot.group(), snapshot.context())
-                        ? whyUnmeasured(groupId).map(report::unmeasured)
-                        : Optional.empty());
+                .or(() -> snapshot.balancesLoad() ? whyUnmeasured(groupId).map(report::unmeasured) : Optional.empty());
     }
 
     private synchronized Optional<LoadReport.Unmeasured> whyUnmeasured(String groupId) {
@@ -116,12 +116,12 @@ public final class LagHistory {
     }
 
     /** Replaces what is kept of the group's load. Returns false if there is no room. */
-    synchronized boolean keepLoad(String groupId, TrackedLoad load, long bytes, boolean balances) {
+    synchronized boolean keepLoad(String groupId, TrackedLoad load, long bytes, Rank rank) {
         forgetLoad(groupId);
-        if (balances) {
+        if (rank == Rank.BALANCING) {
             balancing.add(groupId);
         }
-        boolean fits = heap.reserve(load, balances ? Rank.BALANCING : Rank.ADVICE, bytes, () -> evictLoad(groupId));
+        boolean fits = heap.reserve(load, rank, bytes, () -> evictLoad(groupId));
         if (fits) {
             loads.put(groupId, load);
         }
@@ -148,10 +148,10 @@ public final class LagHistory {
         groups.remove(groupId);
     }
 
-    private synchronized Optional<GroupProgress> reserve(String groupId, int partitions) {
+    private synchronized Optional<GroupProgress> reserve(String groupId, int partitions, boolean isWatched) {
         Kept before = groups.remove(groupId);
         GroupProgress progress = before == null ? new GroupProgress() : before.progress();
-        Rank rank = balancing.contains(groupId) ? Rank.BALANCING : Rank.PAST;
+        Rank rank = balancing.contains(groupId) ? Rank.BALANCING : isWatched ? Rank.WATCHED_PAST : Rank.PAST;
         if (!heap.reserve(progress, rank, GROUP_BYTES + PARTITION_BYTES * partitions, () -> evictPast(groupId))) {
             return Optional.empty();
         }

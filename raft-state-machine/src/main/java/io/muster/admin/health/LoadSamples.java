@@ -1,6 +1,7 @@
 package io.muster.admin.health;
 
 import io.muster.admin.explain.LoadReport;
+import io.muster.admin.health.HeapShare.Rank;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.load.Layout;
 import io.muster.core.load.LoadAdvice;
@@ -12,6 +13,7 @@ import io.muster.core.value.GroupType;
 import io.muster.core.value.load.LoadWeights;
 import io.muster.core.value.load.UnitId;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
+import io.muster.rpc.proto.AdminWire.MigrationCheck.Clients;
 import io.muster.session.LocalShards;
 import io.muster.session.ShardLeadership;
 import java.util.Map;
@@ -44,7 +46,7 @@ record LoadSamples(long intervalMillis, LocalShards shards, LagHistory history, 
         if (!stillLeads.getAsBoolean()) {
             return Optional.empty();
         }
-        if (!group.hasOwnMembers()) {
+        if (!group.hasMembers()) {
             // A restart of all members, or a crash loop, must not shrink the deployment.
             Optional<TrackedLoad> kept = history.demoteLoad(group.groupId()).filter(TrackedLoad::isCurrent);
             kept.ifPresent(TrackedLoad::onEmpty);
@@ -58,11 +60,14 @@ record LoadSamples(long intervalMillis, LocalShards shards, LagHistory history, 
         }
         GroupSnapshot snapshot = group.snapshot();
         Layout layout = snapshot.layout();
-        if (!history.keepLoad(group.groupId(), load, TrackedLoad.bytes(layout), group.balancesLoad())) {
+        Rank rank = snapshot.isStandIn() ? Rank.WATCHED_ADVICE : group.balancesLoad() ? Rank.BALANCING : Rank.ADVICE;
+        if (!history.keepLoad(group.groupId(), load, TrackedLoad.bytes(layout), rank)) {
             return Optional.empty();
         }
-        Map<UnitId, OffsetSample> offsets =
-                SampledOffsets.of(lag, snapshot.group().is(GroupType.STREAMS));
+        Map<UnitId, OffsetSample> offsets = SampledOffsets.of(
+                lag,
+                snapshot.group().is(GroupType.STREAMS)
+                        || group.listing().getMigration().getClients() == Clients.CLIENTS_STREAMS);
         LoadWeights stored = snapshot.group().loadPlan().weights();
         load.tracker.setTargetBusy(
                 GroupConfigs.loadTarget(snapshot.group(), snapshot.context().config()));

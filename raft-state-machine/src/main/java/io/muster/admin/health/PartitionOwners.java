@@ -1,6 +1,7 @@
 package io.muster.admin.health;
 
 import io.muster.core.collection.Partitions;
+import io.muster.core.value.GroupState;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.TopologyVersion;
 import io.muster.wire.ConstraintCodec;
@@ -25,6 +26,8 @@ public final class PartitionOwners {
     private final Set<String> subscribed = new HashSet<>();
     private final BiPredicate<String, Integer> paused;
     private final boolean hasPatterns;
+    private final boolean isAtBrokers;
+    private final boolean isUnstable;
 
     /** @param versions of the topology; may be empty unless {@link #needVersions} */
     public PartitionOwners(GroupDetails group, List<TopologyVersion> versions) {
@@ -44,6 +47,8 @@ public final class PartitionOwners {
             subscribed.addAll(member.getSubscribedTopicNamesList());
             member.getRestoringList().forEach(tasks -> addRestoring(tasks, sources.apply(member)));
         }
+        isAtBrokers = group.hasMigration();
+        isUnstable = hasMembers() && !group.getState().equals(GroupState.STABLE.name());
         paused = ConstraintCodec.pauses(group.getConstraintsList());
         hasPatterns = group.getMembersList().stream()
                 .anyMatch(member -> !member.getSubscribedTopicRegex().isEmpty());
@@ -61,6 +66,19 @@ public final class PartitionOwners {
         Map<String, Set<Integer>> assigned = new HashMap<>();
         byTopic.forEach((topic, byNumber) -> assigned.put(topic, byNumber.keySet()));
         return Partitions.copyOf(assigned);
+    }
+
+    /** Those that are assigned or subscribed to; some come twice. */
+    Stream<String> topics() {
+        return Stream.concat(byTopic.keySet().stream(), subscribed.stream());
+    }
+
+    boolean isAtBrokers() {
+        return isAtBrokers;
+    }
+
+    boolean isUnstable() {
+        return isUnstable;
     }
 
     int size() {

@@ -3,6 +3,7 @@ package io.muster.admin.health;
 import io.muster.rpc.proto.AdminWire.PartitionLag;
 import io.muster.rpc.proto.AdminWire.PartitionLag.Progress;
 import io.muster.rpc.proto.AdminWire.PartitionLagOrBuilder;
+import io.muster.session.BatchedOffsets;
 import io.muster.session.BrokerOffsets.Position;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -37,6 +38,7 @@ final class PartitionProgress {
     private enum Scan {
         NOT_STARTED,
         UNDER_WAY,
+        DENIED,
         FOUND_RECORD
     }
 
@@ -206,7 +208,7 @@ final class PartitionProgress {
         boolean due = switch (scan) {
             case NOT_STARTED -> isStalledFor(endHasMoved ? limit.millis() * 2 / 3 : limit.millis() / 4, nowMillis);
             case UNDER_WAY -> !dropped;
-            case FOUND_RECORD -> false;
+            case DENIED, FOUND_RECORD -> false;
         };
         return due && committed != NONE && readableEnd > firstWaiting
                 ? Optional.of(new Position(topic, partition, OptionalLong.of(scanFrom()), OptionalLong.of(readableEnd)))
@@ -223,7 +225,7 @@ final class PartitionProgress {
         if (from != scanFrom()) {
             return;
         }
-        scan = skipped == 0 ? Scan.FOUND_RECORD : Scan.UNDER_WAY;
+        scan = skipped == BatchedOffsets.DENIED ? Scan.DENIED : skipped == 0 ? Scan.FOUND_RECORD : Scan.UNDER_WAY;
         if (from + skipped > firstWaiting) {
             firstWaiting = from + skipped;
             clearStall();
@@ -237,7 +239,7 @@ final class PartitionProgress {
 
     private void addTimes(PartitionLag.Builder lag, long nowMillis) {
         if (stalledSinceMillis != NONE) {
-            lag.setStalledSinceMillis(stalledSinceMillis);
+            lag.setStalledSinceMillis(stalledSinceMillis).setMayHoldNoRecords(scan == Scan.DENIED && !endHasMoved);
         }
         if (committed == NONE) {
             return;

@@ -1,7 +1,10 @@
 package io.muster.admin.health;
 
+import io.muster.cluster.ShardRouter;
+import io.muster.core.value.GroupState;
 import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.rpc.proto.AdminWire.HealthCounts;
+import io.muster.rpc.proto.AdminWire.MigrationCheck.Verdict;
 import io.muster.runtime.query.GroupQueries;
 import io.muster.session.LocalShards;
 import io.muster.session.ShardLeadership;
@@ -13,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The last sample of each group. It counts only as long as the leadership in which it was taken. Thread-safe; nothing blocks. */
@@ -22,12 +26,16 @@ public final class SampledGroups {
     private final LocalShards shards;
     private final IntFunction<GroupQueries> leaders;
     private final Map<String, Sample> samples = new ConcurrentSkipListMap<>();
+    private final UnseenGroups unseen = new UnseenGroups();
     private volatile @Nullable Counted counted;
 
     private record Counted(HealthCounts counts, long atNanos) {}
 
-    /** @param countedSequence the last history entry whose rebalance is among the listing's ended ones */
-    record Sample(GroupListing listing, long term, long countedSequence) {
+    /**
+     * @param countedSequence the last history entry whose rebalance is among the listing's ended ones
+     * @param topics those that the group reads
+     */
+    record Sample(GroupListing listing, long term, long countedSequence, List<String> topics) {
         private boolean isOf(ShardLeadership leadership) {
             return leadership.here() && leadership.term() == term;
         }
@@ -67,9 +75,13 @@ public final class SampledGroups {
     /** How many of the shard's groups have no sample; 0 if this node does not lead it. */
     public int unsampled(int shard) {
         ShardLeadership leadership = shards.leadership(shard);
+        ShardRouter router = new ShardRouter(shards.count());
         return leadership.here()
-                ? (int) leaders.apply(shard).groupIds().stream()
+                ? (int) Stream.concat(
+                                leaders.apply(shard).groupIds().stream(),
+                                unseen.expected().filter(groupId -> router.shardOf(groupId) == shard))
                         .filter(groupId -> find(groupId, leadership.term()).isEmpty())
+                        .distinct()
                         .count()
                 : 0;
     }
@@ -78,13 +90,40 @@ public final class SampledGroups {
         return Optional.ofNullable(samples.get(groupId)).filter(sample -> sample.term() == term);
     }
 
-    boolean hasClassic(String groupId) {
+    /** The last sample, if the brokers coordinated the group then. */
+    public Optional<GroupListing> atBrokers(String groupId) {
+        return Optional.ofNullable(samples.get(groupId)).map(Sample::listing).filter(GroupListing::hasMigration);
+    }
+
+    /** As of the group's last sample. */
+    public boolean reads(String groupId, String topic) {
         Sample sample = samples.get(groupId);
-        return sample != null && sample.listing().hasMigration();
+        return sample != null && sample.topics().contains(topic);
+    }
+
+    /** The shard's groups at the brokers whose last sample has shown members of their own, and so no claim. */
+    public Stream<String> unclaimed(int shard) {
+        return all().stream()
+                .filter(group -> group.getShard() == shard
+                        && group.getState().equals(GroupState.STABLE.name())
+                        && group.getMigration().getVerdict() == Verdict.VERDICT_NOT_BEGUN)
+                .map(GroupListing::getGroupId);
+    }
+
+    public UnseenGroups unseen() {
+        return unseen;
     }
 
     void put(Sample sample) {
         samples.put(sample.listing().getGroupId(), sample);
+    }
+
+    void markOutdated(String groupId, String why) {
+        samples.computeIfPresent(groupId, (id, last) -> {
+            GroupListing.Builder listing = last.listing().toBuilder();
+            listing.getHealthBuilder().setLagTrouble(why).clearTooEarly();
+            return new Sample(listing.build(), last.term(), last.countedSequence(), last.topics());
+        });
     }
 
     void remove(String groupId) {

@@ -21,13 +21,23 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 
 /** Stores the members of a classic group as those of a consumer group, at its generation and with their assignments as their targets. */
-final class ConvertedMembers {
+public final class ConvertedMembers {
     private ConvertedMembers() {}
 
     /** All topics of the group must be known. Costs O(members + partitions) records and look-ups. */
     static void store(GroupDraft draft, ClassicGroup group) {
+        store(draft, group, UnaryOperator.identity());
+    }
+
+    /** As if every member had also changed to the consumer protocol, and asked for this assignor. */
+    public static void storeAsMigrated(GroupDraft draft, ClassicGroup group, String assignor) {
+        store(draft, group, classic -> new MemberSet(classic.details(), classic.subscribedTopicNames(), "", assignor));
+    }
+
+    private static void store(GroupDraft draft, ClassicGroup group, UnaryOperator<MemberSet> change) {
         KnownTopics topics = KnownTopics.of(draft);
         TreeSet<String> subscribed = new TreeSet<>();
         group.members()
@@ -42,7 +52,7 @@ final class ConvertedMembers {
             Partitions<UUID> own = Objects.requireNonNull(assigned.get(member.memberId()));
             // A cooperative member still has what it owned at its last join and nobody was assigned.
             Partitions<UUID> revoking = topics.byId(take(member.subscription().owned(), taken));
-            draft.emit(profile(member));
+            draft.emit(change.apply(profile(member)));
             draft.emit(new TargetSet(member.memberId(), own));
             draft.emit(current(member.memberId(), group.generation(), own, revoking));
             MemberTimers.armSession(draft, member.memberId(), group.generation());

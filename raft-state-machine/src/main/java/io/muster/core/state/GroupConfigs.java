@@ -478,10 +478,12 @@ public final class GroupConfigs {
     private static Optional<String> validateAssignor(String name, CoordinatorConfig config) {
         List<String> names = TaskAssignors.of(config).names();
         List<String> listed = config.onlyStreams().assignors().isEmpty() ? names.subList(0, 1) : names;
-        return TaskAssignors.of(config).offers(name)
-                ? Optional.empty()
-                : Optional.of(STREAMS_ASSIGNOR_NAME + " '" + name
-                        + "' is not a registered task assignor. Registered assignors are: " + listed + ".");
+        return TaskAssignors.of(config).offers(name) ? Optional.empty() : Optional.of(unknownAssignor(name, listed));
+    }
+
+    public static String unknownAssignor(String name, List<String> known) {
+        return STREAMS_ASSIGNOR_NAME + " '" + name + "' is not a registered task assignor. Registered assignors are: "
+                + known + ".";
     }
 
     private static Optional<String> validateChoice(String name, String value, List<String> choices) {

@@ -8,7 +8,7 @@ import io.muster.core.value.member.ClientInfo;
 import io.muster.rpc.proto.AdminWire.ForeignClaims;
 import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
-import io.muster.session.BrokerClassicGroups;
+import io.muster.session.CoordinatedGroups;
 import io.muster.session.OneShard;
 import io.muster.session.RefusalTable;
 import io.muster.session.RefusalTally;
@@ -190,10 +190,15 @@ class ForeignClaimSearchTest {
         }
     }
 
-    private final class Brokers implements BrokerClassicGroups {
+    private final class Brokers implements CoordinatedGroups {
         @Override
         public CompletableFuture<GroupIds> list() {
             return completedFuture(new GroupIds(List.copyOf(live.keySet()), List.of("empty")));
+        }
+
+        @Override
+        public CompletableFuture<GroupIds> listAll() {
+            throw new AssertionError("only a classic group can have a claim");
         }
 
         @Override

@@ -2,6 +2,7 @@ package io.muster.admin.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.admin.health.HeapShare.Rank;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
 import io.muster.rpc.proto.AdminWire.LagSample;
@@ -147,12 +148,12 @@ class LagHistoryTest {
     @Test
     void loadOfAGroupThatOnlyGetsAdvice_givesWayToThePast_andNeverTakesItsRoom() {
         history = history(3_000);
-        assertThat(history.keepLoad("other", load(), 2_000, false)).isTrue();
+        assertThat(history.keepLoad("other", load(), 2_000, Rank.ADVICE)).isTrue();
 
         assertThat(sample(5, 50).hasLagMillis()).isTrue();
 
         assertThat(history.findLoad("other")).isEmpty();
-        assertThat(history.keepLoad("other", load(), 2_000, false)).isFalse();
+        assertThat(history.keepLoad("other", load(), 2_000, Rank.ADVICE)).isFalse();
     }
 
     @Test
@@ -160,9 +161,9 @@ class LagHistoryTest {
         history = history(3_000);
         sample(5, 50);
 
-        assertThat(history.keepLoad("huge", load(), 3_001, true)).isFalse();
+        assertThat(history.keepLoad("huge", load(), 3_001, Rank.BALANCING)).isFalse();
         assertThat(history.find("g")).isPresent();
-        assertThat(history.keepLoad("other", load(), 2_000, true)).isTrue();
+        assertThat(history.keepLoad("other", load(), 2_000, Rank.BALANCING)).isTrue();
         assertThat(sample(5, 50).hasLagMillis()).isFalse();
 
         history.retain(Set.of("g"));
@@ -172,11 +173,11 @@ class LagHistoryTest {
     @Test
     void loadOfAnEmptyGroup_givesWayToThatOfAnyOther() {
         LagHistory small = history(3_000);
-        small.keepLoad("empty", load(), 2_000, true);
+        small.keepLoad("empty", load(), 2_000, Rank.BALANCING);
 
         assertThat(small.demoteLoad("empty")).isPresent();
 
-        assertThat(small.keepLoad("other", load(), 2_000, false)).isTrue();
+        assertThat(small.keepLoad("other", load(), 2_000, Rank.ADVICE)).isTrue();
         assertThat(small.findLoad("empty")).isEmpty();
     }
 
@@ -186,7 +187,7 @@ class LagHistoryTest {
 
     private LagHistory history(long bytes) {
         return new LagHistory(
-                new SamplerSetup(SamplerConfig.OFF, Optional.empty(), Optional.empty(), bytes),
+                new SamplerSetup(SamplerConfig.OFF, Optional.empty(), Optional.empty(), () -> bytes),
                 () -> Instant.ofEpochMilli(nowMillis));
     }
 

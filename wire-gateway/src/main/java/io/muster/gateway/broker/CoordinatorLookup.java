@@ -69,8 +69,8 @@ public final class CoordinatorLookup {
     private CompletableFuture<Node> remember(String groupId, Coordinator found) {
         Errors error = Errors.forCode(found.errorCode());
         if (error != Errors.NONE) {
-            return CompletableFuture.failedFuture(
-                    new UpstreamException("upstream has no coordinator of group " + groupId + ": " + error.message()));
+            return CompletableFuture.failedFuture(new UpstreamException(
+                    "upstream has no coordinator of group " + groupId + ": " + error.message(), error.exception()));
         }
         Node broker = BrokerCalls.nodeOf(found);
         known.put(groupId, broker);

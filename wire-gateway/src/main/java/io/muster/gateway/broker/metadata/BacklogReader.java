@@ -31,6 +31,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.MetadataResponse;
@@ -190,6 +191,9 @@ public final class BacklogReader implements PartitionBacklogs {
     }
 
     private static long leadingGap(FetchResponseData.PartitionData fetched, Range range) {
+        if (fetched.errorCode() == Errors.TOPIC_AUTHORIZATION_FAILED.code()) {
+            return BatchedOffsets.DENIED;
+        }
         Predicate<RecordBatch> isSkipped = skipTest(fetched);
         long next = range.from();
         for (RecordBatch batch : FetchResponse.recordsOrFail(fetched).batches()) {
