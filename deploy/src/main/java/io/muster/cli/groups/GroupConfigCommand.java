@@ -4,14 +4,19 @@ import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
-import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
+import io.muster.core.state.GroupConfigs;
 import io.muster.rpc.proto.AdminWire.AlterGroupConfigsRequest;
 import io.muster.rpc.proto.AdminWire.AlterGroupConfigsRequest.Change;
 import io.muster.rpc.proto.AdminWire.DescribeGroupConfigsResponse;
 import io.muster.rpc.proto.AdminWire.DescribeGroupConfigsResponse.Config;
+import io.muster.server.config.yaml.ConfigDurations;
+import io.muster.server.config.yaml.ConfigScalars;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,7 +43,7 @@ final class GroupConfigCommand implements Callable<Integer> {
     @Option(
             names = "--set",
             paramLabel = "NAME=VALUE",
-            description = "Sets one config. Commas are part of the value. Repeatable.")
+            description = "Sets one config; also as 60s or yes. Commas are part of the value. Repeatable.")
     private List<String> settings = new ArrayList<>();
 
     @Option(names = "--delete", paramLabel = "NAME", description = "Returns one config to its default. Repeatable.")
@@ -47,41 +52,72 @@ final class GroupConfigCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (settings.isEmpty() && deletions.isEmpty()) {
-            return options.read(this::show);
+            return options.read(stub -> show(stub.describeGroupConfigs(GroupsCommand.request(groupId))));
         }
         AlterGroupConfigsRequest.Builder request =
                 AlterGroupConfigsRequest.newBuilder().setGroupId(groupId);
         settings.forEach(setting -> request.addChanges(parse(setting)));
-        deletions.forEach(name -> request.addChangesBuilder().setName(name));
+        deletions.forEach(name -> request.addChangesBuilder().setName(name.strip()));
         return options.change(stub -> {
             var unused = stub.alterGroupConfigs(request.build());
-            return show(stub);
+            DescribeGroupConfigsResponse group = stub.describeGroupConfigs(GroupsCommand.request(groupId));
+            group.getConfigsList().stream()
+                    .filter(config -> config.getIgnored()
+                            && request.getChangesList().stream()
+                                    .anyMatch(change -> change.getName().equals(config.getName())))
+                    .forEach(config -> options.progress(withoutEffect(config.getName())));
+            return show(group);
         });
     }
 
     private Change parse(String setting) {
-        String[] parts = setting.split("=", -1);
+        String[] parts = Stream.of(setting.split("=", -1)).map(String::strip).toArray(String[]::new);
         // The forms of kafka-configs.sh, a=1,b=2 and a=[x,y], would otherwise pass as a list of odd tags.
         if (parts.length != 2 || parts[0].isEmpty() || parts[1].startsWith("[")) {
             throw options.usageError(
                     "--set must be one NAME=VALUE, with no brackets around a list, but is '" + setting + "'");
         }
-        return Change.newBuilder().setName(parts[0]).setValue(parts[1]).build();
+        return Change.newBuilder()
+                .setName(parts[0])
+                .setValue(inKafkasSpelling(parts[0], parts[1]))
+                .build();
     }
 
-    private Output show(AdminServiceBlockingStub stub) {
-        DescribeGroupConfigsResponse group = stub.describeGroupConfigs(GroupsCommand.request(groupId));
+    /** Takes what a node's file takes, except that a leading zero means nothing. The node judges all other values. */
+    static String inKafkasSpelling(String name, String value) {
+        Optional<?> meant = switch (GroupConfigs.typeOf(name)) {
+            case BOOLEAN -> ConfigScalars.flag(value);
+            case INT, LONG ->
+                ConfigDurations.parse(value)
+                        .filter(time -> name.endsWith(".ms"))
+                        .map(time -> BigInteger.valueOf(time.toMillis()))
+                        .or(() -> value.matches("[-+]?0.*") ? Optional.empty() : ConfigScalars.number(value));
+            case STRING, LIST -> Optional.empty();
+        };
+        return meant.map(Object::toString)
+                .filter(text -> !text.equalsIgnoreCase(value))
+                .orElse(value);
+    }
+
+    private static String withoutEffect(String name) {
+        String type = name.startsWith("streams.") ? "consumer" : "streams";
+        String meant = type + name.substring(name.indexOf('.'));
+        return "Warning: " + name + " has no effect on a " + type + " group."
+                + (GroupConfigs.all().contains(meant) ? " Did you mean " + meant + "?" : "");
+    }
+
+    private Output show(DescribeGroupConfigsResponse group) {
         Table table = new Table("NAME", "VALUE", "SOURCE", "DEFAULT");
         for (Config config : group.getConfigsList()) {
             table.row(
                     config.getName(),
                     Table.orDash(config.getValue()),
-                    config.getSetOnGroup() ? "group" : "default",
+                    config.getIgnored() ? "ignored" : config.getSetOnGroup() ? "group" : "default",
                     Table.orDash(config.getDefaultValue()));
         }
         String note = (group.hasMembers() ? "The group has no members in Muster. " : "")
                 + "These configs have no effect while Kafka 4's own coordinator runs the group:"
-                + " in that case, use kafka-configs.sh at the brokers.";
+                + " in that case, use kafka-configs.sh at the brokers. Only consumer.stuck.after.ms applies to a group that Muster watches there.";
         boolean mayRunOnBrokers = group.getMembers() == 0;
         return new Output(
                 table
@@ -100,6 +136,7 @@ final class GroupConfigCommand implements Callable<Integer> {
                 .put("name", config.getName())
                 .put("value", config.getValue())
                 .put("defaultValue", config.getDefaultValue())
+                .putIf(config.getIgnored(), "ignored", true)
                 .put("setOnGroup", config.getSetOnGroup());
     }
 }

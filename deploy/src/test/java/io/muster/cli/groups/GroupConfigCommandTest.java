@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Wrong usage and older nodes. {@code NewProtocolsContract} runs the command against a real node. */
@@ -40,5 +41,18 @@ class GroupConfigCommandTest {
                     .doesNotContain("no members");
             CommandRun.of(command + " --delete a").assertFailed(1, "runs a version without this call");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "consumer.session.timeout.ms, 60s, 60000",
+        "consumer.session.timeout.ms, 60_000, 60000",
+        "consumer.session.timeout.ms, 060000, 060000",
+        "streams.num.standby.replicas, 1s, 1s",
+        "consumer.load.balancing.enable, Yes, true",
+        "streams.rack.aware.assignment.tags, on, on"
+    })
+    void value_isSentInKafkasSpelling(String name, String typed, String sent) {
+        assertThat(GroupConfigCommand.inKafkasSpelling(name, typed)).isEqualTo(sent);
     }
 }
