@@ -120,7 +120,7 @@ class ExplainTest {
             assertThatThrownBy(() -> refused.poll(Duration.ofMinutes(1)))
                     .isInstanceOf(UnsupportedAssignorException.class);
         }
-        awaitOutput(muster.follower(), "groups explain refused", "problem Client", "A client stops on this error");
+        awaitOutput(muster.follower(), "groups explain refused", "Problem: Client", "A client stops on this error");
     }
 
     private static KafkaProducer<String, String> transactionalProducer(MusterCluster muster) {

@@ -17,6 +17,7 @@ import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.ClientCalls;
 import io.muster.cli.Main;
 import io.muster.cluster.ShardRouter;
+import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
@@ -47,6 +48,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -106,7 +109,7 @@ class LimitedCertificateTest {
 
     @BeforeAll
     void start() {
-        String extra = MusterCluster.HOUR_LONG_SESSIONS + "health: {interval: 200ms}\n";
+        String extra = MusterCluster.HOUR_LONG_SESSIONS + "health: {interval: 200ms, allGroups: true}\n";
         layout = MusterLayout.of(1, KAFKA.brokers(), extra, IntUnaryOperator.identity())
                 .withShards(SHARDS)
                 .withTls();
@@ -165,6 +168,33 @@ class LimitedCertificateTest {
                     .extracting(AdminWire.GroupHistoryEntry::getReason)
                     .containsExactly("JOINED");
         }
+    }
+
+    @Test
+    void groupsOfTheBrokers_areLimitedToo() throws Exception {
+        Team jobs = Team.issue(layout, "--reader", "jobs", List.of("--group=limited-job"));
+        NumberedTopic.create(KAFKA.brokers().bootstrap(), "limited-input", 1, 1);
+        try (Admin admin = KAFKA.brokers().admin()) {
+            for (String group : List.of("limited-job", "limited-job-foreign")) {
+                admin.alterConsumerGroupOffsets(
+                                group, Map.of(new TopicPartition("limited-input", 0), new OffsetAndMetadata(0)))
+                        .all()
+                        .get();
+            }
+        }
+        await().atMost(LIMIT)
+                .untilAsserted(() ->
+                        assertThat(node.run("groups list").output()).contains("limited-job ", "limited-job-foreign"));
+
+        for (String command :
+                List.of("groups list", "groups list -o json --topic limited-input", "groups explain limited-job")) {
+            assertThat(jobs.run(node.adminAddress(), command).output())
+                    .contains("limited-job")
+                    .doesNotContain(FOREIGN);
+        }
+        assertThat(jobs.run(node.adminAddress(), "groups lag limited-job-foreign")
+                        .exit())
+                .isEqualTo(1);
     }
 
     @Test

@@ -78,6 +78,7 @@ final class Run implements AutoCloseable {
                     .forEach(text -> group.muster.journal().add(Fact.now(Kind.WARNING, Fact.NONE, text)));
         }
         note(Fact.now(Kind.END));
+        groups.values().forEach(group -> servers.awaitShown(group.kafka.id()));
         for (Twin twin : twins().toList()) {
             twin.journal().save(twin.file("journal"));
         }

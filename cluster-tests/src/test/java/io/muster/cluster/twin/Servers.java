@@ -43,11 +43,13 @@ final class Servers implements AutoCloseable {
 
     private final KafkaBrokers brokers;
     private final MusterCluster nodes;
+    private final boolean showsAllGroups;
     final Side kafka;
     final Side muster;
 
     /** @param release what the nodes run instead of this build */
     Servers(Optional<PreviousRelease> release) {
+        showsAllGroups = release.isEmpty();
         brokers = KafkaBrokers.start(KafkaSetup.of(KafkaVersion.V4_4)
                 .brokers(3)
                 .property("group.initial.rebalance.delay.ms", "3000")
@@ -57,11 +59,12 @@ final class Servers implements AutoCloseable {
                 .property("auto.create.topics.enable", "false")
                 .property("auto.leader.rebalance.enable", "false"));
         try {
-            nodes = MusterCluster.startWithOwnCpuShares(brokers, "", node -> {
-                release.ifPresent(node::install);
-                // The soak's warm-up would take both cores at each restart.
-                node.editConfig(text -> text.replace("warmUp: true", "warmUp: false"));
-            });
+            nodes = MusterCluster.startWithOwnCpuShares(
+                    brokers, showsAllGroups ? "health: {allGroups: true}\n" : "", node -> {
+                        release.ifPresent(node::install);
+                        // The soak's warm-up would take both cores at each restart.
+                        node.editConfig(text -> text.replace("warmUp: true", "warmUp: false"));
+                    });
         } catch (RuntimeException e) {
             brokers.close();
             throw e;
@@ -130,6 +133,19 @@ final class Servers implements AutoCloseable {
                 .filter(finding -> finding.getSeverity() != Finding.Severity.SEVERITY_INFO)
                 .map(finding -> finding.getKind() + ": " + finding.getText())
                 .toList();
+    }
+
+    /** Waits until the nodes explain a group that the brokers coordinate. */
+    void awaitShown(String group) {
+        if (showsAllGroups) {
+            GroupRequest request = GroupRequest.newBuilder()
+                    .setGroupId(group)
+                    .setIncludeClassic(true)
+                    .build();
+            retrying("the explanation of " + group)
+                    .until(() ->
+                            nodes.nodes().get(0).admin().explainGroup(request).hasMigration());
+        }
     }
 
     /** Makes room for the next life. */

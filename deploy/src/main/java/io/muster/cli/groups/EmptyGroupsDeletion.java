@@ -19,9 +19,13 @@ record EmptyGroupsDeletion(Pattern pattern, boolean execute, Consumer<String> pr
                 .filter(group -> group.getMembers() == 0
                         && pattern.matcher(group.getGroupId()).matches())
                 .toList();
+        if (groups.isEmpty()) {
+            progress.accept(
+                    "No empty group that Muster coordinates matches. Kafka's own tools delete those of the brokers.");
+        }
         return execute
                 ? new BulkRemoval(new BulkRemoval.Verb("Deleting", "Deleted"), EmptyGroupsDeletion::stepOf, progress)
-                        .run(nodes, new GroupList.Listing(groups, listing.missingShards(), false, 0))
+                        .run(nodes, listing.only(groups))
                 : preview(groups, listing.missingShards());
     }
 

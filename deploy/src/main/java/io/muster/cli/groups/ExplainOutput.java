@@ -1,5 +1,6 @@
 package io.muster.cli.groups;
 
+import io.muster.admin.explain.Symptoms;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
@@ -7,11 +8,14 @@ import io.muster.core.value.Durations;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.Finding;
 import io.muster.rpc.proto.AdminWire.GroupExplanation;
+import io.muster.rpc.proto.AdminWire.GroupLoad;
 import io.muster.rpc.proto.AdminWire.Rebalance;
 import io.muster.support.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,12 +42,18 @@ final class ExplainOutput {
                         + Printable.line(GroupText.state(explanation.getState()))
                         + (explanation.hasFreeze() ? ", frozen)" : ")")
                 : "";
+        Optional<Finding> worst = Symptoms.of(explanation).worst().or(() -> adviceOnLoad(explanation));
+        worst.map(ExplainOutput::verdict).or(() -> withoutFault(explanation)).ifPresent(parts::add);
         parts.add("Group " + Printable.line(explanation.getGroupId()) + kind + NL + summary(explanation));
-        addSection(parts, "Waiting for", explanation.getWaitsList().stream().map(ExplainOutput::text));
-        addSection(parts, "Findings", explanation.getFindingsList().stream().map(ExplainOutput::text));
-        if (explanation.getWaitsCount() + explanation.getFindingsCount() == 0 && exists(explanation)) {
-            parts.add("Nothing needs attention.");
-        }
+        Predicate<Finding> isOther = finding -> !worst.equals(Optional.of(finding));
+        addSection(
+                parts,
+                "Waiting for",
+                explanation.getWaitsList().stream().filter(isOther).map(ExplainOutput::text));
+        addSection(
+                parts,
+                "Findings",
+                explanation.getFindingsList().stream().filter(isOther).map(ExplainOutput::text));
         addSection(parts, "Not known", explanation.getGapsList().stream().map(gap -> wrap("  ", gap)));
         if (explanation.getRebalancesCount() > 0) {
             parts.add("Last rebalances" + NL + indent(rebalances(explanation.getRebalancesList())));
@@ -52,6 +62,35 @@ final class ExplainOutput {
             parts.add("Refusals of the last day" + NL + indent(RefusalOutput.table(explanation.getRefusalsList())));
         }
         return String.join(NL + NL, parts);
+    }
+
+    /** It comes minutes before the lag deserves a warning. */
+    private static Optional<Finding> adviceOnLoad(GroupExplanation explanation) {
+        return explanation.getFindingsList().stream()
+                .filter(finding -> finding.getKind().equals("LOAD")
+                        && explanation.getLoad().getVerdict() != GroupLoad.Verdict.VERDICT_STUCK)
+                .findFirst();
+    }
+
+    private static String verdict(Finding worst) {
+        String label = switch (worst.getSeverity()) {
+            case SEVERITY_PROBLEM -> "Problem: ";
+            case SEVERITY_WARNING -> "Warning: ";
+            default -> "Note:    ";
+        };
+        return wrap(label, worst.getText())
+                + (worst.getAdvice().isEmpty() ? "" : NL + advice("Try:     ", worst.getAdvice()));
+    }
+
+    private static Optional<String> withoutFault(GroupExplanation explanation) {
+        if (!explanation.getTooEarly().isEmpty()) {
+            return Optional.of(wrap("", "It is too early to tell. " + explanation.getTooEarly()));
+        }
+        return Optional.of(
+                        explanation.getGapsCount() == 0
+                                ? "Nothing needs attention."
+                                : "No problem was found, but not everything is known.")
+                .filter(any -> exists(explanation));
     }
 
     private static String summary(GroupExplanation explanation) {
@@ -144,6 +183,8 @@ final class ExplainOutput {
                 .put("freeze", explanation.hasFreeze() ? json(explanation.getFreeze()) : null)
                 .putEach("constraints", explanation.getConstraintsList(), ConstraintOutput::json)
                 .put("load", explanation.hasLoad() ? LoadOutput.json(new Json(), explanation.getLoad()) : null)
+                .putIf(explanation.hasMigration(), "migration", HealthJson.of(explanation.getMigration()))
+                .putIf(!explanation.getTooEarly().isEmpty(), "tooEarly", explanation.getTooEarly())
                 .put("gaps", explanation.getGapsList());
     }
 

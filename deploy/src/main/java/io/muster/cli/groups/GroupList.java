@@ -4,6 +4,7 @@ import io.muster.admin.explain.ForeignClaimFindings;
 import io.muster.admin.health.GroupOrder;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.CommandFailure;
 import io.muster.cli.client.Json;
 import io.muster.core.value.GroupState;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
@@ -38,12 +39,16 @@ final class GroupList {
     @Option(names = "--contains", paramLabel = "TEXT", description = "Only ids that contain this.")
     private String contains = "";
 
+    @Option(names = "--topic", paramLabel = "TOPIC", description = "Only groups that read this topic.")
+    private String topic = "";
+
     @Option(
             names = "--type",
             split = ",",
             paramLabel = "TYPE",
             completionCandidates = TypeNames.class,
-            description = "Only these types: ${COMPLETION-CANDIDATES}. Default: all; with -o json all but classic.")
+            description =
+                    "Only these types: ${COMPLETION-CANDIDATES}. Default: all; with -o json all but classic, unless the node has health.allGroups.")
     private List<String> types = List.of();
 
     @Option(
@@ -85,8 +90,13 @@ final class GroupList {
         }
     }
 
-    /** Groups in order, whether there are more than the limit allowed, and how many {@code --unhealthy} could not judge. */
-    record Listing(List<GroupListing> groups, Set<Integer> missingShards, boolean more, int unsampled) {}
+    /** Groups in order, whether there are more than the limit allowed, how many are missing for lack of a sample, and which others are. */
+    record Listing(
+            List<GroupListing> groups, Set<Integer> missingShards, boolean more, int unsampled, List<String> gaps) {
+        Listing only(List<GroupListing> some) {
+            return new Listing(some, missingShards, more, unsampled, gaps);
+        }
+    }
 
     /** The values of {@code --type}. */
     static final class TypeNames implements Iterable<String> {
@@ -117,6 +127,8 @@ final class GroupList {
                 .setIdContains(contains)
                 .setIncludeHealth(true)
                 .setIncludeClassic(!options.isJson())
+                .setIncludeWatched(true)
+                .setTopic(topic.strip())
                 .setIllOnly(unhealthyOnly)
                 .setOrder(Objects.requireNonNullElse(sort, options.isJson() ? Sort.id : Sort.health).order)
                 .setPageSize(Math.min(limit, PAGE_SIZE));
@@ -151,9 +163,9 @@ final class GroupList {
                         .build(),
                 Integer.MAX_VALUE);
         List<GroupListing> claimed = all.groups().stream()
-                .filter(group -> group.getType() != GroupType.GROUP_TYPE_CLASSIC || hasForeignClaim(group))
+                .filter(group -> !AdminGroupCodec.isAtBrokers(group) || hasForeignClaim(group))
                 .toList();
-        return new Listing(claimed, all.missingShards(), all.more(), all.unsampled());
+        return all.only(claimed);
     }
 
     static boolean hasForeignClaim(GroupListing group) {
@@ -168,23 +180,29 @@ final class GroupList {
         List<GroupListing> groups = new ArrayList<>();
         Set<Integer> missing = new TreeSet<>();
         String token = "";
-        int unsampled;
+        AdminWire.ListGroupsResponse page;
         do {
-            AdminWire.ListGroupsResponse page =
-                    stub.listGroups(asked.toBuilder().setPageToken(token).build());
+            page = stub.listGroups(asked.toBuilder().setPageToken(token).build());
             page.getGroupsList().stream()
                     .filter(group -> AdminGroupCodec.passes(group, first))
                     .forEach(groups::add);
             missing.addAll(page.getMissingShardsList());
-            unsampled = first.getIllOnly() ? page.getCounts().getUnsampled() : 0;
+
             token = page.getNextPageToken();
         } while (!token.isEmpty() && groups.size() < wanted);
+        if (!page.getTopic().equals(first.getTopic())) {
+            throw new CommandFailure("this node runs a release without --topic; finish the upgrade");
+        }
+        boolean needsSamples = first.getIllOnly() || !first.getTopic().isEmpty() || page.getAllGroups();
+        int shownWithout =
+                (int) groups.stream().filter(group -> !group.hasHealth()).count();
         groups.sort(GroupOrder.of(first.getOrder()));
         return new Listing(
                 groups.subList(0, Math.min(limit, groups.size())),
                 missing,
                 !token.isEmpty() || groups.size() > limit,
-                unsampled);
+                needsSamples ? page.getCounts().getUnsampled() - shownWithout : 0,
+                page.getGapsList());
     }
 
     private static Output show(Listing listing) {
@@ -201,10 +219,14 @@ final class GroupList {
             text += System.lineSeparator() + "Not shown: the groups of shard(s) " + missing
                     + ", whose leaders could not be asked.";
         }
+        for (String gap : listing.gaps()) {
+            text += System.lineSeparator() + ExplainOutput.wrap("", gap);
+        }
         Json json = new Json()
                 .putEach("groups", groups, GroupJson::listing)
                 .put("missingShards", missing)
                 .put("more", listing.more())
+                .putIf(!listing.gaps().isEmpty(), "gaps", listing.gaps())
                 .putIf(listing.unsampled() > 0, "unsampled", listing.unsampled());
         return new Output(text, json, missing.isEmpty() ? 0 : INCOMPLETE_EXIT);
     }

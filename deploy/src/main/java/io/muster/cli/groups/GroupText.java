@@ -31,9 +31,10 @@ final class GroupText {
         List<String> lines = new ArrayList<>();
         lines.add("Group:            " + group.getGroupId() + " (" + type(group.getType()) + ")");
         lines.add("State:            " + state(group.getState()));
-        if (group.getType() == AdminWire.GroupType.GROUP_TYPE_CLASSIC) {
-            lines.add("Migration:        " + group.getMigration().getText());
-        } else {
+        if (group.hasMigration()) {
+            lines.addAll(coordinator(group).lines().toList());
+        }
+        if (group.getType() != AdminWire.GroupType.GROUP_TYPE_CLASSIC) {
             lines.add("Group epoch:      " + group.getGroupEpoch());
             lines.add("Assignment epoch: " + group.getAssignmentEpoch());
         }
@@ -52,6 +53,15 @@ final class GroupText {
             lines.add("Last rebalance:   " + sentence(lastCause(group.getHistoryList())));
         }
         return lines.stream().map(Printable::line).collect(Collectors.joining(NL)) + NL + NL + members(group);
+    }
+
+    /** Of a group that this cluster does not coordinate: who does, what Muster would change, and the next step. */
+    static String coordinator(GroupDetails group) {
+        AdminWire.MigrationCheck check = group.getMigration();
+        boolean isClaimed = check.getClients() == AdminWire.MigrationCheck.Clients.CLIENTS_OTHER_CLUSTER;
+        return "Coordinator:      " + (isClaimed ? "another Muster cluster" : "the brokers") + NL
+                + (check.getGain().isEmpty() ? "" : ExplainOutput.wrap("With Muster:      ", check.getGain()) + NL)
+                + ExplainOutput.wrap("Migration:        ", check.getText());
     }
 
     /** @param entries oldest first */

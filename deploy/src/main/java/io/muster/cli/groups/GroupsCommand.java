@@ -1,5 +1,6 @@
 package io.muster.cli.groups;
 
+import io.grpc.StatusRuntimeException;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
@@ -7,6 +8,7 @@ import io.muster.cli.client.WatchOption;
 import io.muster.cli.cluster.ClusterCommand;
 import io.muster.core.value.Durations;
 import io.muster.core.value.steering.FreezeState;
+import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
@@ -14,6 +16,8 @@ import io.muster.server.config.yaml.ConfigDurations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -42,12 +46,12 @@ public final class GroupsCommand {
                 "%nExamples:",
                 "  muster groups list --admin muster1:7070,muster2:7070",
                 "  muster groups list --unhealthy -o json",
-                "  muster groups list --sort lag --limit 10",
+                "  muster groups list --topic payments --sort lag --limit 10",
                 "  muster groups list --prefix billing- --state Assigning,Reconciling --watch"
             },
             exitCodeList = {"0:Done.", "1:Refused or failed.", "2:Wrong usage.", "3:The groups of a shard are missing."
             },
-            description = "The groups with their lag and health, the unhealthy ones first; also live classic groups.")
+            description = "The groups with their lag and health, the unhealthy ones first.")
     int list(@Mixin AdminOptions options, @Mixin GroupList list, @Mixin WatchOption watch) {
         AdminWire.ListGroupsRequest request = list.request(options);
         // Every change of a group moves its shard's applied index.
@@ -66,7 +70,7 @@ public final class GroupsCommand {
     int describe(
             @Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId, @Mixin WatchOption watch) {
         return watch.isOn()
-                ? watch(options, groupId, GroupsCommand::show)
+                ? watch(options, groupId, GroupsCommand::show, stub -> atBrokers(stub, groupId))
                 : options.read(stub -> show(stub.describeGroup(orClassic(groupId))));
     }
 
@@ -77,7 +81,7 @@ public final class GroupsCommand {
     int history(
             @Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId, @Mixin WatchOption watch) {
         return watch.isOn()
-                ? watch(options, groupId, group -> show(groupId, group.getHistoryList()))
+                ? watch(options, groupId, group -> show(groupId, group.getHistoryList()), stub -> Optional.empty())
                 : options.read(stub ->
                         show(groupId, stub.groupHistory(request(groupId)).getEntriesList()));
     }
@@ -92,9 +96,8 @@ public final class GroupsCommand {
             exitCodeList = {"0:Done.", "1:Refused or failed.", "2:Wrong usage.", "3:Some end offsets are missing."},
             description = "Committed offset, end offset, lag and owner of each partition, read from the brokers.")
     int lag(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId, @Mixin WatchOption watch) {
-        // A commit does not change the group, but the stream repeats itself every few seconds.
-        GroupRequest group = orClassic(groupId);
-        return options.read(watch, stub -> stub.watchGroup(group), stub -> LagOutput.of(groupId, stub.groupLag(group)));
+
+        return readLag(options, groupId, watch, (stub, lag) -> LagOutput.of(groupId, lag));
     }
 
     @Command(
@@ -106,12 +109,31 @@ public final class GroupsCommand {
             },
             description = "Each member's load against its capacity, the moves that would help, and the members needed.")
     int load(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId, @Mixin WatchOption watch) {
+        return readLag(
+                options,
+                groupId,
+                watch,
+                (stub, lag) -> lag.hasLoad()
+                        ? LoadOutput.of(groupId, lag.getLoad())
+                        : LoadOutput.unknown(stub.describeGroup(orClassic(groupId))));
+    }
+
+    /** A commit does not change the group, but the watch repeats itself every few seconds. */
+    private static int readLag(
+            AdminOptions options,
+            String groupId,
+            WatchOption watch,
+            BiFunction<AdminServiceBlockingStub, AdminWire.GroupLagResponse, Output> show) {
         GroupRequest group = orClassic(groupId);
         return options.read(watch, stub -> stub.watchGroup(group), stub -> {
             AdminWire.GroupLagResponse lag = stub.groupLag(group);
-            return lag.hasLoad()
-                    ? LoadOutput.of(groupId, lag.getLoad())
-                    : LoadOutput.unknown(stub.describeGroup(group));
+            Output shown = show.apply(stub, lag);
+            return lag.hasWatched() && !options.isJson()
+                    ? new Output(
+                            "%s%n%n%s".formatted(shown.text(), GroupText.coordinator(stub.describeGroup(group))),
+                            shown.value(),
+                            shown.exitCode())
+                    : shown;
         });
     }
 
@@ -353,16 +375,37 @@ public final class GroupsCommand {
         return request(groupId).toBuilder().setIncludeClassic(true).build();
     }
 
-    private static int watch(AdminOptions options, String groupId, Function<GroupDetails, Output> show) {
+    private static int watch(
+            AdminOptions options,
+            String groupId,
+            Function<GroupDetails, Output> show,
+            Function<AdminServiceBlockingStub, Optional<Output>> absent) {
         return options.watch(
                 stub -> stub.watchGroup(request(groupId)), (stub, update) -> switch (update.getUpdateCase()) {
                     case GROUP -> show.apply(update.getGroup());
-                    case ABSENT -> new Output("Muster has no group " + groupId + ".", Map.of("absent", true));
+                    case ABSENT ->
+                        absent.apply(stub)
+                                .orElseGet(() ->
+                                        new Output("Muster has no group " + groupId + ".", Map.of("absent", true)));
                     case UNAVAILABLE, UPDATE_NOT_SET ->
                         new Output(
                                 "The group cannot be read: " + update.getUnavailable(),
                                 Map.of("unavailable", update.getUnavailable()));
                 });
+    }
+
+    /** The watch knows only Muster's own groups, and repeats every few seconds that it has none. */
+    private static Optional<Output> atBrokers(AdminServiceBlockingStub stub, String groupId) {
+        try {
+            boolean showsAll = stub.listGroups(AdminWire.ListGroupsRequest.newBuilder()
+                            .setIdPrefix(groupId)
+                            .setPageSize(1)
+                            .build())
+                    .getAllGroups();
+            return showsAll ? Optional.of(show(stub.describeGroup(orClassic(groupId)))) : Optional.empty();
+        } catch (StatusRuntimeException notThere) {
+            return Optional.empty();
+        }
     }
 
     private static Output show(GroupDetails group) {

@@ -22,6 +22,7 @@ final class HealthJson {
                 .put("lagTrouble", health.getLagTrouble())
                 .put("worst", health.hasWorst() ? of(health.getWorst()) : null)
                 .put("kinds", health.getKindsList())
+                .putIf(health.getTooEarly(), "tooEarly", true)
                 .put("stuck", health.getStuck())
                 .put("flapping", health.getFlapping())
                 .put("readsNothing", health.getReadsNothing())
@@ -39,7 +40,9 @@ final class HealthJson {
     static Json of(MigrationCheck check) {
         return new Json()
                 .put("verdict", check.getVerdict().name().replace("VERDICT_", ""))
-                .put("text", check.getText());
+                .put("text", check.getText())
+                .put("clients", check.getClients().name().replace("CLIENTS_", ""))
+                .put("gain", check.getGain());
     }
 
     private static Json of(Finding finding) {

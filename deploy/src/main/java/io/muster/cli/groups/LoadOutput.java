@@ -1,12 +1,12 @@
 package io.muster.cli.groups;
 
+import io.muster.admin.health.StandIns;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.core.value.member.MemberNames;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupLoad;
-import io.muster.rpc.proto.AdminWire.GroupType;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -38,12 +38,14 @@ final class LoadOutput {
 
     /** For a group whose leader reports no load. The JSON has the same keys. */
     static Output unknown(GroupDetails group) {
-        String reason = group.getType() == GroupType.GROUP_TYPE_CLASSIC
-                ? "it uses the classic protocol"
-                : group.getMembersCount() == 0
-                        ? "it has no members"
-                        : "it has not been sampled yet, or its leader " + group.getLeaderId()
-                                + " does not measure it: it runs an older release, has health.enabled off, or lacks the heap";
+        String reason;
+        if (group.getMembersCount() == 0 || (group.hasMigration() && !StandIns.isPossible(group))) {
+            reason = StandIns.whyNone(group);
+        } else {
+            reason = "it has not been sampled yet, or its leader " + group.getLeaderId()
+                    + " does not measure it: it runs an older release, has "
+                    + (group.hasMigration() ? "health.allGroups" : "health.enabled") + " off, or lacks the heap";
+        }
         String text = "The load of group " + group.getGroupId() + " is not known, because " + reason + ".";
         GroupLoad none = GroupLoad.newBuilder().setText(text).build();
         return new Output(

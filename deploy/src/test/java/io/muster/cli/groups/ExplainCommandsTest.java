@@ -28,13 +28,12 @@ final class ExplainCommandsTest {
 
         assertThat(shown.exitCode()).isEqualTo(3);
         assertThat(shown.text()).isEqualToNormalizingNewlines("""
-      Group orders (consumer, Stable)
-      The group is stable.
+      Problem: Member m is silent.
+      Try:     Do not wait:
+                 muster members remove orders m
 
-      Findings
-        problem  Member m is silent.
-                 Try: Do not wait:
-                        muster members remove orders m""");
+      Group orders (consumer, Stable)
+      The group is stable.""");
         assertThat(shown.json()).contains("\"severity\" : \"problem\"", "\"freeze\" : null");
     }
 
