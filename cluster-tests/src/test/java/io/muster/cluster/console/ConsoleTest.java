@@ -151,7 +151,7 @@ class ConsoleTest {
                             "will get"));
             await(() -> assertThat(browser.text("#timeline tbody tr:first-child"))
                     .contains("billing-2", "Now:", "billing-1", "Under way"));
-            awaitText("#explanation .findings", "billing-1");
+            awaitText("#verdict, #explanation .findings", "billing-1");
             awaitText(".tiles", "Lag 94 records in 6 partitions");
             assertThat(browser.accessibilityTree())
                     .contains("heading: billing", "region: Lag", "rowheader: billing-2", "cell: gives up")
@@ -274,6 +274,11 @@ class ConsoleTest {
                 assertThat(shown.run("groups what-if skewed --by-load -o json").output())
                         .contains("\"byLoad\" : true", "\"name\" : \"console-skewed-", "\"rateAfter\"");
             });
+            await(() -> {
+                round.run();
+                assertThat(browser.text("#verdict")).contains("load.balancing.enable=true");
+                assertThat(browser.text("main")).containsOnlyOnce("load.balancing.enable=true");
+            });
             browser.screenshot("load");
             browser.resize(375);
             try {
@@ -343,12 +348,34 @@ class ConsoleTest {
             sortBy("lag");
             await(() -> assertThat(browser.texts("#groups a")).startsWith("list-c-stuck", "list-a-classic"));
 
+            // A reader who has opened nothing yet sees the verdict, the next step and the lag on one screen.
+            browser.open("about:blank");
+            openGroup("list-c-stuck");
+            awaitFolded(() -> {
+                stuck.heartbeat();
+                assertThat(browser.text("#verdict"))
+                        .contains("has stopped committing on console-mail-0", "What to try");
+                assertThat(browser.text(".tiles")).contains("Lag 9");
+            });
+            assertThat(browser.text("main")).doesNotContain("The group is stable");
+            assertThat(browser.run("return document.querySelector('.tiles').getBoundingClientRect().bottom")
+                            .asInt())
+                    .isLessThan(600);
+            assertThat(browser.run("return document.querySelector('main').getBoundingClientRect().bottom")
+                            .asInt())
+                    .isLessThan(1_000);
+            browser.screenshot("verdict");
+            awaitText("#lag a", topic.name());
+            browser.focus("#lag a");
+            browser.press(Browser.ENTER);
+            await(() -> assertThat(browser.texts("#groups a")).containsExactly("list-c-stuck", "list-a-classic"));
+
             openGroup("list-a-classic");
             awaitText("#migration", "Can migrate");
             awaitText("#partitions", "1 partition on 1 member");
             awaitText(".tiles", "Lag 0 records in 1 partition");
             assertThat(browser.texts("#load")).isEmpty();
-            assertThat(command("groups load list-a-classic")).contains("it uses the classic protocol");
+            assertThat(command("groups load list-a-classic")).contains("health.allGroups");
             browser.screenshot("classic");
 
             open("#/");
@@ -630,7 +657,16 @@ class ConsoleTest {
         await(() -> assertThat(browser.text(selector)).contains(expected));
     }
 
-    private static void await(ThrowingRunnable assertion) {
+    /** Opens the folds first, as they appear. */
+    private void await(ThrowingRunnable assertion) {
+        awaitFolded(() -> {
+            browser.run(
+                    "document.querySelectorAll('.fold > details:not([open]) > summary').forEach(each => each.click())");
+            assertion.run();
+        });
+    }
+
+    private static void awaitFolded(ThrowingRunnable assertion) {
         Awaitility.await().pollDelay(Duration.ZERO).atMost(LIMIT).untilAsserted(assertion);
     }
 

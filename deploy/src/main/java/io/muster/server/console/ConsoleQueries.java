@@ -118,6 +118,7 @@ record ConsoleQueries(Channel node) {
         ListGroupsRequest.Builder request = ListGroupsRequest.newBuilder()
                 .setPageSize(PAGE_SIZE)
                 .setPageToken(query.getOrDefault("page", ""))
+                .setTopic(query.getOrDefault("topic", "").strip())
                 .setIdContains(query.getOrDefault("contains", ""))
                 .setIncludeHealth(isTrue(query, "health"))
                 .setIncludeClassic(isTrue(query, "classic"))

@@ -74,7 +74,8 @@ export class ClusterPage {
   /** A new group that waits for its first sample does not change the verdict. */
   #groupsAreChecked() {
     const {value, error} = this.#groups;
-    return !error && value?.missingShards.length === 0 && (value.counts?.sampled > 0 || value.groups.length === 0);
+    return !error && value?.missingShards.length === 0 && (value.counts?.sampled > 0 || value.groups.length + value.gaps.length === 0)
+      && !value.groups.some(group => group.health?.tooEarly && group.health.lag > 0);
   }
 
   #illGroups() {
@@ -86,6 +87,7 @@ export class ClusterPage {
     return html`
       ${value.missingShards.length ? warning(`The groups of shard ${value.missingShards.join(', ')} are missing.`) : nothing}
       ${value.counts?.unknownLag ? warning(`The lag of ${count(value.counts.unknownLag, 'group')} is not known: ${value.counts.lagTrouble}`) : nothing}
+      ${value.gaps.map(gap => note(printable(gap)))}
       ${ill.length ? groupTable(ill.slice(0, ILL_SHOWN)) : note(none)}
       ${ill.length > ILL_SHOWN ? note(html`<a href="#/groups?ill=true">There are more.</a>`) : nothing}`;
   }

@@ -3,7 +3,7 @@ import {html, nothing} from './lib/lit-html/lit-html.js';
 import {configs} from './configs.js';
 import {Constraints, constraintBadges, pauses} from './constraints.js';
 import {NONE, ago, duration, groupType, name, number, printable, words} from './format.js';
-import {explanation, refusals, worstSeverity} from './explanation.js';
+import {explanation, refusals, verdict, worstFinding} from './explanation.js';
 import {Lag} from './lag.js';
 import {Query} from './live.js';
 import {Load} from './load.js';
@@ -20,7 +20,7 @@ export class GroupPage {
   #group;
   #absent = false;
   #unavailable = '';
-  #classic;
+  #atBrokers;
   #explanation;
   #configs;
   #constraints;
@@ -34,8 +34,8 @@ export class GroupPage {
   constructor(groupId, draw) {
     this.groupId = groupId;
     this.title = printable(groupId, 60);
-    this.#classic = new Query('api/group', undefined, () => {
-      if (this.#absent) this.#show(this.#classic.value ?? undefined);
+    this.#atBrokers = new Query('api/group', undefined, () => {
+      if (this.#absent) this.#show(this.#atBrokers.value ?? undefined);
       draw();
     });
     this.#explanation = new Query('api/explanation', {group: groupId, classic: true}, draw);
@@ -47,17 +47,17 @@ export class GroupPage {
     this.#lag = new Lag(groupId, draw);
     this.#load = new Load(draw);
     this.#topology = new Topology(groupId, draw);
-    this.queries = [this.#classic, this.#explanation, this.#lag.query, this.#configs, this.#topology.query, this.#topology.difference];
+    this.queries = [this.#atBrokers, this.#explanation, this.#lag.query, this.#configs, this.#topology.query, this.#topology.difference];
   }
 
-  /** The watch knows only Muster's own groups. While it has none, the page asks for a classic one. */
+  /** The watch knows only Muster's own groups. While it has none, or the members have returned, the page asks for one of the brokers. */
   receive(event, data) {
     if (event !== 'group') return;
     this.#unavailable = data.unavailable ?? '';
     if (this.#unavailable) return;
-    this.#absent = data.absent === true;
-    if (this.#absent) this.#classic.refresh({group: this.groupId, classic: true});
-    if (!this.#absent || !isClassic(this.#group)) this.#show(data.group);
+    this.#absent = data.absent === true || (data.group?.members.length === 0 && isAtBrokers(this.#explanation.value));
+    if (this.#absent) this.#atBrokers.refresh({group: this.groupId, classic: true});
+    if (!this.#absent || !isAtBrokers(this.#group)) this.#show(data.group);
     this.#explanation.refresh();
   }
 
@@ -77,24 +77,25 @@ export class GroupPage {
   }
 
   #isUnknown() {
-    return this.#absent && !this.#group && (this.#classic.value !== undefined || this.#classic.error !== '');
+    return this.#absent && !this.#group && this.#atBrokers.value !== undefined;
   }
 
   template() {
     const group = this.#group;
     const explained = this.#explanation.value;
-    const own = !isClassic(group);
+    const own = !isAtBrokers(group);
     const lag = this.#lag.query.error ? undefined : this.#lag.query.value;
     return html`
       ${this.#heading(group, explained)}
       ${this.#unavailable ? warning(`The group cannot be read at the moment: ${this.#unavailable}`) : nothing}
-      ${this.#isUnknown() ? note('Muster has no such group. It may have been deleted, or the brokers coordinate it and no member uses a gateway.') : nothing}
+      ${this.#isUnknown() ? note('Muster has no such group. It may have been deleted, or it runs at the brokers and health.allGroups is off.') : nothing}
+      ${verdict(this.#explanation)}
       ${group ? this.#tiles(group, explained?.rebalances.at(-1)) : nothing}
       ${group ? this.#constraints.template(group, this.#members) : nothing}
       ${group || explained ? explanation(this.#explanation, group) : nothing}
       ${group ? this.#map.template(group, this.#members, this.#lag.partitions(), pauses(group)) : nothing}
       ${explained && own ? this.#timeline.template(explained) : nothing}
-      ${own && group?.members.length && lag ? this.#load.template(lag.load, group, this.#members) : nothing}
+      ${group?.members.length && (own ? lag : lag?.load) ? this.#load.template(lag.load, group, this.#members) : nothing}
       ${group ? this.#lag.template(this.#members) : nothing}
       ${group ? this.#topology.template(group, this.#members, this.#lag.byTopic()) : nothing}
       ${group ? this.#members.template() : nothing}
@@ -103,7 +104,7 @@ export class GroupPage {
   }
 
   #heading(group, explained) {
-    const worst = explained && worstSeverity(explained);
+    const worst = explained && worstFinding(explained)?.severity;
     return html`
       <div class="title">
         <h1>${name(this.groupId)}</h1>
@@ -112,13 +113,13 @@ export class GroupPage {
         ${group?.migration ? html`<span id="migration">${migrationBadge(group.migration)}</span>` : nothing}
         ${explained?.freeze ? badge('Frozen', 'info') : nothing}
         ${group ? html`<span class="muted">${groupType(group.type)} group ${group.assignor ? html`· assignor ${name(group.assignor, 60)}` : nothing}
-          · ${isClassic(group) ? 'coordinated by the brokers' : `shard ${group.shard}, led by ${group.leaderId}`}</span>` : nothing}
+          · ${isAtBrokers(group) ? `coordinated by ${group.migration.clients === 'CLIENTS_OTHER_CLUSTER' ? 'that cluster' : 'the brokers'}` : `shard ${group.shard}, led by ${group.leaderId}`}</span>` : nothing}
       </div>`;
   }
 
   #tiles(group, last) {
-    if (isClassic(group)) {
-      return html`<dl class="tiles">${tile('Members', number(group.members.length), 'of the classic protocol')}${this.#lag.tile()}</dl>`;
+    if (isAtBrokers(group)) {
+      return html`<dl class="tiles">${tile('Members', number(group.members.length), 'as the brokers list them')}${this.#lag.tile()}</dl>`;
     }
     const moving = this.#members.moving();
     return html`
@@ -133,7 +134,7 @@ export class GroupPage {
   }
 }
 
-const isClassic = group => group?.type === 'GROUP_TYPE_CLASSIC';
+const isAtBrokers = group => group?.migration !== undefined;
 
 function began(rebalance, group) {
   if (!rebalance) return 'none is known';

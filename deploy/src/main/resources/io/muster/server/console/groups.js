@@ -31,7 +31,7 @@ export class GroupsPage {
   #typing;
 
   constructor(parameters, draw) {
-    this.#filters = Object.fromEntries(['contains', 'states', 'type', 'ill', 'order'].map(key => [key, parameters.get(key) ?? '']));
+    this.#filters = Object.fromEntries(['contains', 'topic', 'states', 'type', 'ill', 'order'].map(key => [key, parameters.get(key) ?? '']));
     this.#draw = draw;
     this.#list = new Query('api/groups', this.#request(), draw);
     this.queries = [this.#list];
@@ -56,11 +56,14 @@ export class GroupsPage {
       <select aria-label=${label} @change=${event => this.#filter(key, event.target.value)}>
         ${Object.entries(options).map(([value, text]) => html`<option value=${value} ?selected=${value === this.#filters[key]}>${text}</option>`)}
       </select>`;
+    const search = (key, label, placeholder) => html`
+      <input type="search" aria-label=${label} placeholder=${placeholder} .defaultValue=${this.#filters[key]}
+        @input=${event => this.#type(key, event.target.value)}>`;
+    const title = this.#list.value?.allGroups ? 'All groups' : "Muster's groups, and classic ones behind its gateways";
     return html`
       <div class="title"><h1>Groups</h1>${healthBadges(this.#list.value?.counts)}</div>
-      ${card('groups', "Muster's groups, and classic ones behind its gateways", this.#results(), html`
-        <input type="search" aria-label="The group id contains" placeholder="Group id contains…" .defaultValue=${this.#filters.contains}
-          @input=${event => this.#type(event.target.value)}>
+      ${card('groups', title, this.#results(), html`
+        ${search('contains', 'The group id contains', 'Group id contains…')} ${search('topic', 'Reads the topic', 'Reads the topic…')}
         ${select('states', 'State', STATES)} ${select('type', 'Type', TYPES)}
         ${checkbox('Only unhealthy ones', this.#filters.ill !== '', checked => this.#filter('ill', checked ? 'true' : ''))}`)}`;
   }
@@ -71,10 +74,11 @@ export class GroupsPage {
     if (!page) return note('Looking…');
     const none = Object.values({...this.#filters, order: ''}).some(Boolean) || this.#tokens.length > 1
       ? 'No group matches.'
-      : 'There is no group yet. One appears when a consumer joins through a gateway.';
+      : `There is no group yet.${page.allGroups ? '' : ' One appears when a consumer joins through a gateway.'}`;
     const more = page.nextPageToken !== '' && page !== this.#outdated;
     return html`
       ${page.missingShards.length ? warning(`The groups of shard ${page.missingShards.join(', ')} are missing.`) : nothing}
+      ${page.gaps.map(gap => note(printable(gap)))}
       ${page.groups.length ? groupTable(page.groups, this.#request().order, order => this.#filter('order', order)) : note(none)}
       ${page.nextPageToken || this.#tokens.length > 1 ? html`
         <div class="pager">
@@ -84,9 +88,10 @@ export class GroupsPage {
         </div>` : nothing}`;
   }
 
-  #type(text) {
+  #type(key, text) {
+    this.#filters[key] = text;
     clearTimeout(this.#typing);
-    this.#typing = setTimeout(() => this.#filter('contains', text), TYPING_MILLIS);
+    this.#typing = setTimeout(() => this.#filter(key, text), TYPING_MILLIS);
   }
 
   /** The URL keeps the filters, for the back button and for links. */
@@ -117,7 +122,8 @@ function healthBadges(counts) {
   return html`
     ${counts.problems ? badge(`${number(counts.problems)} with a problem`, 'bad') : nothing}
     ${counts.warnings ? badge(`${number(counts.warnings)} with a warning`, 'warn') : nothing}
-    <span class="muted">${count(counts.sampled, 'group')} checked${counts.classic ? `, ${number(counts.classic)} classic` : ''}</span>`;
+    <span class="muted">${count(counts.sampled, 'group')} checked${counts.classic ? `, ${number(counts.classic)} classic` : ''}${
+      counts.unsampled ? `, ${number(counts.unsampled)} to go` : ''}</span>`;
 }
 
 /** @param sort takes the order that was asked for; without it the columns cannot be sorted */
@@ -143,7 +149,7 @@ const pause = sample => sample?.paused ? html`<div>${badge(sample.fullyPaused ? 
 
 function health(sample) {
   if (!sample) return html`<span class="muted">Not checked yet</span>`;
-  if (!sample.worst) return sample.lagTrouble ? badge('Lag not known') : badge('OK', 'good');
+  if (!sample.worst) return sample.lagTrouble ? badge('Lag not known') : sample.tooEarly ? badge('Too early to tell') : badge('OK', 'good');
   return html`
     ${severityBadge(sample.worst.severity)} <strong>${[...new Set(sample.kinds)].map(words).join(', ')}</strong>
     <div class="clamp muted small" title=${prose(sample.worst.text)}>${prose(sample.worst.text)}</div>`;

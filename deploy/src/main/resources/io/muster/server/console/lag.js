@@ -3,7 +3,7 @@ import {html, nothing} from './lib/lit-html/lit-html.js';
 import {NONE, behind, count, name, number, sum} from './format.js';
 import {LagPlot} from './lag-plot.js';
 import {Query} from './live.js';
-import {Pager, badge, bar, card, checkbox, note, swatch, table, tile, warning} from './parts.js';
+import {Pager, badge, bar, checkbox, fold, note, swatch, table, tile, warning} from './parts.js';
 
 const EVERY_MILLIS = 2_000;
 const PROGRESS = {
@@ -57,16 +57,16 @@ export class Lag {
 
   template(members) {
     const {value: lag, error} = this.query;
-    if (error) return card('lag', 'Lag', warning(`The lag is not known: ${error}`));
-    if (!lag) return card('lag', 'Lag', note('Asking the brokers…'));
-    if (!lag.partitions.length) return card('lag', 'Lag', note('The group has neither partitions nor committed offsets.'));
+    if (error) return fold('lag', 'Lag', warning(`The lag is not known: ${error}`));
+    if (!lag) return fold('lag', 'Lag', note('Asking the brokers…'));
+    if (!lag.partitions.length) return fold('lag', 'Lag', note('The group has neither partitions nor committed offsets.'));
     const owner = memberId => memberId ? html`${swatch(members.find(memberId))}${name(members.label(memberId), 40)}` : 'No owner';
-    return card('lag', 'Lag', html`
+    return fold('lag', 'Lag', html`
       ${lag.trouble ? warning(`End offsets are missing: ${lag.trouble}`) : nothing}
       ${this.#known().length ? this.#plot.template() : note('The lag is not known until the group commits.')}
       ${lag.uncountedRecords > 0 ? note(`Up to ${number(lag.uncountedRecords)} more may wait in partitions without a committed offset.`) : nothing}
       <div class="halves">
-        ${sums('Topic', totals(lag.partitions, each => each.topic), topic => name(topic), this.#pagers.topics)}
+        ${sums('Topic', totals(lag.partitions, each => each.topic), readers, this.#pagers.topics)}
         ${sums('Member', totals(lag.partitions, each => each.memberId), owner, this.#pagers.owners)}
       </div>
       ${this.#byPartition(lag.partitions, owner)}`, html`
@@ -99,6 +99,8 @@ export class Lag {
     return this.partitions().filter(each => each.lag !== undefined && each.progress !== 'PROGRESS_NOT_SUBSCRIBED');
   }
 }
+
+const readers = topic => html`<a href="#/groups?${new URLSearchParams({topic})}" title="The groups that read this topic">${name(topic)}</a>`;
 
 const mostFirst = (a, b) => (b.lag ?? -1) - (a.lag ?? -1);
 

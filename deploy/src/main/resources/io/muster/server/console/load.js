@@ -1,7 +1,7 @@
 // Each member's load against its capacity, and what assignment by load does or would do. It comes with the lag.
 import {html, nothing} from './lib/lit-html/lit-html.js';
-import {NONE, count, name, number, printable, prose} from './format.js';
-import {Pager, badge, card, note, swatch, table} from './parts.js';
+import {NONE, count, name, number, prose} from './format.js';
+import {Pager, badge, fold, note, swatch, table} from './parts.js';
 
 const STATES = {STATE_KEEPS_UP: ['Keeps up', 'good'], STATE_BEHIND: ['Behind', 'warn'], STATE_OVERLOADED: ['Overloaded', 'bad'], STATE_STUCK: ['Stuck', 'bad']};
 
@@ -12,14 +12,13 @@ export class Load {
     this.#pagers = {members: new Pager('bars', 10, draw), moves: new Pager('moves', 5, draw)};
   }
 
-  /** @param load undefined if the leader has none */
+  /** @param load undefined if the leader has none. If it has advice, the explanation says it */
   template(load, group, members) {
-    if (!load) return card('load', 'Load', note('The load is not known. The group has not been sampled yet, or its leader runs an older release, has health.enabled off, or lacks the heap.'));
+    if (!load) return fold('load', 'Load', note('The load is not known. The group has not been sampled yet, or its leader runs an older release, has health.enabled off, or lacks the heap.'));
     const who = memberId => html`${swatch(members.find(memberId))}${name(members.label(memberId), 40)}`;
-    const streams = group.type === 'GROUP_TYPE_STREAMS';
-    return card('load', 'Load', html`
-      <p class="summary">${prose(load.text)}</p>
-      ${load.advice ? note(printable(load.advice)) : nothing}
+    const streams = group.type === 'GROUP_TYPE_STREAMS' && !group.migration;
+    return fold('load', 'Load', html`
+      ${load.advice ? nothing : html`<p class="summary">${prose(load.text)}</p>`}
       ${note(needed(load, streams ? 'thread' : 'member'))}
       ${load.members.length ? this.#members(load, members, who) : nothing}
       ${load.omittedMembers ? note(`Not listed: ${count(load.omittedMembers, 'less busy member')}.`) : nothing}

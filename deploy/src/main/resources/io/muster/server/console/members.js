@@ -2,7 +2,7 @@
 import {html, nothing} from './lib/lit-html/lit-html.js';
 import {NONE, ago, host, name, printable, ranges, withShortThreads} from './format.js';
 import {Matrix, holdings} from './matrix.js';
-import {Pager, badge, card, checkbox, note, swatch, table} from './parts.js';
+import {Pager, badge, checkbox, fold, note, swatch, table} from './parts.js';
 
 /** The epoch of a static member that has left for a while. */
 const AWAY = -2;
@@ -75,10 +75,10 @@ export class Members {
   }
 
   template() {
-    if (!this.#all.length) return card('members', 'Members and assignment', note('The group has no members.'));
+    if (!this.#all.length) return fold('members', 'Members and assignment', note('The group has no members.'));
     const matching = this.#all.filter(member => this.#matches(member));
     const shown = this.#pager.slice(matching);
-    return card('members', 'Members and assignment', shown.length ? html`
+    return fold('members', 'Members and assignment', shown.length ? html`
       ${this.#matrix.template(shown, this.#group.type === 'GROUP_TYPE_STREAMS')}
       ${table('Members', ['Member', 'Host', '#Epoch', '#Heartbeat', 'Current', 'Target'], shown.map(member => this.#row(member)))}` : note('No member matches.'), html`
       ${checkbox('Only those that move', this.#onlyMoving, value => this.#filter(this.#text, value))}

@@ -1,7 +1,7 @@
 // All partitions of a group, or all its active tasks, as one cell each in the colour of its owner.
 import {html, nothing} from './lib/lit-html/lit-html.js';
 import {count, name, number, printable} from './format.js';
-import {Pager, card, note, swatch} from './parts.js';
+import {Pager, fold, note, swatch} from './parts.js';
 
 /** With more cells than this, they are too small for their numbers. */
 const MAX_NUMBERED = 600;
@@ -28,12 +28,12 @@ export class PartitionMap {
     const streams = group.type === 'GROUP_TYPE_STREAMS';
     const [title, noun] = streams ? ['Tasks', 'task'] : ['Partitions', 'partition'];
     const all = cells(group, members, lags, paused);
-    if (!all.length) return card('partitions', title, note(`The group has no ${noun}s.`));
+    if (!all.length) return fold('partitions', title, note(`The group has no ${noun}s.`));
     if (!members.find(this.#chosen)) this.#chosen = undefined;
     const shown = this.#pager.slice(all);
     const rows = [...Map.groupBy(shown, cell => cell.source)];
     const numbered = shown.length <= MAX_NUMBERED;
-    return card('partitions', title, html`
+    return fold('partitions', title, html`
       <div class="map ${numbered ? '' : 'dense'} ${rows.every(([, some]) => some.length <= 12) ? 'short' : ''}">${rows.map(([source, some]) => html`
         <div class="row">
           <div class="line">${streams ? 'Subtopology ' : ''}${name(source, 60)}</div>

@@ -5,7 +5,8 @@ import {number, printable, words} from './format.js';
 /** Stable has no tone, because a stable group can be unhealthy. */
 const STATE_TONES = {ASSIGNING: 'info', RECONCILING: 'warn', NOT_READY: 'bad'};
 const SEVERITIES = {SEVERITY_WARNING: ['Warning', 'warn'], SEVERITY_PROBLEM: ['Problem', 'bad']};
-const MIGRATIONS = {VERDICT_READY: ['Can migrate', 'info'], VERDICT_BLOCKED: ['Cannot migrate', 'warn']};
+const MIGRATIONS = {VERDICT_READY: ['Can migrate', 'info'], VERDICT_BLOCKED: ['Cannot migrate', 'warn'], VERDICT_NOT_BEGUN: ['At the brokers']};
+const CLIENTS = {CLIENTS_OFFSETS_ONLY: ['Only offsets'], CLIENTS_OTHER_PROTOCOL: ['At the brokers'], CLIENTS_OTHER_CLUSTER: ['In another Muster cluster']};
 
 export const badge = (text, tone = '') => html`<span class="badge ${tone}">${text}</span>`;
 
@@ -16,7 +17,7 @@ export function severityBadge(severity, label) {
   return badge(label ?? text, tone);
 }
 
-export const migrationBadge = ({verdict}) => badge(...MIGRATIONS[verdict] ?? ['Not checked']);
+export const migrationBadge = ({verdict, clients}) => badge(...MIGRATIONS[verdict] ?? CLIENTS[clients] ?? ['Not checked']);
 
 /** The colour that a member has everywhere on the page. */
 export const swatch = member => member ? html`<span class="swatch" .style=${`background: ${member.colour}`}></span>` : nothing;
@@ -25,6 +26,18 @@ export const card = (id, title, body, controls = nothing) => html`
   <section id=${id} class="card" aria-labelledby="${id}-title">
     <div class="card-head"><h2 id="${id}-title">${title}</h2><div class="controls">${controls}</div></div>
     ${body}
+  </section>`;
+
+const unfolded = new Set();
+
+/** A card that is closed at first. One that the reader has opened stays open from group to group. */
+export const fold = (id, title, body, controls = nothing) => html`
+  <section id=${id} class="card fold" aria-labelledby="${id}-title">
+    <details .open=${unfolded.has(id)} @toggle=${event => event.target.open ? unfolded.add(id) : unfolded.delete(id)}>
+      <summary><h2 id="${id}-title">${title}</h2></summary>
+      <div class="controls">${controls}</div>
+      ${body}
+    </details>
   </section>`;
 
 export const tile = (label, value, remark, tone = '') => html`

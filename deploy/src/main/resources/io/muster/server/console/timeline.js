@@ -1,7 +1,7 @@
 // The rebalances of a group: when, why, how long until stable, who held them up, and what the present one waits for.
 import {html, nothing} from './lib/lit-html/lit-html.js';
 import {NONE, ago, count, duration, name, printable, prose, time, withShortThreads, words} from './format.js';
-import {Pager, badge, bar, card, note, table} from './parts.js';
+import {Pager, badge, bar, fold, note, table} from './parts.js';
 
 const OUTCOMES = {
   OUTCOME_UNDER_WAY: ['Under way', 'warn'], OUTCOME_STABLE: ['Stable', 'good'], OUTCOME_EMPTY: ['Empty', ''],
@@ -21,10 +21,10 @@ export class Timeline {
 
   template(explained) {
     const latestFirst = explained.rebalances.toReversed();
-    if (!latestFirst.length) return card('timeline', 'Rebalances', note('The group has not rebalanced.'));
+    if (!latestFirst.length) return fold('timeline', 'Rebalances', note('The group has not rebalanced.'));
     const shown = this.#pager.slice(latestFirst);
     const longest = Math.max(...latestFirst.map(each => each.durationMillis ?? 0));
-    return card('timeline', 'Rebalances', html`
+    return fold('timeline', 'Rebalances', html`
       ${strip(explained)}
       ${table('Rebalances, the latest first', ['When', 'Why it began', '#Epoch', '#Time to stable', 'Held up by', 'Outcome'], shown.map(each => html`
         <tr>

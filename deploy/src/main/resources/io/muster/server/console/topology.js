@@ -2,7 +2,7 @@
 import {html, nothing, svg} from './lib/lit-html/lit-html.js';
 import {compact, count, name, number, printable, sum, words} from './format.js';
 import {Query} from './live.js';
-import {badge, card, checkbox, note, warning} from './parts.js';
+import {badge, checkbox, fold, note, warning} from './parts.js';
 import {layout, storeRows} from './topology-layout.js';
 import {components, graphOf} from './topology-model.js';
 
@@ -38,7 +38,7 @@ export class Topology {
 
   /** The node asks the brokers for the internal topics' configs, so this does not follow every change of the group. */
   update(group) {
-    if (group?.type !== 'GROUP_TYPE_STREAMS') return;
+    if (group?.type !== 'GROUP_TYPE_STREAMS' || group.migration) return;
     const epochs = `${group.groupEpoch} ${group.topologyEpoch}`;
     if (epochs === this.#asked.epochs && performance.now() - this.#asked.atMillis < EVERY_MILLIS) return;
     this.#asked = {epochs, atMillis: performance.now()};
@@ -47,16 +47,16 @@ export class Topology {
 
   /** @param lags the known lag by topic */
   template(group, members, lags) {
-    if (group.type !== 'GROUP_TYPE_STREAMS') return nothing;
+    if (group.type !== 'GROUP_TYPE_STREAMS' || group.migration) return nothing;
     const {value: topology, error} = this.query;
-    if (error) return card('topology', 'Topology', warning(`The topology is not known: ${error}`));
-    if (!topology) return card('topology', 'Topology', note('Looking…'));
+    if (error) return fold('topology', 'Topology', warning(`The topology is not known: ${error}`));
+    if (!topology) return fold('topology', 'Topology', note('Looking…'));
     const find = wanted => topology.versions.find(each => each.version === wanted);
     const shown = find(this.#chosen.shown) ?? find(topology.currentVersion) ?? topology.versions.at(-1);
-    if (!shown) return card('topology', 'Topology', note('The group has no topology until a member joins.'));
+    if (!shown) return fold('topology', 'Topology', note('The group has no topology until a member joins.'));
     const base = this.#chosen.base === shown.version ? undefined : find(this.#chosen.base);
     const running = !base && shown.members.length ? new Running(group, shown, members, lags) : undefined;
-    return card('topology', 'Topology', html`
+    return fold('topology', 'Topology', html`
       ${base ? this.#comparison(base, shown) : nothing}
       ${this.#graph(shown, base, running)}
       ${topology.drift.map(each => warning(`${each.topic} has ${each.config}=${each.actual}, and the topology wants ${each.wanted}.`))}
