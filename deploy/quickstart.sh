@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Builds what is missing and runs `muster quickstart` with the given options, for example: deploy/quickstart.sh --once
+# With --bootstrap-server HOST:PORT, it runs `muster server` for your own Kafka instead.
 # Needs a JDK 17 and Maven; stop it with Ctrl-C.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
@@ -54,4 +55,10 @@ build() {
 }
 
 is_built || build
+case " $* " in
+  *" --bootstrap-server"[\ =]*)
+    echo "For the other commands: export PATH=\"$distribution/bin:\$PATH\""
+    exec "$distribution/bin/muster" server "$@"
+    ;;
+esac
 exec "$distribution/bin/muster" quickstart "$@"

@@ -2,11 +2,16 @@ package io.muster.cli;
 
 import io.muster.raft.config.SkippedEntry;
 import io.muster.server.NodeMain;
+import io.muster.server.SingleNode;
+import io.muster.server.SingleNodeFiles;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -17,7 +22,11 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "server",
         description = "Runs a node: a coordinator, a gateway, or both.",
-        footer = {"%nExample:", "  muster server --config /etc/muster/muster.yaml"},
+        footer = {
+            "%nExamples:",
+            "  muster server --bootstrap-server localhost:9092",
+            "  muster server --config /etc/muster/muster.yaml"
+        },
         exitCodeList = {
             "0:Stopped by SIGTERM.",
             "1:Cannot start.",
@@ -29,8 +38,27 @@ public final class ServerCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--config", required = true, paramLabel = "FILE", description = "The node's configuration (YAML).")
-    private Path file;
+    @Option(names = "--config", paramLabel = "FILE", description = "The node's configuration (YAML).")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--bootstrap-server",
+            split = ",",
+            paramLabel = "HOST:PORT",
+            description = "Instead of --config: runs one node on loopback, which shows all groups of these brokers.")
+    private List<String> bootstrapServers = List.of();
+
+    @Option(
+            names = "--command-config",
+            paramLabel = "PROPERTIES",
+            description = "With --bootstrap-server: a file of Kafka client properties.")
+    private @Nullable Path properties;
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIRECTORY",
+            description = "With --bootstrap-server: where the node keeps its data. Default: ~/.local/state/muster")
+    private @Nullable Path data;
 
     @Option(
             names = "--skip-entry",
@@ -41,7 +69,20 @@ public final class ServerCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return NodeMain.run(file, skipped(), spec.commandLine().getErr());
+        CommandLine command = spec.commandLine();
+        if (file != null && bootstrapServers.isEmpty() && properties == null && data == null) {
+            return NodeMain.run(file, skipped(), command.getErr());
+        }
+        if (file != null || bootstrapServers.isEmpty()) {
+            throw new ParameterException(
+                    command, "give either --config FILE, or --bootstrap-server HOST:PORT with its options");
+        }
+        Path directory = Objects.requireNonNullElseGet(data, SingleNodeFiles::defaultDirectory);
+        return new SingleNode(
+                        bootstrapServers,
+                        properties,
+                        new SingleNodeFiles(directory.toAbsolutePath().normalize()))
+                .run(skipped(), command.getOut(), command.getErr());
     }
 
     private Set<SkippedEntry> skipped() {

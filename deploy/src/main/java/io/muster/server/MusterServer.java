@@ -296,7 +296,7 @@ public final class MusterServer {
                         .completeOnTimeout(true, reconnectTime.toMillis(), TimeUnit.MILLISECONDS)
                         .join();
             }
-            coordinator.ifPresent(handOver);
+            coordinator.ifPresent(handOver.andThen(this::warnOfClaims));
             gateway.ifPresent(GatewayNode::close);
             console.ifPresent(ConsoleServer::close);
             monitoring.ifPresent(MonitoringServer::close);
@@ -307,6 +307,17 @@ public final class MusterServer {
             LOG.info("Muster has stopped");
         } finally {
             stopped.countDown();
+        }
+    }
+
+    /** A single node has no successor, and may have been only a trial. */
+    private void warnOfClaims(CoordinatorNode node) {
+        if (config.cluster().nodes().size() == 1 && brokers.isPresent() && node.holdsClaims()) {
+            LOG.warn(
+                    "this node's groups stay locked at the brokers. Start it again, or stop their clients and run this, with --command-config"
+                            + " if the brokers need it: muster groups release --all --bootstrap-server {} --cluster {} --execute",
+                    String.join(",", config.upstream().bootstrapServers()),
+                    config.cluster().name());
         }
     }
 

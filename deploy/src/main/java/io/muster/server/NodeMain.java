@@ -13,6 +13,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
@@ -39,9 +40,20 @@ public final class NodeMain {
      */
     public static int run(Path configFile, Set<SkippedEntry> skippedEntries, PrintWriter err)
             throws InterruptedException {
+        return run(() -> configFile, skippedEntries, err, config -> {});
+    }
+
+    /** Provides a node's configuration file. */
+    interface ConfigSource {
+        Path get() throws InvalidConfigException, StartException;
+    }
+
+    static int run(
+            ConfigSource configFile, Set<SkippedEntry> skippedEntries, PrintWriter err, Consumer<MusterConfig> started)
+            throws InterruptedException {
         try {
             List<String> warnings = new ArrayList<>();
-            MusterConfig config = ConfigFile.read(configFile, warnings::add);
+            MusterConfig config = ConfigFile.read(configFile.get(), warnings::add);
             if (config.monitoring().jsonLogs()) {
                 JsonLogLayout.install();
             }
@@ -58,6 +70,7 @@ public final class NodeMain {
             server.start();
             Runtime.getRuntime().addShutdownHook(new Thread(server::stop, "muster-stop"));
             server.announce();
+            started.accept(config);
             server.awaitStop();
             return 0;
         } catch (InvalidConfigException e) {

@@ -130,6 +130,9 @@ class DistributionIT {
             int bootstrap =
                     config.gateway().location().bootstrap().orElseThrow().port();
             assertThat(services.get(host).at("/ports/1").asText()).endsWith(bootstrap + ":" + bootstrap);
+            assertThat(services.get(host).at("/ports/2").asText())
+                    .startsWith("127.0.0.1:")
+                    .endsWith(":" + config.monitoring().console().port());
         }
     }
 

@@ -2,6 +2,7 @@ package io.muster.cli.client;
 
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.security.ClusterCredentials;
+import io.muster.server.SingleNodeFiles;
 import io.muster.server.config.MusterConfig.Address;
 import io.muster.server.config.SecretAccess;
 import io.muster.server.config.SecretFile;
@@ -46,7 +47,8 @@ public final class AdminOptions {
             split = ",",
             defaultValue = "${env:MUSTER_ADMIN}",
             paramLabel = "HOST:PORT",
-            description = "The rpc addresses of any nodes; the first that answers is used. Default: MUSTER_ADMIN.")
+            description =
+                    "The rpc addresses of any nodes; the first that answers is used. Default: MUSTER_ADMIN, or the node of muster server --bootstrap-server.")
     private @Nullable List<String> admin;
 
     @Option(
@@ -207,7 +209,12 @@ public final class AdminOptions {
 
     private List<Address> addresses() {
         if (admin == null || admin.isEmpty()) {
-            throw usageError("say which node to ask: --admin HOST:PORT or MUSTER_ADMIN");
+            return List.of(
+                    address(
+                            SingleNodeFiles.lastStarted()
+                                    .orElseThrow(
+                                            () -> usageError(
+                                                    "say which node to ask: --admin HOST:PORT or MUSTER_ADMIN. To start one: muster server --bootstrap-server HOST:PORT"))));
         }
         return admin.stream().map(this::address).distinct().toList();
     }
