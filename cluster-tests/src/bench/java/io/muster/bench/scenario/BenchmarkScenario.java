@@ -24,6 +24,7 @@ public interface BenchmarkScenario {
                 new ServerRollScenario(),
                 new NeighboursScenario(),
                 new SamplingScenario(),
+                new FirstLookScenario(),
                 new DirectRecordsScenario(),
                 new PatternsScenario(),
                 new LoadScenario());
