@@ -19,6 +19,7 @@ const CONFIGS_EVERY_MILLIS = 5_000;
 export class GroupPage {
   #group;
   #absent = false;
+  #hasMembers = false;
   #unavailable = '';
   #atBrokers;
   #explanation;
@@ -35,7 +36,8 @@ export class GroupPage {
     this.groupId = groupId;
     this.title = printable(groupId, 60);
     this.#atBrokers = new Query('api/group', undefined, () => {
-      if (this.#absent) this.#show(this.#atBrokers.value ?? undefined);
+      const found = this.#atBrokers.value ?? undefined;
+      if (!this.#hasMembers && (isAtBrokers(found) || isAtBrokers(this.#group))) this.#show(found);
       draw();
     });
     this.#explanation = new Query('api/explanation', {group: groupId, classic: true}, draw);
@@ -50,14 +52,15 @@ export class GroupPage {
     this.queries = [this.#atBrokers, this.#explanation, this.#lag.query, this.#configs, this.#topology.query, this.#topology.difference];
   }
 
-  /** The watch knows only Muster's own groups. While it has none, or the members have returned, the page asks for one of the brokers. */
+  /** The watch knows only Muster's own groups. While it shows no members, the page asks whether the brokers have the group. */
   receive(event, data) {
     if (event !== 'group') return;
     this.#unavailable = data.unavailable ?? '';
     if (this.#unavailable) return;
-    this.#absent = data.absent === true || (data.group?.members.length === 0 && isAtBrokers(this.#explanation.value));
-    if (this.#absent) this.#atBrokers.refresh({group: this.groupId, classic: true});
-    if (!this.#absent || !isAtBrokers(this.#group)) this.#show(data.group);
+    this.#absent = data.absent === true;
+    this.#hasMembers = data.group?.members.length > 0;
+    if (!this.#hasMembers) this.#atBrokers.refresh({group: this.groupId, classic: true});
+    if (this.#hasMembers || !isAtBrokers(this.#group)) this.#show(data.group);
     this.#explanation.refresh();
   }
 
