@@ -39,6 +39,8 @@ public record SingleNode(
         NodeMain.ConfigSource source = () -> {
             prepare();
             isPrepared.set(true);
+            out.println("The brokers answer. Starting the node ...");
+            out.flush();
             return files.config();
         };
         int exit = NodeMain.run(source, skippedEntries, err, config -> {

@@ -214,7 +214,7 @@ public final class AdminOptions {
                             SingleNodeFiles.lastStarted()
                                     .orElseThrow(
                                             () -> usageError(
-                                                    "say which node to ask: --admin HOST:PORT or MUSTER_ADMIN. To start one: muster server --bootstrap-server HOST:PORT"))));
+                                                    "say which node to ask: --admin HOST:PORT or MUSTER_ADMIN. A node of muster server --bootstrap-server needs neither, once it has started"))));
         }
         return admin.stream().map(this::address).distinct().toList();
     }
