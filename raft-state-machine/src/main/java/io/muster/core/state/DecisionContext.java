@@ -31,4 +31,9 @@ public record DecisionContext(
     public DecisionContext(long nowMillis, TopicCatalogue topics, CoordinatorConfig config, LeaderMemory memory) {
         this(nowMillis, nowMillis, LeaderMemory.NEVER, topics, config, memory, FeatureLevel.SUPPORTED, ShardTime.NONE);
     }
+
+    public DecisionContext withTopics(TopicCatalogue next) {
+        return new DecisionContext(
+                nowMillis, wallMillis, topicsCreatedAtMillis, next, config, memory, featureLevel, time);
+    }
 }

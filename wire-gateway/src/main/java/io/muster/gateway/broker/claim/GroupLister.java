@@ -2,6 +2,7 @@ package io.muster.gateway.broker.claim;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.muster.core.collection.SafeCopies;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.value.GroupState;
@@ -89,7 +90,7 @@ final class GroupLister {
                     .map(ListedGroup::groupId)
                     .sorted()
                     .toList();
-            shareGroups = Set.copyOf(share);
+            shareGroups = SafeCopies.setOf(share);
             if (!share.isEmpty()) {
                 gaps.add("Share groups have no committed offsets, and are left out: "
                         + HistoryMessages.abbreviated(share) + ".");
