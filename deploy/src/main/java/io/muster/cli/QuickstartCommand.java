@@ -17,7 +17,12 @@ import picocli.CommandLine.Spec;
 /** {@code muster quickstart}. */
 @Command(
         name = "quickstart",
-        footer = {"%nExamples:", "  muster quickstart", "  muster quickstart --no-demo --port 19092"},
+        footer = {
+            "%nExamples:",
+            "  muster quickstart",
+            "  muster quickstart --no-demo --port 19092",
+            "%nFor your own Kafka, give --bootstrap-server to muster server or to quickstart.sh."
+        },
         description =
                 "Runs Apache Kafka, three Muster nodes and a word-count application on this machine, and kills the leader once.")
 @SuppressWarnings("NullAway.Init") // picocli sets the fields

@@ -44,7 +44,8 @@ record QuotedCommand(List<String> arguments) {
 
     /** Gives one command per alternative of a word such as {@code bash|zsh}. */
     private static Stream<QuotedCommand> of(MatchResult match) {
-        String line = Optional.ofNullable(match.group(1)).orElse("") + match.group(2);
+        String ofScript = match.group(2).contains(" --bootstrap-server") ? "server" : "quickstart";
+        String line = (match.group(1) == null ? "" : ofScript) + match.group(2);
         Optional<String> choice = Pattern.compile("[\\w-]+(\\|[\\w-]+)+")
                 .matcher(line)
                 .results()

@@ -96,6 +96,8 @@ class CompatibilityTest {
         Set<String> broken = released.missingIn(surface);
         Set<String> added = surface.missingIn(released);
         broken.removeIf(fact -> CHANGED_DEFAULTS.containsKey(fact) && added.contains(CHANGED_DEFAULTS.get(fact)));
+        // A command that no longer needs any option still serves those who give it.
+        broken.removeIf(fact -> added.contains(fact.replaceFirst(": needs\\(.+\\)$", ": needs()")));
         for (String superseded : SUPERSEDED.getOrDefault(release, List.of())) {
             if (!broken.removeIf(fact -> fact.matches(superseded))) {
                 broken.add("needs no exception for " + superseded);
