@@ -8,6 +8,7 @@ import io.muster.core.value.classic.Migration;
 import io.muster.storage.StoreBatch;
 import java.util.Arrays;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 
 /** Translates the records of consumer groups. */
@@ -80,6 +81,25 @@ record ConsumerGroupRecordCodec(StoreBatch writes) implements RecordWriter, Cons
                         .setGeneration(migration.generation())
                         .addAllTopics(migration.topics())
                         .setReturning(ValueCodec.encode(migration.returning()))));
+    }
+
+    @Override
+    public StoreBatch on(ConsumerGroupRecord.SubscriptionsSet set) {
+        return set.isNone()
+                ? writes.delete(Section.SUBSCRIPTIONS.key())
+                : put(
+                        Section.SUBSCRIPTIONS.key(),
+                        record().setConsumerSubscriptionsSet(Records.ConsumerSubscriptionsSet.newBuilder()
+                                .setSinceMillis(set.sinceMillis())
+                                .addAllTopics(set.topics())
+                                .addAllPatterns(set.patterns())));
+    }
+
+    static ConsumerGroupRecord decode(Records.ConsumerSubscriptionsSet message) {
+        return new ConsumerGroupRecord.SubscriptionsSet(
+                message.getSinceMillis(),
+                new TreeSet<>(message.getTopicsList()),
+                new TreeSet<>(message.getPatternsList()));
     }
 
     static ConsumerGroupRecord decode(Records.ConsumerMigrationSet message) {

@@ -90,6 +90,7 @@ public final class GroupRecordCodec {
             case SEEK_SET -> new CommonRecord.SeekSet(SeekCodec.decode(message.getSeekSet()));
             case LOAD_PLAN_SET -> new CommonRecord.LoadPlanSet(LoadPlanCodec.decode(message.getLoadPlanSet()));
             case CONSUMER_GROUP_SET -> ConsumerGroupRecordCodec.decode(message.getConsumerGroupSet());
+            case CONSUMER_SUBSCRIPTIONS_SET -> ConsumerGroupRecordCodec.decode(message.getConsumerSubscriptionsSet());
             case CONSUMER_MIGRATION_SET -> ConsumerGroupRecordCodec.decode(message.getConsumerMigrationSet());
             case CONSUMER_MEMBER_SET ->
                 ConsumerGroupRecordCodec.decode(Section.textOf(key), message.getConsumerMemberSet());

@@ -125,7 +125,8 @@ public final class RestoredRecords {
                     GROUP,
                     TOPOLOGY,
                     TOPOLOGY_DESCRIPTION,
-                    TOPOLOGY_VERSION -> true;
+                    TOPOLOGY_VERSION,
+                    SUBSCRIPTIONS -> true;
             case PATTERN,
                     FORMER_PROCESS,
                     MIGRATION,

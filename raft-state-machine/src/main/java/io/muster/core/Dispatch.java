@@ -1,6 +1,7 @@
 package io.muster.core;
 
 import io.muster.core.consumer.LeftoverOffsets;
+import io.muster.core.consumer.UsableOffsets;
 import io.muster.core.group.CommitValidation;
 import io.muster.core.group.Disconnects;
 import io.muster.core.group.Freezes;
@@ -8,6 +9,7 @@ import io.muster.core.group.GroupLogic;
 import io.muster.core.group.GroupValidation;
 import io.muster.core.group.LoadPlans;
 import io.muster.core.group.MemberTimers;
+import io.muster.core.group.OffsetResets;
 import io.muster.core.group.ProducerFences;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.ClassicCommand;
@@ -15,6 +17,7 @@ import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.ConsumerCommand;
+import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GatewayReport;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.GroupInspection;
@@ -162,6 +165,14 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
         /** The leader renews the timers when the command arrives, at no cost per member. */
         @Override
         public Optional<GroupLogic<?, ?>> on(GroupCommand.RenewSessions renew) {
+            return reply(new Response.Done());
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(GroupCommand.OffsetsReset reset) {
+            if (draft.context().featureLevel() >= FeatureLevel.LOSS_HISTORY) {
+                OffsetResets.note(draft, reset.setBy(), reset.moves(), reset.unlisted());
+            }
             return reply(new Response.Done());
         }
 
@@ -367,6 +378,10 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
                         CONSTRAINT_END,
                         THAW -> ifExists(logic -> logic.onTimer(draft, fired));
                 case SEEK -> ifExists(logic -> seeks(logic).onTimer());
+                case OFFSET_CHECK_RETRY, OFFSET_CHECK_TIMEOUT -> {
+                    new UsableOffsets(claims, draft).onTimer(fired.timer());
+                    yield Optional.empty();
+                }
                 case WAIT_DEADLINE -> Optional.empty();
             };
         }
@@ -386,6 +401,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
         public Optional<GroupLogic<?, ?>> on(InternalCommand.BrokersAnswered reported) {
             ifExists(logic -> seeks(logic).onReport(reported));
             new LeftoverOffsets(claims, draft).onReport(reported);
+            new UsableOffsets(claims, draft).onReport(reported);
             if (claims.onReport(draft, reported, arrival.arrivedAtMillis())) {
                 ifExists(logic -> logic.removeAll(draft, AFTER_GAP));
             }

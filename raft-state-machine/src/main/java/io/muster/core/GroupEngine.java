@@ -3,6 +3,7 @@ package io.muster.core;
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.consumer.ConsumerGroupLogic;
 import io.muster.core.consumer.LeftoverOffsets;
+import io.muster.core.consumer.UsableOffsets;
 import io.muster.core.group.GroupLogic;
 import io.muster.core.load.Layout;
 import io.muster.core.message.Arrival;
@@ -76,6 +77,7 @@ public final class GroupEngine {
             new SeekLogic(claims, types.of(draft.group()).orElseThrow(), draft).advance();
         }
         new LeftoverOffsets(claims, draft).advance();
+        new UsableOffsets(claims, draft).advance();
         claims.conclude(draft, arrivals);
         draft.endRebalanceIfStable();
         MemberConnections.recordAnswered(draft, arrivals);

@@ -39,7 +39,7 @@ public record GroupSnapshot(
         DecisionContext known = context.withTopics(topics);
         GroupDraft draft = new GroupDraft(Group.absent(group.id()).withConfigs(group.configs()), known, engine::evolve);
         ConvertedMembers.storeAsMigrated(draft, consumers, assignor);
-        return new GroupSnapshot(engine, draft.group(), known, List.of(), true);
+        return new GroupSnapshot(engine, draft.group(), known, history, true);
     }
 
     public boolean balancesLoad() {

@@ -1,5 +1,6 @@
 package io.muster.wire;
 
+import io.muster.codec.SeekCodec;
 import io.muster.codec.TopologyCodec;
 import io.muster.codec.ValueCodec;
 import io.muster.codec.proto.Values;
@@ -70,6 +71,12 @@ public final class CommandCodec {
             case SHORTEN_SESSION -> new GroupCommand.ShortenSession(groupId, message.getShortenSession());
             case CONNECTION_CLOSED -> new GroupCommand.ConnectionClosed(groupId, message.getConnectionClosed());
             case RENEW_SESSIONS -> new GroupCommand.RenewSessions(groupId);
+            case OFFSETS_RESET ->
+                new GroupCommand.OffsetsReset(
+                        groupId,
+                        message.getOffsetsReset().getSetBy(),
+                        SeekCodec.decodeMoves(message.getOffsetsReset().getMovesList()),
+                        message.getOffsetsReset().getUnlisted());
             case ALTER_CONFIGS -> alterConfigs(groupId, message.getAlterConfigs());
             case DESCRIBE_CONFIGS -> new GroupCommand.DescribeConfigs(groupId);
             case UPDATE_TOPOLOGY_DESCRIPTION -> updateTopology(groupId, message.getUpdateTopologyDescription());

@@ -1,5 +1,6 @@
 package io.muster.wire;
 
+import io.muster.codec.SeekCodec;
 import io.muster.codec.TopologyCodec;
 import io.muster.codec.ValueCodec;
 import io.muster.codec.proto.Values;
@@ -152,6 +153,14 @@ record CommandEncoder(Wire.Command.Builder message)
     @Override
     public Wire.Command.Builder on(GroupCommand.RenewSessions command) {
         return message.setRenewSessions(Wire.Nothing.getDefaultInstance());
+    }
+
+    @Override
+    public Wire.Command.Builder on(GroupCommand.OffsetsReset command) {
+        return message.setOffsetsReset(Wire.OffsetsReset.newBuilder()
+                .setSetBy(command.setBy())
+                .addAllMoves(SeekCodec.encodeMoves(command.moves()))
+                .setUnlisted(command.unlisted()));
     }
 
     @Override

@@ -78,17 +78,8 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
     private static final long TIME = 1_700_000_000_000L;
 
     static final List<StoredSamples> ALL = List.of(
-            level1(),
-            level2(),
-            level3(),
-            level4(),
-            level5(),
-            level6(),
-            level7(),
-            level8(),
-            level9(),
-            level10(),
-            new StoredSamples(11, List.of(), List.of(new LogEntry(7, 300, List.of(), ShardChange.raise(11)))));
+            level1(), level2(), level3(), level4(), level5(), level6(), level7(), level8(), level9(), level10(),
+            level11());
 
     @Override
     public String toString() {
@@ -298,6 +289,24 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
                                 List.of(),
                                 ShardChange.limit(new TenantLimit("User:alice", 5, TenantLimit.ANY))),
                         new LogEntry(7, 300, List.of(), ShardChange.limit(TenantLimit.unlimited("User:alice")))));
+    }
+
+    private static StoredSamples level11() {
+        List<GroupRecord> records = new ArrayList<>();
+        records.add(new ConsumerGroupRecord.SubscriptionsSet(
+                TIME, new TreeSet<>(List.of("orders")), new TreeSet<>(List.of("logs-.*"))));
+        records.add(ConsumerGroupRecord.SubscriptionsSet.NONE);
+        records.addAll(history(HistoryEntry.Ending.OPEN, "OFFSETS_RESET CHANGELOG_DELETED"));
+        records.add(new CommonRecord.HistoryAppended(new HistoryEntry(
+                3,
+                TIME,
+                2,
+                HistoryEntry.Reason.DELETED,
+                "",
+                HistoryDetail.of(HistoryDetail.Kind.OFFSETS_EXPIRED),
+                HistoryEntry.Ending.OPEN,
+                Optional.empty())));
+        return new StoredSamples(11, records, List.of(new LogEntry(7, 300, List.of(), ShardChange.raise(11))));
     }
 
     private static List<GroupRecord> seeks() {

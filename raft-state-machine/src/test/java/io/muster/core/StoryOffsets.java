@@ -8,18 +8,26 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the brokers tell a seek in a story. Every partition has the offsets 5 to 100, and the group is at 10 unless the topic is "fresh" or "short". */
+/** What the brokers tell a seek in a story. Every partition has the offsets 5 to 100, and the group is at 10 unless the topic is "short", "expired", or begins with "fresh" or "young". */
 final class StoryOffsets {
     private final Map<String, Long> committed = new HashMap<>();
 
     BrokerOutcome read(BrokerOperation.ReadOffsets read) {
         List<PartitionOffsets> all = new ArrayList<>();
         read.scope().partitions().forEach((topic, number) -> {
-            long offset = committed.getOrDefault(
-                    topic + number, topic.equals("fresh") ? PartitionOffsets.NONE : topic.equals("short") ? 200 : 10);
-            all.add(new PartitionOffsets(topic, number, offset, 5, 100, PartitionOffsets.NONE));
+            long offset = committed.getOrDefault(topic + number, firstCommit(topic));
+            long start = topic.startsWith("young") ? 0 : 5;
+            long atTime = topic.startsWith("young") ? 0 : PartitionOffsets.NONE;
+            all.add(new PartitionOffsets(topic, number, offset, start, 100, atTime, 100));
         });
         return new BrokerOutcome.OffsetsRead(all);
+    }
+
+    private static long firstCommit(String topic) {
+        if (topic.startsWith("fresh") || topic.startsWith("young")) {
+            return PartitionOffsets.NONE;
+        }
+        return topic.equals("short") ? 200 : topic.equals("expired") ? 2 : 10;
     }
 
     BrokerOutcome set(BrokerOperation.SetOffsets set) {

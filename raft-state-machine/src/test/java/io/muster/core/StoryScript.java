@@ -13,6 +13,7 @@ import io.muster.core.message.OperatorCommand;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.member.MemberSelector;
 import io.muster.core.value.steering.ConstraintRequest;
+import io.muster.core.value.steering.OffsetMove;
 import io.muster.core.value.steering.PartitionScope;
 import io.muster.core.value.steering.SeekGuard;
 import io.muster.core.value.steering.SeekPosition;
@@ -190,6 +191,8 @@ public abstract class StoryScript {
                         group, words.get(1), OperatorCommand.ControlSeek.Action.CANCEL, OPERATOR);
             case "shorten" -> new GroupCommand.ShortenSession(group, words.get(1));
             case "closed" -> new GroupCommand.ConnectionClosed(group, words.get(1));
+            case "reset-offsets" ->
+                new GroupCommand.OffsetsReset(group, OPERATOR, List.of(new OffsetMove(words.get(1), 0, 10, 0)), 0);
             case "delete" -> new GroupCommand.Delete(group);
             case "delete-offsets" -> new CommitCommand.AdmitDelete(group, words.get(1), Set.of(words.get(2)));
             case "commit" -> commit(words, options);

@@ -8,6 +8,7 @@ import io.muster.core.value.CoordinatorConfig.TypeDefaults;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.assignment.Assignor;
 import io.muster.core.value.classic.MigrationPolicy;
+import io.muster.core.value.steering.StartPolicy;
 import io.muster.core.value.topology.TopologyPolicy;
 import io.muster.server.config.yaml.ConfigSection;
 import java.util.List;
@@ -42,6 +43,9 @@ final class CoordinatorSection {
         MigrationPolicy policy = consumer.choice("migrationPolicy", "bidirectional", MigrationPolicy.configValues())
                 .flatMap(MigrationPolicy::named)
                 .orElseThrow();
+        StartPolicy start = consumer.choice("startOffset", "client", StartPolicy.configValues())
+                .flatMap(StartPolicy::named)
+                .orElseThrow();
         List<Assignor> partitionAssignors = assignors.read(consumer, GroupType.CONSUMER);
         LoadBalancing loadBalancing =
                 new LoadBalancing(consumer.flag("loadBalancing", false), streams.flag("loadBalancing", false), true);
@@ -52,7 +56,7 @@ final class CoordinatorSection {
                 onlyStreams,
                 retention(section),
                 new CoordinatorConfig.ConsumerDefaults(
-                        section.millis("patternRefresh", "10s", "10s", "1h"), policy, partitionAssignors),
+                        section.millis("patternRefresh", "10s", "10s", "1h"), policy, start, partitionAssignors),
                 section.millis("brokerWaitTimeout", "3s", "100ms", "30s"),
                 section.integer("largeTargetSize", CoordinatorConfig.DEFAULT_LARGE_TARGET_SIZE, 0, Integer.MAX_VALUE),
                 section.flag("shortHeartbeats", true),

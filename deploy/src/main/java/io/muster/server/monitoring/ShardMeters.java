@@ -118,6 +118,8 @@ public final class ShardMeters {
                 HistoryEntry.Reason.DELETED,
                 HistoryEntry.Reason.TASKS_ORPHANED,
                 HistoryEntry.Reason.FROZEN,
+                HistoryEntry.Reason.OFFSETS_RESET,
+                HistoryEntry.Reason.CHANGELOG_DELETED,
                 HistoryEntry.Reason.RETURNED))) {
             meters.with("reason", reason)
                     .counter("muster.coordinator.rebalances", "New group epochs", () -> counters.rebalances(reason));

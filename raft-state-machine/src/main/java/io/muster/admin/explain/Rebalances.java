@@ -23,8 +23,13 @@ import java.util.stream.Collectors;
 
 /** Divides a group's history into rebalances. */
 record Rebalances(KnownMembers members, long nowMillis) {
-    private static final Set<Reason> NOTES =
-            EnumSet.of(Reason.FROZEN, Reason.RETURNED, Reason.TASKS_ORPHANED, Reason.DELETED);
+    private static final Set<Reason> NOTES = EnumSet.of(
+            Reason.FROZEN,
+            Reason.RETURNED,
+            Reason.TASKS_ORPHANED,
+            Reason.DELETED,
+            Reason.OFFSETS_RESET,
+            Reason.CHANGELOG_DELETED);
     private static final int MAX_CAUSES = 3;
 
     /** Both lists are oldest first. */
@@ -172,6 +177,8 @@ record Rebalances(KnownMembers members, long nowMillis) {
             case UPGRADED -> with("the upgrade ended", detail);
             case DOWNGRADING -> with("the group returned to the brokers", detail);
             case LOAD_MOVED -> with("load was moved", detail);
+            case OFFSETS_RESET -> with("offsets were reset", detail);
+            case CHANGELOG_DELETED -> with("changelogs were deleted", detail);
             case DELETED -> with("the group was deleted", detail);
         };
     }

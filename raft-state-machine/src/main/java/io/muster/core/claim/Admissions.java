@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Reads and changes the {@link CommitLedger} of a draft. */
 final class Admissions {
     /** Stands for the connection of an exclusive admission. */
-    private static final String EXCLUSIVE = "exclusive";
+    static final String EXCLUSIVE = "exclusive";
 
     private Admissions() {}
 
@@ -51,6 +51,7 @@ final class Admissions {
                 .find(asked.memberId())
                 .filter(member -> !group.isSeeking()
                         && memory.deletedTopics().unchecked().isEmpty()
+                        && memory.offsetCheck().unusable().isEmpty()
                         && !MemberConnections.usesOthers(group, memory.connections(), asked))
                 .map(member -> {
                     Set<TopicPartition> all = new HashSet<>();

@@ -349,12 +349,25 @@ public final class ClaimLogic implements ClaimRules {
 
     @Override
     public void admitOwnCommit(GroupDraft draft, Partitions<String> partitions) {
-        OwnCommits.admit(draft, partitions);
+        OwnCommits.admit(draft, OwnCommits.ADMISSION_ID, partitions);
     }
 
     @Override
     public void settleOwnCommit(GroupDraft draft) {
-        OwnCommits.settle(draft);
+        Admissions.remove(draft, OwnCommits.ADMISSION_ID);
+    }
+
+    @Override
+    public void admitExclusively(GroupDraft draft, Partitions<String> partitions, boolean areHeld) {
+        if (areHeld) {
+            MemberConnections.setUnrecordedCommits(draft, true);
+        }
+        OwnCommits.admit(draft, Admissions.EXCLUSIVE, partitions);
+    }
+
+    @Override
+    public void settleExclusive(GroupDraft draft) {
+        Admissions.remove(draft, Admissions.EXCLUSIVE);
     }
 
     @Override
@@ -425,6 +438,8 @@ public final class ClaimLogic implements ClaimRules {
                     THAW,
                     CONSTRAINT_END,
                     SEEK,
+                    OFFSET_CHECK_RETRY,
+                    OFFSET_CHECK_TIMEOUT,
                     INITIAL_DELAY,
                     INTERNAL_TOPICS,
                     PENDING_MOVES,

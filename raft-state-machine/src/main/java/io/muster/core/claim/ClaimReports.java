@@ -3,6 +3,7 @@ package io.muster.core.claim;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommonRecord;
+import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.migration.Adoption;
 import io.muster.core.migration.Upgrade;
@@ -14,6 +15,7 @@ import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
 import io.muster.core.state.MemberConnections;
 import io.muster.core.value.claim.Claim;
+import io.muster.core.value.history.HistoryDetail;
 import java.util.Optional;
 
 /**
@@ -182,9 +184,22 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
                 && before == ClaimPhase.UNCLAIMED
                 && !draft.group().constraints().hasPauses()
                 && !Adoption.holds(draft.group())
+                && !awaitsTopics()
                 && ClaimDraft.of(draft).wanted() == Wanted.NOTHING) {
-            draft.delete("empty, and the brokers keep no offsets of it any more");
+            HistoryDetail expired = HistoryDetail.of(HistoryDetail.Kind.OFFSETS_EXPIRED);
+            draft.delete(
+                    draft.context().featureLevel() >= FeatureLevel.LOSS_HISTORY
+                            ? expired
+                            : HistoryDetail.of(expired.sentence()));
         }
+    }
+
+    /** A group also loses its offsets when its topic is created again. Its next start must not count as a first subscription. */
+    private boolean awaitsTopics() {
+        long keptMillis = draft.context().config().retention().historyMillis();
+        return draft.group().typed().remembersSubscriptions()
+                && draft.group().history().last().stream()
+                        .anyMatch(last -> !draft.clock().hasPassedSince(last.atMillis(), keptMillis));
     }
 
     @Override

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 final class OwnCommits {
     /** A group has at most one, because each waits for its predecessor or a fence. No gateway makes this id. */
-    private static final String ADMISSION_ID = "seek";
+    static final String ADMISSION_ID = "seek";
 
     private OwnCommits() {}
 
@@ -44,25 +44,23 @@ final class OwnCommits {
         return Optional.empty();
     }
 
-    /** That of an earlier seek counts whatever its partitions are. */
+    /** An earlier one of Muster's own counts whatever its partitions are. */
     private static OptionalLong newestAdmissionAt(GroupDraft draft, Partitions<String> partitions) {
         CommitLedger ledger = draft.memory().commits();
         return Stream.concat(
-                        ledger.inFlight().find(ADMISSION_ID).stream(),
+                        Stream.of(ADMISSION_ID, Admissions.EXCLUSIVE)
+                                .flatMap(id -> ledger.inFlight().find(id).stream()),
                         listed(partitions).stream().flatMap(partition -> ledger.of(partition).stream()))
                 .mapToLong(CommitLedger.Admission::admittedAtMillis)
                 .max();
     }
 
-    static void admit(GroupDraft draft, Partitions<String> partitions) {
+    /** @param id of the admission, and of its connection */
+    static void admit(GroupDraft draft, String id, Partitions<String> partitions) {
         AdmissionTimeouts.arm(draft);
         CommitLedger.Admission admission =
-                new CommitLedger.Admission("", ADMISSION_ID, draft.clock().nowMillis(), listed(partitions), false);
-        Admissions.add(draft, ADMISSION_ID, admission);
-    }
-
-    static void settle(GroupDraft draft) {
-        Admissions.remove(draft, ADMISSION_ID);
+                new CommitLedger.Admission("", id, draft.clock().nowMillis(), listed(partitions), false);
+        Admissions.add(draft, id, admission);
     }
 
     private static Set<TopicPartition> listed(Partitions<String> partitions) {

@@ -154,8 +154,8 @@ record ClassicAnswers(ConsumerReconciler steps, GroupDraft draft, int index, Arr
     private boolean lacksFreePartition(ConsumerMember member) {
         Partitions<UUID> lacking = targetOf(member).minus(member.current().assigned());
         return !lacking.isEmpty()
-                && !lacking.filter(
-                                RecreatedTopics.heldByOthers(draft, member.id()).negate())
+                && !lacking.filter(ConsumerReconciler.unavailable(draft, member.id())
+                                .negate())
                         .isEmpty();
     }
 

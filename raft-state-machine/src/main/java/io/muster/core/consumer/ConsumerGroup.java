@@ -3,6 +3,7 @@ package io.muster.core.consumer;
 import io.muster.core.message.ConsumerGroupRecord.GroupSet;
 import io.muster.core.message.ConsumerGroupRecord.MigrationSet;
 import io.muster.core.message.ConsumerGroupRecord.PatternResolved;
+import io.muster.core.message.ConsumerGroupRecord.SubscriptionsSet;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
@@ -23,11 +24,16 @@ import java.util.TreeSet;
  *
  * @param status its epochs
  */
-record ConsumerGroup(GroupSet status, ConsumerMembers members, Migration migration, UnstoredSteps unstored)
+record ConsumerGroup(
+        GroupSet status,
+        ConsumerMembers members,
+        Migration migration,
+        UnstoredSteps unstored,
+        SubscriptionsSet subscriptions)
         implements TypedGroup {
     /** The state before the first record. */
-    static final ConsumerGroup NEW =
-            new ConsumerGroup(new GroupSet(0, 0, 0), ConsumerMembers.NONE, Migration.NONE, UnstoredSteps.NONE);
+    static final ConsumerGroup NEW = new ConsumerGroup(
+            new GroupSet(0, 0, 0), ConsumerMembers.NONE, Migration.NONE, UnstoredSteps.NONE, SubscriptionsSet.NONE);
 
     /** The group as drafted so far; new if there is none. */
     static ConsumerGroup of(GroupDraft draft) {
@@ -102,7 +108,7 @@ record ConsumerGroup(GroupSet status, ConsumerMembers members, Migration migrati
 
     @Override
     public List<GroupRecord> sharedRecords() {
-        List<GroupRecord> records = new ArrayList<>(List.of(new MigrationSet(migration)));
+        List<GroupRecord> records = new ArrayList<>(List.of(new MigrationSet(migration), subscriptions));
         members.patterns().forEach((pattern, topics) -> records.add(new PatternResolved(pattern, topics)));
         return records;
     }
@@ -117,19 +123,28 @@ record ConsumerGroup(GroupSet status, ConsumerMembers members, Migration migrati
         return ClassicProfile.unknownAmong(members.classic().protocols().byKey().keys());
     }
 
+    @Override
+    public boolean remembersSubscriptions() {
+        return !subscriptions.isNone();
+    }
+
     ConsumerGroup withMigration(Migration next) {
-        return new ConsumerGroup(status, members, next, unstored);
+        return new ConsumerGroup(status, members, next, unstored, subscriptions);
     }
 
     ConsumerGroup withStatus(GroupSet next) {
-        return new ConsumerGroup(next, members, migration, unstored);
+        return new ConsumerGroup(next, members, migration, unstored, subscriptions);
     }
 
     ConsumerGroup withMembers(ConsumerMembers next) {
-        return new ConsumerGroup(status, next, migration, unstored);
+        return new ConsumerGroup(status, next, migration, unstored, subscriptions);
     }
 
     ConsumerGroup withUnstored(UnstoredSteps next) {
-        return new ConsumerGroup(status, members, migration, next);
+        return new ConsumerGroup(status, members, migration, next, subscriptions);
+    }
+
+    ConsumerGroup withSubscriptions(SubscriptionsSet next) {
+        return new ConsumerGroup(status, members, migration, unstored, next);
     }
 }

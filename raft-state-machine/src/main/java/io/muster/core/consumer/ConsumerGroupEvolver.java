@@ -35,6 +35,11 @@ record ConsumerGroupEvolver(ConsumerGroup group) implements ConsumerGroupRecord.
     }
 
     @Override
+    public ConsumerGroup on(ConsumerGroupRecord.SubscriptionsSet set) {
+        return group.withSubscriptions(set);
+    }
+
+    @Override
     public ConsumerGroup on(ConsumerGroupRecord.TargetSet set) {
         return group.withMembers(group.members().withTarget(set.memberId(), set.partitions()));
     }

@@ -41,6 +41,7 @@ record ConsumerReconciler(ClaimRules claims) {
                 && MemberSteps.mayHold(draft, heartbeat)
                 && !heartbeat.joins()
                 && hasSameProfileAsBefore(draft, before);
+        waits |= arrival.mayWait() && awaitsOffsets(draft, heartbeat, before, step.current());
         ConsumerMember member = waits ? before : UnstoredSteps.takeIfUnstored(draft, before, step.current());
         if (MemberSteps.take(draft, index, member, step.current(), waits)) {
             UnconfirmedAssignments.onHeartbeat(
@@ -52,6 +53,18 @@ record ConsumerReconciler(ClaimRules claims) {
                     partitions -> NamedPartitions.of(draft).named(partitions).active());
             draft.reply(index, answer(draft, heartbeat, before, step.current()));
         }
+    }
+
+    /**
+     * Whether a join would get nothing until the offsets are checked, which takes far less than a heartbeat interval. The member is stored
+     * already, so the join is decided again as after a lost response. Version 0 would repeat it under a new id.
+     */
+    private static boolean awaitsOffsets(
+            GroupDraft draft, ConsumerHeartbeat heartbeat, ConsumerMember member, CurrentSet next) {
+        return heartbeat.joins()
+                && heartbeat.apiVersion() > 0
+                && next.isEmpty()
+                && !member.target().filter(UsableOffsets.waiting(draft)).isEmpty();
     }
 
     private static ConsumerHeartbeatResponse answer(
@@ -85,10 +98,15 @@ record ConsumerReconciler(ClaimRules claims) {
                         member.target(),
                         epoch,
                         owned,
-                        RecreatedTopics.heldByOthers(draft, member.id()),
+                        unavailable(draft, member.id()),
                         mayTake(draft, member.id()),
                         subscribed(draft, member))
                 .next();
+    }
+
+    /** Tests, by topic id and number, whether another member has a partition, or it waits for a usable offset. */
+    static BiPredicate<UUID, Integer> unavailable(GroupDraft draft, String memberId) {
+        return RecreatedTopics.heldByOthers(draft, memberId).or(UsableOffsets.waiting(draft));
     }
 
     /** Tests, by topic id and partition number, whether this member may take a partition: nobody else can commit it any more. */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param target its target assignment
  * @param targetEpoch epoch of the target
  * @param owned what the member says it owns, null if it did not say
- * @param heldByOthers whether somebody else still has the partition
+ * @param unavailable whether somebody else still has the partition, or it waits for a usable offset
  * @param mayTake whether nobody else can commit the partition any more; asked only of partitions that are free otherwise
  * @param subscribed whether the topic exists and the member subscribes to it
  */
@@ -26,7 +26,7 @@ record PartitionReconciliation(
         Partitions<UUID> target,
         int targetEpoch,
         @Nullable Partitions<UUID> owned,
-        BiPredicate<UUID, Integer> heldByOthers,
+        BiPredicate<UUID, Integer> unavailable,
         BiPredicate<UUID, Integer> mayTake,
         Predicate<UUID> subscribed) {
     /**
@@ -77,7 +77,7 @@ record PartitionReconciliation(
                     heldSince(kept.plus(surplus), Partitions.none()));
             return new Step(revoking, false);
         }
-        Partitions<UUID> free = target.minus(kept).filter((topic, partition) -> !heldByOthers.test(topic, partition));
+        Partitions<UUID> free = target.minus(kept).filter((topic, partition) -> !unavailable.test(topic, partition));
         Partitions<UUID> given = free.filter(mayTake);
         return new Step(atTarget(kept, given), !given.equals(free));
     }

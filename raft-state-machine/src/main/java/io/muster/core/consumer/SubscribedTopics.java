@@ -56,6 +56,10 @@ final class SubscribedTopics {
         return topics.size() <= named() && topics.stream().allMatch(named::contains);
     }
 
+    Collection<String> names() {
+        return named.byKey().keys();
+    }
+
     /** How many topics the members name. */
     int named() {
         return named.size();

@@ -237,14 +237,14 @@ public sealed interface BrokerOperation {
     /**
      * Reads a group's offsets, and those of its partitions' logs. Reports {@link BrokerOutcome.OffsetsRead} or {@link BrokerOutcome.OffsetsRefused}.
      *
-     * @param seekId matches a report to its seek
+     * @param seekId matches a report to its seek, or to its check of start offsets
      * @param scope all partitions stands for the topics that the group has offsets of
      * @param timestampMillis the time to look up; {@link PartitionOffsets#NONE} for none
      * @param requireStable whether it fails while an open transaction has an offset of the partitions
      * @param skippedOffset the record whose preceding ones are counted, in the scope's only partition; {@link PartitionOffsets#NONE} for none
      * @param searchMillis how long the brokers may search for the time, or a quota may delay the count; 0 for the default
-     * @param bestEffort whether only partitions without a usable commit are wanted, with {@link PartitionOffsets#NONE} where a log cannot
-     *     be read. The scope must name single partitions. A gateway of 0.4.0 ignores this, and checks them as for a seek
+     * @param bestEffort whether only partitions that are not known to have a usable commit are wanted, with {@link PartitionOffsets#NONE}
+     *     where they cannot be read. The scope must name single partitions. A gateway of 0.4.0 ignores this, and checks them as for a seek
      */
     record ReadOffsets(
             String seekId,
@@ -267,6 +267,9 @@ public sealed interface BrokerOperation {
 
         @Override
         public int featureLevel() {
+            if (bestEffort && !seekId.isEmpty()) {
+                return FeatureLevel.START_OFFSETS;
+            }
             return skippedOffset == PartitionOffsets.NONE ? FeatureLevel.SEEKS : FeatureLevel.GUARDED_SEEKS;
         }
 

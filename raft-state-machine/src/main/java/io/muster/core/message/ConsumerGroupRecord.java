@@ -1,6 +1,7 @@
 package io.muster.core.message;
 
 import io.muster.core.collection.Partitions;
+import io.muster.core.collection.SafeCopies;
 import io.muster.core.value.classic.ClassicProfile;
 import io.muster.core.value.classic.Migration;
 import java.util.Collections;
@@ -33,6 +34,8 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
         T on(ReconciledSet record);
 
         T on(MigrationSet record);
+
+        T on(SubscriptionsSet record);
     }
 
     /** Calls the handler's method for this record. */
@@ -45,6 +48,31 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
 
     /** The group exists and has this epoch and target assignment epoch. */
     record GroupSet(int groupEpoch, int assignmentEpoch, long assignedAtMillis) implements ConsumerGroupRecord {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * What the group has subscribed to since it has had {@code consumer.start.offset}. It outlasts the members.
+     *
+     * @param sinceMillis when its first member ran with that config; milliseconds since 1970
+     */
+    record SubscriptionsSet(long sinceMillis, SortedSet<String> topics, SortedSet<String> patterns)
+            implements ConsumerGroupRecord {
+        /** Of a group without that config. */
+        public static final SubscriptionsSet NONE = new SubscriptionsSet(-1, new TreeSet<>(), new TreeSet<>());
+
+        public SubscriptionsSet {
+            topics = SafeCopies.sortedSetOf(topics);
+            patterns = SafeCopies.sortedSetOf(patterns);
+        }
+
+        public boolean isNone() {
+            return sinceMillis < 0;
+        }
+
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

@@ -1,6 +1,7 @@
 package io.muster.core.message;
 
 import io.muster.core.value.claim.Claim;
+import io.muster.core.value.history.HistoryDetail;
 import io.muster.core.value.history.HistoryEntry;
 import io.muster.core.value.history.HistoryEntry.Reason;
 import io.muster.core.value.steering.Constraint;
@@ -123,6 +124,12 @@ public final class FeatureLevel {
     /** The level from which a group of classic members can be adopted. An older leader would give it back. */
     public static final int ADOPTION = 11;
 
+    /** The level from which Muster can give a group's partitions their start offsets. */
+    public static final int START_OFFSETS = 11;
+
+    /** The level from which the history has resets of offsets, their expiry, and deleted changelogs. */
+    public static final int LOSS_HISTORY = 11;
+
     /** The highest level that this version reads. */
     public static final int SUPPORTED = 11;
 
@@ -158,6 +165,14 @@ public final class FeatureLevel {
                 || (record instanceof CommonRecord.HistoryAppended moved
                         && moved.entry().reason() == Reason.LOAD_MOVED)) {
             return LOAD_PLANS;
+        }
+        if (record instanceof ConsumerGroupRecord.SubscriptionsSet) {
+            return START_OFFSETS;
+        }
+        if (record instanceof CommonRecord.HistoryAppended note
+                && (note.entry().reason().isAboutData()
+                        || note.entry().stored().kind() == HistoryDetail.Kind.OFFSETS_EXPIRED)) {
+            return LOSS_HISTORY;
         }
         if (record instanceof CommonRecord.OfFreeze) {
             return FREEZES;

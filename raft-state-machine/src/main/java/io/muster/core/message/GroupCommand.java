@@ -1,6 +1,7 @@
 package io.muster.core.message;
 
 import io.muster.core.value.GroupType;
+import io.muster.core.value.steering.OffsetMove;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -22,6 +23,8 @@ public sealed interface GroupCommand extends Command {
         T on(ConnectionClosed command);
 
         T on(RenewSessions command);
+
+        T on(OffsetsReset command);
 
         T on(AlterConfigs command);
 
@@ -137,6 +140,22 @@ public sealed interface GroupCommand extends Command {
      * begin anew.
      */
     record RenewSessions(String groupId) implements GroupCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * The brokers have stored a tool's commit, which the history is to show. The group need not be Muster's.
+     *
+     * @param unlisted how many more partitions have moved
+     */
+    record OffsetsReset(String groupId, String setBy, List<OffsetMove> moves, int unlisted) implements GroupCommand {
+        public OffsetsReset {
+            moves = List.copyOf(moves);
+        }
+
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

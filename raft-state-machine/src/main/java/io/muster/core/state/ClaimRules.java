@@ -79,6 +79,16 @@ public interface ClaimRules {
     /** Records that the broker has stored that commit. */
     void settleOwnCommit(GroupDraft draft);
 
+    /**
+     * As {@link #admitOwnCommit}, but it also keeps the members' commits of these partitions out, until it is settled or fenced.
+     *
+     * @param areHeld whether members have some of them
+     */
+    void admitExclusively(GroupDraft draft, Partitions<String> partitions, boolean areHeld);
+
+    /** Records that nothing of that admission can still be stored. */
+    void settleExclusive(GroupDraft draft);
+
     /** Deletes the group once its claim has left. Refuses if the group has members. */
     void delete(GroupDraft draft, int index, Arrival arrival);
 

@@ -8,6 +8,7 @@ import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.classic.MigrationPolicy;
+import io.muster.core.value.steering.StartPolicy;
 import io.muster.core.value.topology.TopologyPolicy;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ public final class GroupConfigs {
     public static final String CONSUMER_MIGRATION_POLICY = "consumer.migration.policy";
     /** Muster's own: whether it coordinates the group even if all members use the classic protocol (ADR 34). */
     public static final String CONSUMER_ADOPT_CLASSIC = "consumer.adopt.classic.enable";
+
+    /** Muster's own: whether it gives each partition a usable committed offset, and where a new subscription starts (ADR 35). */
+    public static final String CONSUMER_START_OFFSET = "consumer.start.offset";
 
     /** Muster's own: Kafka waits for the end of the session. 0 turns it off. */
     public static final String CONSUMER_DISCONNECT_GRACE = "consumer.disconnect.grace.ms";
@@ -80,7 +84,7 @@ public final class GroupConfigs {
 
     /** The configs that each release since 0.3 has added, the latest first. */
     public static final List<List<String>> ADDED_BY_RELEASE = List.of(
-            List.of(CONSUMER_LOAD_TARGET, STREAMS_LOAD_TARGET, CONSUMER_ADOPT_CLASSIC),
+            List.of(CONSUMER_LOAD_TARGET, STREAMS_LOAD_TARGET, CONSUMER_ADOPT_CLASSIC, CONSUMER_START_OFFSET),
             List.of(
                     CONSUMER_SHORT_HEARTBEATS,
                     STREAMS_SHORT_HEARTBEATS,
@@ -150,6 +154,7 @@ public final class GroupConfigs {
             Map.entry(CONSUMER_ASSIGNOR_OFFLOAD, "true"),
             Map.entry(STREAMS_ASSIGNOR_OFFLOAD, "true"),
             Map.entry(CONSUMER_ADOPT_CLASSIC, "false"),
+            Map.entry(CONSUMER_START_OFFSET, StartPolicy.CLIENT.configValue()),
             Map.entry(CONSUMER_FENCE_PRODUCERS, "false"),
             Map.entry(STREAMS_FENCE_PRODUCERS, "false"),
             Map.entry(CONSUMER_SHORT_HEARTBEATS, "true"),
@@ -162,6 +167,7 @@ public final class GroupConfigs {
 
     /** Configs that Kafka describes only when they are set. */
     private static final Set<String> INTERNAL = Set.of(
+            CONSUMER_START_OFFSET,
             CONSUMER_ADOPT_CLASSIC,
             STREAMS_NUM_WARMUP_REPLICAS,
             STREAMS_TASK_OFFSET_INTERVAL,
@@ -187,6 +193,8 @@ public final class GroupConfigs {
     private static final Map<String, Integer> FIRST_LEVELS = Map.of(
             CONSUMER_ADOPT_CLASSIC,
             FeatureLevel.ADOPTION,
+            CONSUMER_START_OFFSET,
+            FeatureLevel.START_OFFSETS,
             CONSUMER_DISCONNECT_GRACE,
             FeatureLevel.GRACE_TIMES,
             STREAMS_DISCONNECT_GRACE,
@@ -324,12 +332,18 @@ public final class GroupConfigs {
         if (config.loadBalancing().streams()) {
             names.add(STREAMS_LOAD_BALANCING);
         }
+        if (config.onlyConsumer().startPolicy() != StartPolicy.CLIENT) {
+            names.add(CONSUMER_START_OFFSET);
+        }
         return names;
     }
 
     public static ValueType typeOf(String name) {
         return switch (name) {
-            case STREAMS_ASSIGNOR_NAME, CONSUMER_MIGRATION_POLICY, STREAMS_TOPOLOGY_UPDATE_POLICY -> ValueType.STRING;
+            case STREAMS_ASSIGNOR_NAME,
+                    CONSUMER_MIGRATION_POLICY,
+                    CONSUMER_START_OFFSET,
+                    STREAMS_TOPOLOGY_UPDATE_POLICY -> ValueType.STRING;
             case STREAMS_RACK_AWARE_TAGS -> ValueType.LIST;
             case STREAMS_ASSIGNOR_OFFLOAD,
                     CONSUMER_ASSIGNOR_OFFLOAD,
@@ -354,6 +368,9 @@ public final class GroupConfigs {
     public static String defaultText(String name, CoordinatorConfig config) {
         if (name.equals(CONSUMER_MIGRATION_POLICY)) {
             return config.onlyConsumer().migrationPolicy().configValue();
+        }
+        if (name.equals(CONSUMER_START_OFFSET)) {
+            return config.onlyConsumer().startPolicy().configValue();
         }
         if (name.equals(STREAMS_TOPOLOGY_UPDATE_POLICY)) {
             return config.onlyStreams().topologyPolicy().configValue();
@@ -413,6 +430,16 @@ public final class GroupConfigs {
         return Optional.ofNullable(group.configs().get(STREAMS_TOPOLOGY_UPDATE_POLICY))
                 .flatMap(TopologyPolicy::named)
                 .orElse(config.onlyStreams().topologyPolicy());
+    }
+
+    /** The group's own policy, or the cluster's; {@code CLIENT} unless it is a consumer group and the feature level allows more. */
+    public static StartPolicy startPolicy(Group group, DecisionContext context) {
+        if (!group.is(GroupType.CONSUMER) || context.featureLevel() < FeatureLevel.START_OFFSETS) {
+            return StartPolicy.CLIENT;
+        }
+        return Optional.ofNullable(group.configs().get(CONSUMER_START_OFFSET))
+                .flatMap(StartPolicy::named)
+                .orElse(context.config().onlyConsumer().startPolicy());
     }
 
     /** The tags by which standby copies are to be spread; empty if none are configured. */
@@ -475,6 +502,7 @@ public final class GroupConfigs {
         return switch (name) {
             case STREAMS_ASSIGNOR_NAME -> validateAssignor(value.trim(), config);
             case CONSUMER_MIGRATION_POLICY -> validateChoice(name, value, MigrationPolicy.configValues());
+            case CONSUMER_START_OFFSET -> validateChoice(name, value, StartPolicy.configValues());
             case STREAMS_TOPOLOGY_UPDATE_POLICY -> validateChoice(name, value, TopologyPolicy.configValues());
             case STREAMS_RACK_AWARE_TAGS -> validateTags(value);
             default ->

@@ -246,6 +246,10 @@ public final class GroupDraft {
      * @param detail free text for the history; may be empty
      */
     public void delete(String detail) {
+        delete(HistoryDetail.of(detail));
+    }
+
+    public void delete(HistoryDetail detail) {
         for (Constraint pause : group.constraints().ofKind(Constraint.Kind.PAUSE)) {
             history(HistoryEntry.Reason.RESUMED, "", pause.partitionsText() + ": a pause ends with its group");
         }

@@ -226,6 +226,8 @@ public record GroupWeight(long members, long shared) {
     private static long weighShared(GroupRecord record, Group group) {
         if (record instanceof ConsumerGroupRecord.PatternResolved resolved) {
             return HeapBytes.of(resolved.pattern()) + HeapBytes.ofNames(resolved.topics());
+        } else if (record instanceof ConsumerGroupRecord.SubscriptionsSet set) {
+            return set.isNone() ? 0 : HeapBytes.ofNames(set.topics()) + HeapBytes.ofNames(set.patterns());
         } else if (record instanceof ConsumerGroupRecord.MigrationSet set) {
             return HeapBytes.ofNames(set.migration().topics())
                     + HeapBytes.ofNames(set.migration().returning().protocols());

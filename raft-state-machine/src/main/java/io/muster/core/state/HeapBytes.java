@@ -87,6 +87,11 @@ public final class HeapBytes {
                     + alter.changes().values().stream()
                             .mapToLong(value -> of(value.orElse(null)))
                             .sum();
+        } else if (command instanceof GroupCommand.OffsetsReset reset) {
+            return of(reset.setBy())
+                    + reset.moves().stream()
+                            .mapToLong(move -> OBJECT + of(move.topic()))
+                            .sum();
         } else if (command instanceof GroupCommand.RemoveMembers remove) {
             return remove.members().stream()
                     .mapToLong(key -> OBJECT + of(key.memberId()) + of(key.instanceId()))

@@ -16,6 +16,7 @@ package io.muster.core.state;
  * @param turnover the members that have joined lately, and whether such members keep leaving
  * @param unconfirmed the members that have yet to list what they were assigned
  * @param deletedTopics those of which members may still hold partitions
+ * @param offsetCheck the partitions that wait for a usable committed offset
  */
 public record LeaderMemory(
         CommitLedger commits,
@@ -29,7 +30,8 @@ public record LeaderMemory(
         KnownProducers producers,
         Turnover turnover,
         UnconfirmedAssignments unconfirmed,
-        DeletedTopics deletedTopics) {
+        DeletedTopics deletedTopics,
+        OffsetCheck offsetCheck) {
     /** A time before any clock reading, far enough from the minimum to avoid overflow. */
     public static final long NEVER = Long.MIN_VALUE / 2;
 
@@ -49,12 +51,13 @@ public record LeaderMemory(
             KnownProducers.NONE,
             Turnover.NONE,
             UnconfirmedAssignments.NONE,
-            DeletedTopics.NONE);
+            DeletedTopics.NONE,
+            OffsetCheck.NONE);
 
     /**
      * Whether the two differ only in what the keep-alive of a reconciled member ignores: commits, connections, the claim's operations,
-     * derived values, the seek,
-     * producers, unconfirmed assignments and deleted topics. The turnover's delay changes only with the group epoch.
+     * derived values, the seek, producers, unconfirmed assignments, deleted topics and the check of offsets.
+     * The turnover's delay changes only with the group epoch.
      */
     public boolean answersKeepAlivesLike(LeaderMemory other) {
         return claim.locked() == other.claim.locked()
@@ -70,7 +73,8 @@ public record LeaderMemory(
                         other.producers,
                         other.turnover,
                         other.unconfirmed,
-                        other.deletedTopics));
+                        other.deletedTopics,
+                        other.offsetCheck));
     }
 
     /** Whether nothing is under way or wanted, and only the {@code TimerKey.RELEASE} timer is awaited. */
@@ -97,7 +101,8 @@ public record LeaderMemory(
                 producers,
                 turnover,
                 unconfirmed,
-                deletedTopics);
+                deletedTopics,
+                offsetCheck);
     }
 
     public LeaderMemory withConnections(KnownConnections next) {
@@ -113,7 +118,8 @@ public record LeaderMemory(
                 producers,
                 turnover,
                 unconfirmed,
-                deletedTopics);
+                deletedTopics,
+                offsetCheck);
     }
 
     public LeaderMemory withClaim(ClaimProgress next) {
@@ -129,7 +135,8 @@ public record LeaderMemory(
                 producers,
                 turnover,
                 unconfirmed,
-                deletedTopics);
+                deletedTopics,
+                offsetCheck);
     }
 
     public LeaderMemory withStreams(StreamsMemory next) {
@@ -145,7 +152,8 @@ public record LeaderMemory(
                 producers,
                 turnover,
                 unconfirmed,
-                deletedTopics);
+                deletedTopics,
+                offsetCheck);
     }
 
     public LeaderMemory withPatterns(PatternRequest next) {
@@ -161,7 +169,8 @@ public record LeaderMemory(
                 producers,
                 turnover,
                 unconfirmed,
-                deletedTopics);
+                deletedTopics,
+                offsetCheck);
     }
 
     public LeaderMemory withLargeTarget(LargeTarget next) {
@@ -177,7 +186,8 @@ public record LeaderMemory(
                 producers,
                 turnover,
                 unconfirmed,
-                deletedTopics);
+                deletedTopics,
+                offsetCheck);
     }
 
     public LeaderMemory withDerived(CachedDerivation.Results next) {
@@ -193,7 +203,8 @@ public record LeaderMemory(
                 producers,
                 turnover,
                 unconfirmed,
-                deletedTopics);
+                deletedTopics,
+                offsetCheck);
     }
 
     public LeaderMemory withSeek(SeekProgress next) {
@@ -209,7 +220,8 @@ public record LeaderMemory(
                 producers,
                 turnover,
                 unconfirmed,
-                deletedTopics);
+                deletedTopics,
+                offsetCheck);
     }
 
     public LeaderMemory withProducers(KnownProducers next) {
@@ -225,7 +237,8 @@ public record LeaderMemory(
                 next,
                 turnover,
                 unconfirmed,
-                deletedTopics);
+                deletedTopics,
+                offsetCheck);
     }
 
     public LeaderMemory withTurnover(Turnover next) {
@@ -241,7 +254,8 @@ public record LeaderMemory(
                 producers,
                 next,
                 unconfirmed,
-                deletedTopics);
+                deletedTopics,
+                offsetCheck);
     }
 
     public LeaderMemory withUnconfirmed(UnconfirmedAssignments next) {
@@ -257,7 +271,8 @@ public record LeaderMemory(
                 producers,
                 turnover,
                 next,
-                deletedTopics);
+                deletedTopics,
+                offsetCheck);
     }
 
     public LeaderMemory withDeletedTopics(DeletedTopics next) {
@@ -273,6 +288,24 @@ public record LeaderMemory(
                 producers,
                 turnover,
                 unconfirmed,
+                next,
+                offsetCheck);
+    }
+
+    public LeaderMemory withOffsetCheck(OffsetCheck next) {
+        return new LeaderMemory(
+                commits,
+                connections,
+                claim,
+                streams,
+                patterns,
+                largeTarget,
+                derived,
+                seek,
+                producers,
+                turnover,
+                unconfirmed,
+                deletedTopics,
                 next);
     }
 }

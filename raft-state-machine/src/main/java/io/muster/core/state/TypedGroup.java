@@ -50,6 +50,11 @@ public interface TypedGroup {
         return 0;
     }
 
+    /** Whether it knows what it has subscribed to, for {@code consumer.start.offset}. */
+    default boolean remembersSubscriptions() {
+        return false;
+    }
+
     /** An assignor of a classic member whose meaning Muster does not know. */
     default Optional<String> unknownAssignor() {
         return Optional.empty();

@@ -2,6 +2,7 @@ package io.muster.core.value;
 
 import io.muster.core.value.assignment.Assignor;
 import io.muster.core.value.classic.MigrationPolicy;
+import io.muster.core.value.steering.StartPolicy;
 import io.muster.core.value.topology.TopologyPolicy;
 import java.util.List;
 
@@ -81,12 +82,15 @@ public record CoordinatorConfig(
      * @param assignors the partition assignors that members may choose, the default first; empty for the built-in ones
      */
     public record ConsumerDefaults(
-            long patternRefreshMillis, MigrationPolicy migrationPolicy, List<Assignor> assignors) {
+            long patternRefreshMillis,
+            MigrationPolicy migrationPolicy,
+            StartPolicy startPolicy,
+            List<Assignor> assignors) {
         public static final ConsumerDefaults DEFAULT =
-                new ConsumerDefaults(10_000, MigrationPolicy.BIDIRECTIONAL, List.of());
+                new ConsumerDefaults(10_000, MigrationPolicy.BIDIRECTIONAL, StartPolicy.CLIENT, List.of());
 
         ConsumerDefaults withAssignors(List<Assignor> next) {
-            return new ConsumerDefaults(patternRefreshMillis, migrationPolicy, next);
+            return new ConsumerDefaults(patternRefreshMillis, migrationPolicy, startPolicy, next);
         }
     }
 

@@ -33,6 +33,9 @@ public record TimerKey(Kind kind, String subject) implements Comparable<TimerKey
         CONSTRAINT_END,
         /** A seek removes members, or repeats a request to the brokers. */
         SEEK,
+        /** The check of start offsets repeats a request. */
+        OFFSET_CHECK_RETRY,
+        OFFSET_CHECK_TIMEOUT,
         CLAIM_HEARTBEAT,
         CLAIM_RETRY,
         CLAIM_RELEASE,

@@ -2,6 +2,7 @@ package io.muster.runtime.budget;
 
 import io.muster.core.limit.ServiceLimit;
 import io.muster.core.message.CommonRecord;
+import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
@@ -10,7 +11,7 @@ import io.muster.runtime.mailbox.GroupMailbox;
 import io.muster.runtime.mailbox.GroupMailboxes;
 import io.muster.runtime.mailbox.PendingCommand;
 
-/** Refuses the joins that would create a group while the node has no room for one. */
+/** Refuses the joins that would create a group, and the resets that would give it a history, while the node has no room for one. */
 public final class NewGroupGate {
     private static final Response.Refused NO_ROOM = new Response.Refused(
             GroupError.COORDINATOR_NOT_AVAILABLE,
@@ -30,10 +31,12 @@ public final class NewGroupGate {
 
     /** Returns whether the command was refused, with an error that clients retry. On the shard's thread. */
     public boolean refuses(PendingCommand pending, GroupMailboxes mailboxes) {
-        if (!closed || !(pending.command() instanceof MemberHeartbeat heartbeat && heartbeat.joins())) {
+        boolean mayFound = pending.command() instanceof GroupCommand.OffsetsReset
+                || (pending.command() instanceof MemberHeartbeat heartbeat && heartbeat.joins());
+        if (!closed || !mayFound) {
             return false;
         }
-        String groupId = heartbeat.groupId();
+        String groupId = pending.command().groupId();
         boolean exists = mailboxes
                 .find(groupId)
                 .filter(GroupMailbox::isLoaded)

@@ -189,7 +189,7 @@ class ClaimedCommitTest {
         story.heldAs(FIRST, "a");
 
         // When
-        Decision admitted = story.step(draft -> OwnCommits.admit(draft, SOUGHT));
+        Decision admitted = story.step(draft -> OwnCommits.admit(draft, OwnCommits.ADMISSION_ID, SOUGHT));
 
         // Then
         assertThat(admitted.timers())

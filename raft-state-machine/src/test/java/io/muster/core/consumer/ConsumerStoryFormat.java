@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 
 /** How what only consumer groups have is written in stories. */
 final class ConsumerStoryFormat implements StoryText.TypeFormat {
-    private static final List<String> TOPICS = List.of("foo", "foo'", "bar", "baz", "short", "short'");
+    private static final List<String> TOPICS =
+            List.of("foo", "foo'", "bar", "baz", "short", "short'", "fresh", "fresh2", "fresh3", "young", "expired");
 
     @Override
     public Optional<String> record(GroupRecord record) {
@@ -31,6 +32,9 @@ final class ConsumerStoryFormat implements StoryText.TypeFormat {
             int generation = set.migration().generation();
             return Optional.of(
                     "migration: " + set.migration().stage() + (generation == 0 ? "" : " at generation " + generation));
+        } else if (record instanceof ConsumerGroupRecord.SubscriptionsSet set) {
+            return Optional.of(
+                    "subscriptions: " + (set.isNone() ? "none" : set.topics() + ", patterns " + set.patterns()));
         } else if (record instanceof ConsumerGroupRecord.TargetSet set) {
             return Optional.of("target: " + set.memberId() + " " + partitions(set.partitions()));
         } else if (record instanceof ConsumerGroupRecord.ReconciledSet set) {

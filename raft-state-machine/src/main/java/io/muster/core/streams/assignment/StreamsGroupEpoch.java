@@ -12,6 +12,7 @@ import io.muster.core.state.HistoryMessages;
 import io.muster.core.state.KnownTopics;
 import io.muster.core.streams.state.StreamsGroup;
 import io.muster.core.streams.state.StreamsParking;
+import io.muster.core.streams.topology.InternalTopics;
 import io.muster.core.streams.topology.TopologyReadiness;
 import io.muster.core.streams.topology.TopologyUpdates;
 import io.muster.core.topology.ConfiguredTopology;
@@ -78,6 +79,7 @@ public final class StreamsGroupEpoch {
         StreamsGroup group = StreamsGroup.of(draft);
 
         ConfiguredTopology inForce = TopologyReadiness.of(draft).inForce();
+        InternalTopics.noteDeletedChangelogs(draft);
         EpochRecords.updateBasis(draft, group.topologies().requiredTopics());
         GroupSet status = group.status();
         boolean renumbersTasks = inForce.topology().epoch() != status.topologyInForce() || group.runsSeveralVersions();

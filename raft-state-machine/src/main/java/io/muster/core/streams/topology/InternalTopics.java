@@ -1,13 +1,19 @@
 package io.muster.core.streams.topology;
 
+import io.muster.core.group.EpochRecords;
 import io.muster.core.limit.ClientText;
+import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.StreamsCommand.InternalTopicsReported;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.state.HistoryMessages;
+import io.muster.core.state.KnownTopics;
 import io.muster.core.state.LeaderMemory;
 import io.muster.core.state.TopicCreation;
+import io.muster.core.streams.state.StreamsGroup;
 import io.muster.core.streams.state.StreamsMember;
 import io.muster.core.topology.ConfiguredTopology;
 import io.muster.core.value.TimerKey;
+import io.muster.core.value.history.HistoryEntry.Reason;
 import io.muster.core.value.topology.Topology.InternalTopic;
 import io.muster.support.Backoff;
 import java.util.List;
@@ -50,6 +56,26 @@ public final class InternalTopics {
         remember(draft, new TopicCreation(true, creation.failures(), tries, creation.notBeforeMillis()));
         draft.arm(TIMER, REPORT_TIMEOUT_MILLIS, tries);
         return List.copyOf(configured.missing().values());
+    }
+
+    /** Must come before the group's basis forgets them. */
+    public static void noteDeletedChangelogs(GroupDraft draft) {
+        StreamsGroup group = StreamsGroup.of(draft);
+        if (draft.context().featureLevel() < FeatureLevel.LOSS_HISTORY
+                || EpochRecords.nextBasis(draft, group.topologies().requiredTopics())
+                        .isEmpty()) {
+            return;
+        }
+        List<String> deleted = group.topology().stream()
+                .flatMap(topology -> topology.subtopologies().stream())
+                .flatMap(subtopology -> subtopology.changelogs().stream())
+                .filter(draft.group().topicBasis()::containsKey)
+                .filter(KnownTopics.of(draft)::isAbsent)
+                .distinct()
+                .toList();
+        if (!deleted.isEmpty()) {
+            draft.history(Reason.CHANGELOG_DELETED, "", HistoryMessages.abbreviated(deleted));
+        }
     }
 
     /** Takes the outcome of a request. */

@@ -28,7 +28,9 @@ public record HistoryDetail(Who who, Kind kind, long limitMillis, String text, H
         /** The text says what the member failed to do. */
         REBALANCE_TIMEOUT_OVER,
         SHUTDOWN_REQUESTED,
-        SHUTDOWN_OVER
+        SHUTDOWN_OVER,
+        /** The group was deleted because the brokers had dropped its offsets. */
+        OFFSETS_EXPIRED
     }
 
     /**
@@ -121,6 +123,7 @@ public record HistoryDetail(Who who, Kind kind, long limitMillis, String text, H
                         + (text.isEmpty() ? Durations.text(limitMillis) : text);
             case REBALANCE_TIMEOUT_OVER -> text + " within " + limitMillis + " ms";
             case SHUTDOWN_REQUESTED -> "asked for a shutdown of the whole application";
+            case OFFSETS_EXPIRED -> "empty, and the brokers keep no offsets of it any more";
             case SHUTDOWN_OVER -> "all members that were asked to shut down are gone";
         };
     }

@@ -101,7 +101,9 @@ public record HistoryEntry(
     /** The start of the rebalance that goes on after this entry, if any. */
     public Optional<Start> openRebalance() {
         return ending.equals(Ending.OPEN) && reason != Reason.DELETED
-                ? start.or(() -> Optional.of(new Start(sequence, atMillis, reason, memberId)))
+                ? start.or(() -> reason.isAboutData()
+                        ? Optional.empty()
+                        : Optional.of(new Start(sequence, atMillis, reason, memberId)))
                 : Optional.empty();
     }
 
@@ -142,7 +144,16 @@ public record HistoryEntry(
         /** The classic members go back to the brokers; the group is deleted once they have. */
         DOWNGRADING,
         /** Assignment by load moves partitions or tasks. */
-        LOAD_MOVED;
+        LOAD_MOVED,
+        /** Committed offsets were replaced, and the text has the old ones. This and the next raise no epoch. */
+        OFFSETS_RESET,
+        /** The text names changelogs that a Streams group had, and that have to be created again. */
+        CHANGELOG_DELETED;
+
+        /** Whether it is about offsets or topics only, and so begins no rebalance. */
+        public boolean isAboutData() {
+            return this == OFFSETS_RESET || this == CHANGELOG_DELETED;
+        }
 
         public boolean isJoinOrRemoval() {
             return switch (this) {

@@ -21,6 +21,11 @@ public record PartitionOffsets(
         return Math.max(committed, earliest);
     }
 
+    /** Whether the commit is known to lie within the log, so that a consumer goes on from it. */
+    public boolean isInRange() {
+        return committed != NONE && committed >= earliest && committed <= end;
+    }
+
     /** A consumer also applies its reset policy to a commit before the log start, as when a quiet topic's last marker has expired. */
     public boolean lacksUsableCommit() {
         return committed == NONE || committed < earliest;

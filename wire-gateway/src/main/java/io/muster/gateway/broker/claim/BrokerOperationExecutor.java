@@ -91,7 +91,7 @@ public final class BrokerOperationExecutor implements OperationExecutor, AutoClo
         if (task.operation() instanceof BrokerOperation.ReadOffsets read && read.bestEffort()) {
             // The reader finds the coordinator itself, with a shorter timeout.
             var unused = uncommitted
-                    .read(task.groupId(), read.scope().partitions())
+                    .read(task.groupId(), read)
                     .exceptionally(task::outcomeOf)
                     .thenAccept(outcome -> end(task, outcome));
             return;

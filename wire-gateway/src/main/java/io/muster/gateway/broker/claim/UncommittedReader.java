@@ -2,9 +2,8 @@ package io.muster.gateway.broker.claim;
 
 import static io.muster.core.value.steering.PartitionOffsets.NONE;
 
-import io.muster.core.collection.Partitions;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
-import io.muster.core.value.steering.PartitionOffsets;
 import io.muster.gateway.broker.BrokerNetwork;
 import io.muster.gateway.broker.KnownBrokers;
 import io.muster.gateway.broker.OffsetReader;
@@ -29,17 +28,22 @@ final class UncommittedReader {
         this.offsets = new OffsetReader(network, brokers, TIMEOUT_MILLIS);
     }
 
-    CompletableFuture<BrokerOutcome> read(String groupId, Partitions<String> wanted) {
+    /** A partition whose offset an open transaction may still change is reported like one whose log cannot be read. */
+    CompletableFuture<BrokerOutcome> read(String groupId, BrokerOperation.ReadOffsets read) {
         List<TopicPartition> partitions = new ArrayList<>();
-        wanted.forEach((topic, number) -> partitions.add(new TopicPartition(topic, number)));
-        return offsets.committed(groupId, RETRY_MILLIS)
-                .thenCompose(committed -> offsets.logs(partitions, NONE, RETRY_MILLIS)
+        read.scope().partitions().forEach((topic, number) -> partitions.add(new TopicPartition(topic, number)));
+        return (read.requireStable()
+                        ? offsets.committed(groupId, partitions, true, 0)
+                        : offsets.committed(groupId, RETRY_MILLIS))
+                .thenCompose(committed -> offsets.logs(partitions, read.timestampMillis(), RETRY_MILLIS)
                         .thenApply(logs -> new BrokerOutcome.OffsetsRead(partitions.stream()
                                 .map(each -> SeekRequests.offsetsOf(
                                         each,
                                         committed.values().get(each),
-                                        logs.values().getOrDefault(each, UNKNOWN)))
-                                .filter(PartitionOffsets::lacksUsableCommit)
+                                        committed.failures().containsKey(each)
+                                                ? UNKNOWN
+                                                : logs.values().getOrDefault(each, UNKNOWN)))
+                                .filter(each -> !each.isInRange())
                                 .toList())));
     }
 }

@@ -1,0 +1,359 @@
+package io.muster.core.consumer;
+
+import io.muster.core.collection.Partitions;
+import io.muster.core.group.OffsetResets;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOperation.ReadOffsets;
+import io.muster.core.message.BrokerOperation.SetOffsets;
+import io.muster.core.message.BrokerOutcome;
+import io.muster.core.message.ConsumerGroupRecord.SubscriptionsSet;
+import io.muster.core.message.Effect;
+import io.muster.core.message.InternalCommand;
+import io.muster.core.migration.Downgrade;
+import io.muster.core.state.ClaimRules;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.GroupDraft;
+import io.muster.core.state.HistoryMessages;
+import io.muster.core.state.OffsetCheck;
+import io.muster.core.state.OffsetCheck.Failure;
+import io.muster.core.state.OffsetCheck.Work;
+import io.muster.core.state.OffsetCheck.Work.Stage;
+import io.muster.core.value.TimerKey;
+import io.muster.core.value.claim.ClaimIdentity;
+import io.muster.core.value.steering.Constraints;
+import io.muster.core.value.steering.OffsetMove;
+import io.muster.core.value.steering.PartitionOffsets;
+import io.muster.core.value.steering.PartitionScope;
+import io.muster.core.value.steering.StartPolicy;
+import io.muster.core.value.topic.TopicInfo;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Keeps a partition from getting an owner until it has a usable committed offset (ADR 35). Each rebalance begins a scan of the group's
+ * offsets, for which only the partitions wait that nobody has been reading. Those that it finds are read again while commits are kept
+ * out, and get their start.
+ */
+public record UsableOffsets(ClaimRules claims, GroupDraft draft) {
+    /** Without progress. Longer than the brokers need to elect a partition's next leader. */
+    private static final long TIMEOUT_MILLIS = 20_000;
+
+    private static final long RETRY_MILLIS = 500;
+
+    /** The brokers store a commit in one batch, of at most 1 MB by default. */
+    private static final int PARTITIONS_PER_COMMIT = 1_000;
+
+    private static final TimerKey TIMEOUT = new TimerKey(TimerKey.Kind.OFFSET_CHECK_TIMEOUT, "");
+    private static final TimerKey RETRY = new TimerKey(TimerKey.Kind.OFFSET_CHECK_RETRY, "");
+
+    /** Tests, by topic id and number, whether a partition must wait. */
+    static BiPredicate<UUID, Integer> waiting(GroupDraft draft) {
+        if (!isWanted(draft)) {
+            return (id, partition) -> false;
+        }
+        Map<UUID, String> names = NamedPartitions.topicNames(draft);
+        return (id, partition) -> {
+            TopicInfo topic = draft.group().topicBasis().get(names.getOrDefault(id, ""));
+            return topic != null && !draft.memory().offsetCheck().allows(topic, partition);
+        };
+    }
+
+    private static boolean isWanted(GroupDraft draft) {
+        return GroupConfigs.startPolicy(draft.group(), draft.context()) != StartPolicy.CLIENT;
+    }
+
+    /** Takes the next step if one is due. Called at the end of each decision, before the claim concludes. Costs O(1) at rest. */
+    public void advance() {
+        boolean isWanted = isWanted(draft);
+        if (!isWanted && !group().subscriptions().isNone()) {
+            draft.emit(SubscriptionsSet.NONE);
+        }
+        if (!isWanted || group().isEmpty() || Downgrade.isUnderWay(draft)) {
+            if (!state().isOff()) {
+                abandon();
+                remember(state().failure().map(OffsetCheck.NONE::with).orElse(OffsetCheck.NONE));
+            }
+            return;
+        }
+        if (state().isOff()) {
+            begin();
+        } else if (changesWithoutEpoch()) {
+            remember(work().at(0));
+        }
+        if (work().stage() == Stage.IDLE && isScanDue()) {
+            enter(Stage.READY, "");
+            draft.arm(TIMEOUT, TIMEOUT_MILLIS, 0);
+        }
+        if (work().stage() == Stage.READY) {
+            proceed();
+        }
+    }
+
+    public void onTimer(TimerKey timer) {
+        if (draft.supersedes(timer) || work().stage() == Stage.IDLE) {
+            return;
+        }
+        if (timer.equals(TIMEOUT)) {
+            giveUp();
+        } else if (work().stage() == Stage.BACKING_OFF) {
+            enter(Stage.READY, work().error());
+        }
+    }
+
+    /** What members hold needs no scan to change hands, as under a new leader. A group that runs already has subscribed before. */
+    private void begin() {
+        Partitions<String> unowned = partitions((topic, number) -> !isHeld(topic, number));
+        boolean isFirst = group().subscriptions().isNone();
+        if (isFirst) {
+            StartingPoints.begin(draft);
+            if (!draft.before().typed().isEmpty()
+                    || unowned.size() < draft.group().partitionCount()) {
+                StartingPoints.store(draft);
+            }
+        }
+        boolean isAtRest = !isFirst && !draft.before().typed().isEmpty() && group().isReconciled();
+        remember(state().covering(draft.group().topicBasis(), unowned)
+                .with(Work.of(isAtRest ? group().groupEpoch() : 0, Stage.IDLE, "")));
+    }
+
+    /** A static member has left, a pattern has matched nothing, or a pause may have ended. */
+    @SuppressWarnings("ReferenceEquality") // Comparing the matches would cost O(topics) in every decision.
+    private boolean changesWithoutEpoch() {
+        ConsumerGroup before = ConsumerGroup.of(draft.before());
+        return (before.isReconciled() && !group().isReconciled())
+                || before.members().patterns() != group().members().patterns()
+                || (!state().unchecked().isEmpty()
+                        && draft.before().constraints().byId()
+                                != draft.group().constraints().byId());
+    }
+
+    private boolean isScanDue() {
+        return work().epoch() != group().groupEpoch();
+    }
+
+    /** A busy group's scans must not keep the repairs from their turn, nor a repair that keeps failing the scans. */
+    private void proceed() {
+        if (!state().unusable().isEmpty() && (!isScanDue() || work().error().isEmpty())) {
+            Iterator<Integer> places = IntStream.iterate(0, place -> place + 1).iterator();
+            Partitions<String> some =
+                    state().unusable().filter((topic, number) -> places.next() < PARTITIONS_PER_COMMIT);
+            claims.awaitExclusive(draft, some).ifPresent(identity -> readExclusively(some, identity));
+        } else if (!isScanDue() || draft.group().topicBasis().isEmpty()) {
+            end();
+        } else {
+            // What the scan covers counts only once it has been answered.
+            Partitions<String> all = partitions((topic, number) -> true);
+            Partitions<String> unchecked = partitions((topic, number) -> !state().covers(topic, number));
+            remember(state().covering(draft.group().topicBasis(), unchecked).with(work().at(group().groupEpoch())));
+            send(read(all, PartitionOffsets.NONE, false), Optional.empty());
+        }
+    }
+
+    private void readExclusively(Partitions<String> some, ClaimIdentity identity) {
+        claims.admitExclusively(draft, some, !some.filter(this::isHeld).isEmpty());
+        boolean needsTime = some.byKey().keySet().stream().anyMatch(state().newTopics()::contains);
+        long sinceMillis = needsTime ? group().subscriptions().sinceMillis() : PartitionOffsets.NONE;
+        send(read(some, sinceMillis, true), Optional.of(identity));
+    }
+
+    private BrokerOperation read(Partitions<String> partitions, long timeMillis, boolean stable) {
+        String id = "start-" + draft.clock().nowMillis();
+        return new ReadOffsets(id, PartitionScope.of(partitions), timeMillis, stable, PartitionOffsets.NONE, 0, true);
+    }
+
+    public void onReport(InternalCommand.BrokersAnswered report) {
+        if (!work().operation().equals(Optional.of(report.operation()))) {
+            return;
+        }
+        Optional<ClaimIdentity> identity = work().identity();
+        if (report.outcome() instanceof BrokerOutcome.Unavailable unavailable) {
+            abandon();
+            remember(work().at(identity.isPresent() ? work().epoch() : 0));
+            retry(unavailable.detail());
+        } else if (report.operation() instanceof SetOffsets set) {
+            onCommitted(set.moves(), report.outcome());
+        } else if (report.operation() instanceof ReadOffsets asked
+                && report.outcome() instanceof BrokerOutcome.OffsetsRead read) {
+            List<PartitionOffsets> found =
+                    read.partitions().stream().filter(each -> !each.isInRange()).toList();
+            identity.ifPresentOrElse(held -> onRead(asked.scope().partitions(), found, held), () -> onScanned(found));
+        } else {
+            throw new IllegalStateException(report.operation() + " cannot end as " + report.outcome());
+        }
+    }
+
+    /**
+     * A consumer that was reading copes with a truncated log by itself, and a log that cannot be read now holds no hand-over up. A
+     * paused partition is scanned again when it is resumed.
+     */
+    private void onScanned(List<PartitionOffsets> found) {
+        OffsetCheck before = state();
+        List<PartitionOffsets> unusable = found.stream()
+                .filter(each -> each.lacksUsableCommit()
+                        || before.unchecked().contains(each.topic(), each.partition())
+                        || before.unusable().contains(each.topic(), each.partition()))
+                .toList();
+        Set<String> newTopics = new HashSet<>(before.newTopics());
+        newTopics.addAll(StartingPoints.newTopics(draft, unusable));
+        remember(before.withUnusable(named(unusable), newTopics).covering(before.checked(), paused()));
+        enter(Stage.READY, "");
+        if (unusable.isEmpty()) {
+            draft.arm(TIMEOUT, TIMEOUT_MILLIS, 0);
+        }
+    }
+
+    private void onRead(Partitions<String> asked, List<PartitionOffsets> unusable, ClaimIdentity identity) {
+        release(asked.minus(named(unusable)));
+        List<OffsetMove> moves = StartingPoints.moves(
+                draft,
+                unusable.stream()
+                        .filter(each -> each.end() != PartitionOffsets.NONE)
+                        .toList());
+        if (!moves.isEmpty()) {
+            send(new SetOffsets(identity, moves, false), Optional.of(identity));
+            return;
+        }
+        claims.settleExclusive(draft);
+        if (unusable.isEmpty()) {
+            enter(Stage.READY, "");
+        } else {
+            retry("their logs cannot be read, or an open transaction has their offsets");
+        }
+    }
+
+    private void onCommitted(List<OffsetMove> moves, BrokerOutcome outcome) {
+        claims.settleExclusive(draft);
+        Partitions<String> partitions = named(moves, OffsetMove::topic, OffsetMove::partition);
+        if (outcome instanceof BrokerOutcome.OffsetsRefused refused) {
+            fail(partitions, refused.detail());
+        } else {
+            List<OffsetMove> replaced = moves.stream()
+                    .filter(move -> move.from() != PartitionOffsets.NONE)
+                    .toList();
+            OffsetResets.note(draft, GroupConfigs.CONSUMER_START_OFFSET, replaced, 0);
+        }
+        release(partitions);
+        enter(Stage.READY, "");
+        draft.arm(TIMEOUT, TIMEOUT_MILLIS, 0);
+    }
+
+    private void giveUp() {
+        Partitions<String> waiting =
+                partitions((topic, number) -> !state().allows(topic, number)).minus(paused());
+        if (!waiting.isEmpty()) {
+            fail(waiting, work().error().isEmpty() ? "the brokers did not answer in time" : work().error());
+        }
+        abandon();
+        remember(state().covering(draft.group().topicBasis(), paused()));
+        end();
+    }
+
+    private void end() {
+        StartingPoints.store(draft);
+        remember(state().withUnusable(Partitions.none(), Set.of()).with(Work.of(group().groupEpoch(), Stage.IDLE, "")));
+        draft.cancel(TIMEOUT);
+    }
+
+    /** A commit may still reach the broker. Its admission stays, so a fence comes before the next try or owner. */
+    private void abandon() {
+        if (work().operation().filter(ReadOffsets.class::isInstance).isPresent()
+                && work().identity().isPresent()) {
+            claims.settleExclusive(draft);
+        }
+    }
+
+    private void enter(Stage stage, String error) {
+        remember(Work.of(work().epoch(), stage, error));
+    }
+
+    private void retry(String error) {
+        enter(Stage.BACKING_OFF, error);
+        draft.arm(RETRY, RETRY_MILLIS, 0);
+    }
+
+    private void release(Partitions<String> partitions) {
+        remember(state().withUnusable(state().unusable().minus(partitions), state().newTopics()));
+    }
+
+    private void fail(Partitions<String> partitions, String reason) {
+        List<String> names = new ArrayList<>();
+        partitions.forEach((topic, number) -> names.add(topic + "-" + number));
+        remember(state().with(new Failure(draft.clock().wallMillis(), HistoryMessages.abbreviated(names), reason)));
+    }
+
+    private void send(BrokerOperation operation, Optional<ClaimIdentity> identity) {
+        remember(new Work(work().epoch(), Stage.ASKING, Optional.of(operation), identity, work().error()));
+        draft.effect(new Effect.AskBrokers(draft.group().id(), operation));
+    }
+
+    private Partitions<String> paused() {
+        Constraints constraints = draft.group().constraints();
+        BiPredicate<String, Integer> isPaused = constraints.paused();
+        return constraints.isEmpty()
+                ? Partitions.none()
+                : partitions((topic, number) -> isPaused.test(topic.name(), number));
+    }
+
+    private boolean isHeld(String name, int number) {
+        TopicInfo topic = draft.group().topicBasis().get(name);
+        return topic != null && isHeld(topic, number);
+    }
+
+    private boolean isHeld(TopicInfo topic, int number) {
+        return group().members().holder(topic.id(), number).isPresent();
+    }
+
+    /** Those of the group's partitions that pass the test. */
+    private Partitions<String> partitions(BiPredicate<TopicInfo, Integer> test) {
+        Map<String, List<Integer>> found = new TreeMap<>();
+        for (TopicInfo topic : draft.group().topicBasis().values()) {
+            found.put(
+                    topic.name(),
+                    IntStream.range(0, topic.partitions())
+                            .boxed()
+                            .filter(number -> test.test(topic, number))
+                            .toList());
+        }
+        return Partitions.copyOf(found);
+    }
+
+    private static Partitions<String> named(List<PartitionOffsets> all) {
+        return named(all, PartitionOffsets::topic, PartitionOffsets::partition);
+    }
+
+    private static <T> Partitions<String> named(List<T> all, Function<T, String> topic, Function<T, Integer> number) {
+        return Partitions.copyOf(
+                all.stream().collect(Collectors.groupingBy(topic, Collectors.mapping(number, Collectors.toList()))));
+    }
+
+    private ConsumerGroup group() {
+        return ConsumerGroup.of(draft);
+    }
+
+    private OffsetCheck state() {
+        return draft.memory().offsetCheck();
+    }
+
+    private Work work() {
+        return state().work();
+    }
+
+    private void remember(Work next) {
+        remember(state().with(next));
+    }
+
+    private void remember(OffsetCheck next) {
+        draft.remember(draft.memory().withOffsetCheck(next));
+    }
+}
