@@ -81,9 +81,10 @@ final class GroupText {
         return Printable.line("Group " + groupId + " " + end(entries)) + NL + NL + table;
     }
 
-    private static String end(List<GroupHistoryEntry> oldestFirst) {
+    private static String end(List<GroupHistoryEntry> all) {
+        List<GroupHistoryEntry> oldestFirst = withoutResets(all);
         if (oldestFirst.isEmpty()) {
-            return "never rebalanced.";
+            return all.isEmpty() ? "never rebalanced." : "has had its offsets reset.";
         }
         GroupHistoryEntry last = oldestFirst.get(oldestFirst.size() - 1);
         if (isDeletion(last)) {
@@ -92,6 +93,12 @@ final class GroupText {
         }
 
         return "last rebalanced " + sentence(lastCause(oldestFirst));
+    }
+
+    private static List<GroupHistoryEntry> withoutResets(List<GroupHistoryEntry> entries) {
+        return entries.stream()
+                .filter(entry -> !entry.getReason().equals("OFFSETS_RESET"))
+                .toList();
     }
 
     /** The entry that raised the last epoch. Later entries of the same epoch did not raise it. */

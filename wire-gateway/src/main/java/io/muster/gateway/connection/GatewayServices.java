@@ -69,6 +69,7 @@ public record GatewayServices(
         public boolean isWanted(Command command) {
             return command instanceof CommitCommand.Settled
                     || command instanceof GroupCommand.ShortenSession
+                    || command instanceof GroupCommand.OffsetsReset
                     || fresh.getAsBoolean();
         }
 

@@ -7,6 +7,7 @@ import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.TransactionalProducer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -119,6 +120,28 @@ final class Commit {
                 messages.version(),
                 partitions,
                 standing);
+    }
+
+    /** Of the topics that have a name. */
+    Map<TopicPartition, Long> offsets() {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        for (OffsetCommitRequestTopic topic : named()) {
+            String name = topics.nameOf(topic.topicId(), topic.name());
+            topic.partitions()
+                    .forEach(each ->
+                            offsets.put(new TopicPartition(name, each.partitionIndex()), each.committedOffset()));
+        }
+        return offsets;
+    }
+
+    /** The partitions that the client's answer has without an error. */
+    Set<TopicPartition> stored(OffsetCommitResponseData answer) {
+        return answer.topics().stream()
+                .flatMap(topic -> topic.partitions().stream()
+                        .filter(partition -> partition.errorCode() == Errors.NONE.code())
+                        .map(partition -> new TopicPartition(
+                                topics.nameOf(topic.topicId(), topic.name()), partition.partitionIndex())))
+                .collect(Collectors.toSet());
     }
 
     /** Sends it with the claim's member id and generation in place of the member's own, and never an instance id. */

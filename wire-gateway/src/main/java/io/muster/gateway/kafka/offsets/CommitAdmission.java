@@ -91,7 +91,7 @@ final class CommitAdmission {
 
     private void settleIfUnused() {
         if (!standing && commitsInFlight == 0) {
-            coordinator.settle(
+            coordinator.report(
                     new CommitCommand.Settled(request.groupId(), request.admissionId(), claimRefused, producer));
         }
     }

@@ -8,10 +8,13 @@ import io.muster.gateway.kafka.order.ConnectionThread;
 import io.muster.support.ThreadOwner;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
@@ -31,6 +34,8 @@ public final class OffsetRequests {
     private final TopicNames names;
     private final Map<String, GroupCommits> commits = new HashMap<>();
     private final ConnectionAdmissions admissions;
+    private final ResetReports resets = new ResetReports();
+    private final ConnectionThread thread;
     private boolean overlaps = true;
 
     public OffsetRequests(
@@ -44,6 +49,7 @@ public final class OffsetRequests {
                 new MemberRequest.Connection(connectionId, 0, coordinator.shardTimes()));
         this.upstream = upstream;
         this.names = names;
+        this.thread = thread;
     }
 
     /**
@@ -82,7 +88,7 @@ public final class OffsetRequests {
 
     /** Reports to the coordinator that the admission is over. */
     public void settle(String groupId, String admissionId) {
-        coordinator.settle(new CommitCommand.Settled(groupId, admissionId, false));
+        coordinator.report(new CommitCommand.Settled(groupId, admissionId, false));
     }
 
     /** Ends the standing admissions of these groups, so that the coordinator checks the next commit. On the connection's thread. */
@@ -107,18 +113,30 @@ public final class OffsetRequests {
      * @param deadlineNanos until when it is tried again, on the clock of the connection's thread
      * @param needsAdmission whether the group may be Muster's, so that its coordinator is asked
      * @param refusedEarly whether the client has already got an error, after which the commit is not sent
+     * @param client names the sender in the group's history, if the commit is a reset
      */
     public CompletableFuture<ApiMessage> commit(
             OffsetCommitRequestData request,
             short version,
             long deadlineNanos,
             boolean needsAdmission,
-            BooleanSupplier refusedEarly) {
+            BooleanSupplier refusedEarly,
+            Supplier<String> client) {
+        boolean isReset = mayBeReset(request);
+        if (isReset) {
+            resets.count(request);
+        }
         return commit(
                 new CommitMessages(request, version, upstream.maxVersion(ApiKeys.OFFSET_COMMIT)),
                 deadlineNanos,
                 needsAdmission,
-                refusedEarly);
+                refusedEarly,
+                isReset ? Optional.of(client.get()) : Optional.empty());
+    }
+
+    /** Whether the commit must not be forwarded, because the offsets before it are to be read. On the connection's thread. */
+    public boolean mayBeReset(OffsetCommitRequestData request) {
+        return resets.mayBeReset(request, thread.nanoTime());
     }
 
     /**
@@ -134,26 +152,50 @@ public final class OffsetRequests {
         return messages.isUnsupportedUpstream()
                 ? CompletableFuture.completedFuture(
                         messages.toClient(Commit.refusal(messages.request(), Errors.UNSUPPORTED_VERSION)))
-                : commit(messages, deadlineNanos, needsAdmission, () -> false);
+                : commit(messages, deadlineNanos, needsAdmission, () -> false, Optional.empty());
     }
 
     private CompletableFuture<ApiMessage> commit(
-            CommitMessages messages, long deadlineNanos, boolean needsAdmission, BooleanSupplier refusedEarly) {
+            CommitMessages messages,
+            long deadlineNanos,
+            boolean needsAdmission,
+            BooleanSupplier refusedEarly,
+            Optional<String> resetBy) {
         assert owner.isCurrent();
         CompletableFuture<Commit> named = names.resolve(upstream, Commit.topicIds(messages), messages.isTranslated())
                 .thenApply(resolved -> new Commit(messages, resolved));
         String groupId = messages.request().groupId();
         GroupCommits queue =
                 commits.computeIfAbsent(groupId, id -> new GroupCommits(coordinator, upstream, admissions, overlaps));
-        CompletableFuture<OffsetCommitResponseData> answer = queue.submit(
-                        named, deadlineNanos, needsAdmission, refusedEarly)
-                .whenComplete((response, failure) -> {
-                    if (queue.isEmpty()) {
-                        commits.remove(groupId, queue);
-                    }
-                });
+        Function<CompletableFuture<Commit>, CompletableFuture<OffsetCommitResponseData>> send =
+                ready -> queue.submit(ready, deadlineNanos, needsAdmission, refusedEarly)
+                        .whenComplete((response, failure) -> {
+                            if (queue.isEmpty()) {
+                                commits.remove(groupId, queue);
+                            }
+                        });
+        CompletableFuture<OffsetCommitResponseData> answer =
+                resetBy.isPresent() ? sendReset(named, resetBy.get(), send) : send.apply(named);
         return named.thenCompose(commit -> answer.thenCompose(response -> commit.withUnknownTopics(response, upstream)))
                 .thenApply(messages::toClient);
+    }
+
+    /** The broker answers in order, so the commit need not wait for the old offsets. Nobody waits for the report either. */
+    private CompletableFuture<OffsetCommitResponseData> sendReset(
+            CompletableFuture<Commit> named,
+            String setBy,
+            Function<CompletableFuture<Commit>, CompletableFuture<OffsetCommitResponseData>> send) {
+        CompletableFuture<OffsetFetchResponseData> before = new CompletableFuture<>();
+        CompletableFuture<OffsetCommitResponseData> answer = send.apply(named.thenApply(commit -> {
+            var unused = fetch(ResetReports.before(commit), ResetReports.FETCH_VERSION)
+                    .thenAccept(before::complete);
+            return commit;
+        }));
+        var unused = before.thenAcceptBoth(
+                answer,
+                (old, response) ->
+                        ResetReports.report(named.join(), setBy, old, response).ifPresent(coordinator::report));
+        return answer;
     }
 
     /** Fetches offsets upstream, in a version that it has. */

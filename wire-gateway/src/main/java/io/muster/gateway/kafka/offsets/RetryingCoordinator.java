@@ -1,7 +1,6 @@
 package io.muster.gateway.kafka.offsets;
 
 import io.muster.core.message.Command;
-import io.muster.core.message.CommitCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.kafka.order.ConnectionThread;
@@ -42,9 +41,9 @@ final class RetryingCoordinator {
         return thread.nanoTime() >= deadlineNanos;
     }
 
-    /** Reports that an admission is over, and waits for no answer: if the report is lost, a fence settles the admission. */
-    void settle(CommitCommand.Settled settled) {
-        var unused = coordinator.ask(settled);
+    /** Tries once, and waits for no answer. If the report that an admission is over is lost, a fence settles the admission. */
+    void report(Command report) {
+        var unused = coordinator.ask(report);
     }
 
     /**

@@ -189,7 +189,7 @@ class StandingAdmissionTest {
     void commitsThatMayBeRepeated_waitInOrderForABrokerThatLoads() {
         requests.avoidOverlap();
         upstream.refuses(0, Errors.COORDINATOR_LOAD_IN_PROGRESS);
-        var first = requests.commit(request(0, 3), (short) 9, Long.MAX_VALUE, true, () -> false);
+        var first = requests.commit(request(0, 3), (short) 9, Long.MAX_VALUE, true, () -> false, () -> "m");
         commit(request(0, 4));
         coordinator.admitAll(OLD);
         upstream.answerAll();
@@ -209,7 +209,7 @@ class StandingAdmissionTest {
         requests.avoidOverlap();
         upstream.refuses(0, Errors.NOT_COORDINATOR);
         commit(request(0, 3));
-        var later = requests.commit(request(0, 4), (short) 9, Long.MAX_VALUE, true, () -> false);
+        var later = requests.commit(request(0, 4), (short) 9, Long.MAX_VALUE, true, () -> false, () -> "m");
         coordinator.admitAll(OLD);
 
         upstream.answerOne();
@@ -228,7 +228,7 @@ class StandingAdmissionTest {
     }
 
     private void commit(OffsetCommitRequestData request) {
-        var unused = requests.commit(request, (short) 9, Long.MAX_VALUE, true, () -> false);
+        var unused = requests.commit(request, (short) 9, Long.MAX_VALUE, true, () -> false, () -> "m");
     }
 
     private static OffsetCommitRequestData request(int partition, long offset) {

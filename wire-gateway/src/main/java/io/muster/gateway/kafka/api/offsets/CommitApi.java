@@ -57,6 +57,11 @@ abstract class CommitApi<M extends ApiMessage> implements Api {
     abstract CompletableFuture<ApiMessage> commit(
             ClientSession session, M commit, KafkaRequest request, boolean needsAdmission);
 
+    /** Whether the group's history may have to show it, so that it is not simply forwarded. */
+    boolean mayBeReset(ClientSession session, M commit) {
+        return false;
+    }
+
     /** The answer with each of its error codes as {@link #asRetriable(short)} has it. */
     abstract ApiMessage asRetriable(ApiMessage answer);
 
@@ -84,7 +89,8 @@ abstract class CommitApi<M extends ApiMessage> implements Api {
                 || session.offsets().hasCommitsUnderWay(groupId)) {
             return Route.Answer.of(answerOwned(session, commit, request));
         }
-        boolean passable = request.version() <= session.upstream().maxVersion(request.api());
+        boolean passable =
+                request.version() <= session.upstream().maxVersion(request.api()) && !mayBeReset(session, commit);
         return passable ? forward(commit, request.version()) : Route.Answer.of(commit(session, commit, request, false));
     }
 

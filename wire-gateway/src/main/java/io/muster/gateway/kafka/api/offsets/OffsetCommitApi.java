@@ -1,9 +1,11 @@
 package io.muster.gateway.kafka.api.offsets;
 
+import io.muster.core.value.history.HistoryDetail;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.order.OrderingKey;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
@@ -32,7 +34,23 @@ final class OffsetCommitApi extends CommitApi<OffsetCommitRequestData> {
     CompletableFuture<ApiMessage> commit(
             ClientSession session, OffsetCommitRequestData commit, KafkaRequest request, boolean needsAdmission) {
         return session.offsets()
-                .commit(commit, request.version(), request.deadlineNanos(), needsAdmission, request::isRefusedEarly);
+                .commit(
+                        commit,
+                        request.version(),
+                        request.deadlineNanos(),
+                        needsAdmission,
+                        request::isRefusedEarly,
+                        () -> sender(session, request));
+    }
+
+    @Override
+    boolean mayBeReset(ClientSession session, OffsetCommitRequestData commit) {
+        return session.offsets().mayBeReset(commit);
+    }
+
+    private static String sender(ClientSession session, KafkaRequest request) {
+        String client = new HistoryDetail.Who("", Optional.of(session.client(request))).text();
+        return session.principal().isEmpty() ? client : session.principal() + " with " + client;
     }
 
     @Override
