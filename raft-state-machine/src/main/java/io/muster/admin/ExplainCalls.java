@@ -22,6 +22,7 @@ import io.muster.wire.RefusalCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -55,7 +56,7 @@ record ExplainCalls(
                 leaders.shardOf(request.getGroupId()),
                 request,
                 led -> withSnapshot(led.getGroupId(), this::begin, explainThread)
-                        .thenCompose(Begun::withDrift)
+                        .thenCompose(Begun::completed)
                         .thenComposeAsync(
                                 found -> foreignClaims.explain(found, CallDeadlines.brokersMillis()),
                                 CallDeadlines.sameCall()));
@@ -66,15 +67,23 @@ record ExplainCalls(
                         .thenComposeAsync(explanation -> complete(request, explanation), CallDeadlines.sameCall());
     }
 
-    /** The leader's explanation, while the brokers are asked about the internal topics. */
-    private record Begun(CompletableFuture<TopicDrift> drift, GroupExplanation explanation) {
-        CompletableFuture<GroupExplanation> withDrift() {
-            return drift.thenApply(found -> Explanations.withDrift(explanation, found));
+    /** The leader's explanation, while the brokers are asked about the internal topics, or about the offsets of a group that is gone. */
+    private record Begun(
+            CompletableFuture<TopicDrift> drift,
+            CompletableFuture<Optional<AdminWire.GroupLagResponse>> vanished,
+            GroupExplanation explanation) {
+        CompletableFuture<GroupExplanation> completed() {
+            return drift.thenApply(found -> Explanations.withDrift(explanation, found))
+                    .thenCombine(
+                            vanished,
+                            (known, lag) -> lag.map(last -> Explanations.withSkips(known, last))
+                                    .orElse(known));
         }
     }
 
     private Begun begin(LeaderSnapshot leader) {
-        return new Begun(drifts.of(leader.snapshot()), Explanations.of(leader));
+        return new Begun(
+                drifts.of(leader.snapshot()), health.lags().ofVanished(leader.snapshot()), Explanations.of(leader));
     }
 
     private CompletableFuture<GroupExplanation> complete(GroupRequest request, GroupExplanation ofLeader) {
@@ -93,7 +102,7 @@ record ExplainCalls(
 
     /** Whether nothing is known of a group that Muster does not have. */
     private boolean isBlank(GroupExplanation explanation) {
-        return explanation.getRebalancesCount() + explanation.getWaitsCount() == 0
+        return explanation.getRebalancesCount() + explanation.getWaitsCount() + explanation.getFindingsCount() == 0
                 && refusalsOf(explanation.getGroupId()).isEmpty();
     }
 

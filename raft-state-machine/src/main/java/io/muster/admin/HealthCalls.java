@@ -7,6 +7,7 @@ import io.grpc.Context;
 import io.grpc.Status;
 import io.muster.admin.explain.BrokerExplanations;
 import io.muster.admin.health.GroupsAtBrokers;
+import io.muster.admin.health.OffsetChanges;
 import io.muster.core.value.GroupState;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
@@ -81,7 +82,7 @@ record HealthCalls(
         return leader.thenComposeAsync(
                 found -> found.map(here -> lags.withLoad(
                                 group, brokerGroups.measured(here.snapshot(), group), topologies::describe))
-                        .orElseGet(() -> lags.of(group, 0, topologies::describe)),
+                        .orElseGet(() -> lags.of(group, 0, OffsetChanges.NONE, topologies::describe)),
                 Context.current().fixedContextExecutor(lags.thread()));
     }
 

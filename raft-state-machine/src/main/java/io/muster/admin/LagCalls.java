@@ -2,6 +2,7 @@ package io.muster.admin;
 
 import io.grpc.Status;
 import io.muster.admin.health.LagHistory;
+import io.muster.admin.health.OffsetChanges;
 import io.muster.admin.health.PartitionOwners;
 import io.muster.admin.health.StallLimit;
 import io.muster.admin.health.StandIns;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -30,6 +32,7 @@ import java.util.function.Function;
 record LagCalls(Optional<BrokerOffsets> offsets, LagHistory history, Executor thread) {
     private static final String NO_UPSTREAM = "NO_UPSTREAM";
     private static final String UPSTREAM_FAILED = "UPSTREAM_FAILED";
+    private static final long VANISHED_TIMEOUT_MILLIS = 1_000;
 
     boolean knowsBrokers() {
         return offsets.isPresent();
@@ -44,7 +47,7 @@ record LagCalls(Optional<BrokerOffsets> offsets, LagHistory history, Executor th
             GroupDetails group,
             GroupSnapshot snapshot,
             Function<DescribeTopologyRequest, CompletableFuture<GroupTopology>> topologies) {
-        return of(group, StallLimit.configOf(snapshot), topologies)
+        return of(group, StallLimit.configOf(snapshot), OffsetChanges.of(snapshot), topologies)
                 .thenApplyAsync(
                         lag -> history.loadOf(snapshot)
                                 .map(load -> lag.toBuilder()
@@ -63,9 +66,10 @@ record LagCalls(Optional<BrokerOffsets> offsets, LagHistory history, Executor th
     CompletableFuture<GroupLagResponse> of(
             GroupDetails group,
             long stuckAfterMillis,
+            OffsetChanges changes,
             Function<DescribeTopologyRequest, CompletableFuture<GroupTopology>> topologies) {
         if (!PartitionOwners.needVersions(group)) {
-            return of(group, stuckAfterMillis, List.of());
+            return of(group, stuckAfterMillis, changes, List.of());
         }
         // Naming two versions spares the leader the comparisons, and its request for the topics' configs.
         return topologies
@@ -74,26 +78,47 @@ record LagCalls(Optional<BrokerOffsets> offsets, LagHistory history, Executor th
                         .setFromVersion(group.getTopologyEpoch())
                         .setToVersion(group.getTopologyEpoch())
                         .build())
-                .thenCompose(topology -> of(group, stuckAfterMillis, topology.getVersionsList()));
+                .thenCompose(topology -> of(group, stuckAfterMillis, changes, topology.getVersionsList()));
     }
 
     private CompletableFuture<GroupLagResponse> of(
-            GroupDetails group, long stuckAfterMillis, List<TopologyVersion> versions) {
+            GroupDetails group, long stuckAfterMillis, OffsetChanges changes, List<TopologyVersion> versions) {
         if (offsets.isEmpty()) {
             return CompletableFuture.failedFuture(failure(
                     NO_UPSTREAM, "this node knows no brokers; set its upstream.bootstrapServers, or ask another node"));
         }
         PartitionOwners owners = new PartitionOwners(group, versions);
         return offsets.get()
-                .read(group.getGroupId(), owners.partitions())
+                .read(group.getGroupId(), history.toRead(group.getGroupId(), owners))
                 .handleAsync(
                         (reading, failure) -> {
                             if (failure != null) {
                                 throw upstreamFailure("the committed offsets cannot be read", failure);
                             }
-                            return history.add(group.getGroupId(), reading, owners, stuckAfterMillis);
+                            return history.add(group.getGroupId(), reading, owners, stuckAfterMillis, changes);
                         },
                         thread);
+    }
+
+    /** What is left to say of a stopped group that neither Muster nor the brokers have any more. Empty for any other. Never fails. */
+    CompletableFuture<Optional<GroupLagResponse>> ofVanished(GroupSnapshot snapshot) {
+        String groupId = snapshot.group().id();
+        if (snapshot.group().exists() || offsets.isEmpty() || !history.wasStopped(groupId)) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        PartitionOwners nobody = new PartitionOwners(GroupDetails.getDefaultInstance(), List.of());
+        return offsets.get()
+                .read(groupId, history.toRead(groupId, nobody))
+                .thenApplyAsync(
+                        reading -> Optional.of(reading)
+                                .filter(all -> all.partitions().stream()
+                                        .allMatch(
+                                                position -> position.committed().isEmpty()))
+                                .map(all -> history.add(groupId, all, nobody, 0, OffsetChanges.of(snapshot))),
+                        thread)
+                .exceptionally(failure -> Optional.empty())
+                .completeOnTimeout(
+                        Optional.empty(), CallDeadlines.partMillis(VANISHED_TIMEOUT_MILLIS), TimeUnit.MILLISECONDS);
     }
 
     static RuntimeException upstreamFailure(String what, Throwable cause) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.muster.admin.health.LagHistory;
+import io.muster.admin.health.OffsetChanges;
 import io.muster.admin.health.SamplerSetup;
 import io.muster.core.collection.Partitions;
 import io.muster.rpc.proto.AdminWire.DescribeTopologyRequest;
@@ -32,7 +33,8 @@ final class LagCallsTest {
         GroupDetails.Member.Builder b = group.addMembersBuilder().setMemberId("b");
         b.getTargetBuilder().addPartitionsBuilder().setTopic("t").addAllPartitions(List.of(1, 2, 11));
 
-        GroupLagResponse lag = lags.of(group.build(), 0, LagCallsTest::noRoll).join();
+        GroupLagResponse lag = lags.of(group.build(), 0, OffsetChanges.NONE, LagCallsTest::noRoll)
+                .join();
 
         assertThat(lines(lag)).containsExactly("t-0 - a", "t-1 9 a", "t-2 8 ", "t-11 0 ");
         assertThat(lag.getTotalLag()).isEqualTo(17);
@@ -47,7 +49,8 @@ final class LagCallsTest {
         GroupDetails.Member.Builder b = group.addMembersBuilder().setMemberId("b");
         b.getCurrentBuilder().addStandbyBuilder().setSubtopologyId("0").addPartitions(1);
 
-        assertThat(lines(lags.of(group.build(), 0, LagCallsTest::noRoll).join()))
+        assertThat(lines(lags.of(group.build(), 0, OffsetChanges.NONE, LagCallsTest::noRoll)
+                        .join()))
                 .containsExactly("left-1 9 a", "right-1 9 a");
     }
 
@@ -67,7 +70,11 @@ final class LagCallsTest {
                 .setSubtopologyId("0")
                 .addSourceTopics("kept");
 
-        GroupLagResponse lag = lags.of(group.build(), 0, request -> CompletableFuture.completedFuture(versions.build()))
+        GroupLagResponse lag = lags.of(
+                        group.build(),
+                        0,
+                        OffsetChanges.NONE,
+                        request -> CompletableFuture.completedFuture(versions.build()))
                 .join();
 
         assertThat(lines(lag)).containsExactly("added-1 9 new", "kept-1 9 old");
@@ -79,8 +86,9 @@ final class LagCallsTest {
                 Optional.of((groupId, assigned) -> CompletableFuture.failedFuture(new IOException("no answer"))));
         GroupDetails group = GroupDetails.getDefaultInstance();
 
-        Throwable unconfigured = catchThrowable(lagCalls(Optional.empty()).of(group, 0, LagCallsTest::noRoll)::join);
-        Throwable failed = catchThrowable(failing.of(group, 0, LagCallsTest::noRoll)::join);
+        Throwable unconfigured =
+                catchThrowable(lagCalls(Optional.empty()).of(group, 0, OffsetChanges.NONE, LagCallsTest::noRoll)::join);
+        Throwable failed = catchThrowable(failing.of(group, 0, OffsetChanges.NONE, LagCallsTest::noRoll)::join);
 
         assertThat(ErrorDetails.reasonOf(unconfigured)).isEqualTo("NO_UPSTREAM");
         assertThat(ErrorDetails.reasonOf(failed)).isEqualTo("UPSTREAM_FAILED");

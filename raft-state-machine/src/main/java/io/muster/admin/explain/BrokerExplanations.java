@@ -23,6 +23,7 @@ public final class BrokerExplanations {
     public static GroupExplanation of(GroupExplanation ofAbsent, GroupDetails group) {
         MigrationCheck check = group.getMigration();
         GroupExplanation.Builder explanation = ofAbsent.toBuilder()
+                .clearFindings()
                 .setType(group.getType())
                 .setState(group.getState())
                 .setMigration(check);
@@ -31,12 +32,7 @@ public final class BrokerExplanations {
         }
         if (ofAbsent.getType() != GroupType.GROUP_TYPE_UNSPECIFIED) {
             // The members have returned to the brokers, where none of this applies.
-            explanation
-                    .clearSummaryLines()
-                    .clearFindings()
-                    .clearRebalances()
-                    .clearFreeze()
-                    .clearConstraints();
+            explanation.clearSummaryLines().clearRebalances().clearFreeze().clearConstraints();
         }
         missingTopics(group).ifPresent(explanation::addFindings);
         FindingKind kind =

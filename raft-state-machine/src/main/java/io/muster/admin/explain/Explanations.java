@@ -81,6 +81,7 @@ public final class Explanations {
         classicMembers(facts).ifPresent(explanation::addFindings);
         new ConstraintReport(facts).addTo(explanation);
         new AssignorFindings(facts).missing().ifPresent(explanation::addFindings);
+        new LossFindings(facts).addTo(explanation);
         return with(
                 with(explanation.build(), new MemberFindings(facts).all()),
                 HistoryFindings.of(facts, members, rebalances));
@@ -104,6 +105,7 @@ public final class Explanations {
                 lag.hasLoad() ? explanation.toBuilder().setLoad(lag.getLoad()).build() : explanation,
                 Stream.of(
                                 new RetentionFindings(lag).all(),
+                                new SkipFindings(explanation, lag).all(),
                                 stalls.all(),
                                 LoadFindings.addTo(LagFindings.of(explanation.getGroupId(), lag), lag.getLoad()))
                         .flatMap(List::stream)
@@ -114,6 +116,11 @@ public final class Explanations {
             all.addGaps("The lag of some partitions is unknown: " + lag.getTrouble() + ".");
         }
         return all.addAllGaps(stalls.gaps()).build();
+    }
+
+    /** Adds what the last offsets of a group that is gone suggest. */
+    public static GroupExplanation withSkips(GroupExplanation explanation, GroupLagResponse lag) {
+        return with(explanation, new SkipFindings(explanation, lag).all());
     }
 
     /** Adds how the internal topics differ from the topology. */
@@ -150,7 +157,9 @@ public final class Explanations {
                 .addAllMemberIds(FindingKind.ids(classic)));
     }
 
-    private static String ofAbsent(List<HistoryEntry> history, Rebalances rebalances) {
+    private static String ofAbsent(List<HistoryEntry> all, Rebalances rebalances) {
+        List<HistoryEntry> history =
+                all.stream().filter(entry -> !entry.reason().isAboutData()).toList();
         if (history.isEmpty()) {
             return "Muster has no such group. No member has joined it through Muster, or it uses the classic protocol, which the brokers coordinate.";
         }

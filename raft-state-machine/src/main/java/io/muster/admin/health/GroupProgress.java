@@ -1,6 +1,7 @@
 package io.muster.admin.health;
 
 import io.muster.admin.health.MemberProgress.Sampled;
+import io.muster.core.collection.Partitions;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse.Watched;
@@ -30,8 +31,13 @@ final class GroupProgress {
     private final Map<String, TopicRhythm> topics = new HashMap<>();
     private final Map<String, MemberProgress> members = new HashMap<>();
     private final ReplayWatch replay = new ReplayWatch();
+    private final SkipWatch skips;
     private List<Position> toScan = List.of();
     private Watched watched = UNSEEN;
+
+    GroupProgress(SkipWatch skips) {
+        this.skips = skips;
+    }
 
     /** A reading by itself, without what only the past shows. */
     static GroupLagResponse.Builder withoutPast(Reading reading, PartitionOwners owners, long nowMillis) {
@@ -76,9 +82,26 @@ final class GroupProgress {
         return response;
     }
 
-    synchronized GroupLagResponse add(Reading reading, PartitionOwners owners, StallLimit limit, long nowMillis) {
-        GroupLagResponse.Builder response =
-                withoutPast(reading, owners, nowMillis).setStuckAfterMillis(limit.millis());
+    /** Whether the group was stopped at its last sample, and that is recent enough to tell what its offsets were. */
+    synchronized boolean wasStopped(long nowMillis) {
+        return skips.stoppedAtMillis().stream().anyMatch(millis -> nowMillis - millis < KEPT_MILLIS);
+    }
+
+    synchronized Partitions<String> remembered() {
+        return skips.remembered();
+    }
+
+    /** All that is kept of a group that is gone. It replaces this. */
+    synchronized GroupProgress remainder() {
+        return new GroupProgress(skips);
+    }
+
+    synchronized GroupLagResponse add(
+            Reading all, PartitionOwners owners, OffsetChanges changes, StallLimit limit, long nowMillis) {
+        Reading reading = SkipWatch.ofLag(all, owners);
+        GroupLagResponse.Builder response = withoutPast(reading, owners, nowMillis)
+                .setStuckAfterMillis(limit.millis())
+                .addAllSkips(skips.onSample(all, owners, changes, nowMillis));
         List<Sampled> sampled = new ArrayList<>();
         Map<String, Map<Integer, PartitionProgress>> next = new HashMap<>();
         toScan = new ArrayList<>();
@@ -110,8 +133,8 @@ final class GroupProgress {
 
     /** As {@link #add}, for a group that has no history in Muster. */
     synchronized GroupLagResponse addWatched(
-            Reading reading, PartitionOwners owners, StallLimit limit, long nowMillis) {
-        GroupLagResponse lag = add(reading, owners, limit, nowMillis);
+            Reading reading, PartitionOwners owners, OffsetChanges changes, StallLimit limit, long nowMillis) {
+        GroupLagResponse lag = add(reading, owners, changes, limit, nowMillis);
         boolean committed = watched.getCommitted()
                 || partitions.values().stream()
                         .flatMap(topic -> topic.values().stream())

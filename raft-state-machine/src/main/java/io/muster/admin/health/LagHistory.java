@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.admin.explain.LoadReport;
 import io.muster.admin.health.HeapShare.Rank;
 import io.muster.core.GroupSnapshot;
+import io.muster.core.collection.Partitions;
 import io.muster.core.load.LoadAdvice;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
 import io.muster.rpc.proto.AdminWire.GroupLoad;
@@ -23,7 +24,7 @@ import java.util.Set;
 public final class LagHistory {
     // Estimates of the heap, in bytes.
     private static final long GROUP_BYTES = 1_600;
-    private static final long PARTITION_BYTES = 700;
+    private static final long PARTITION_BYTES = 850;
 
     private final SamplerConfig config;
     private final InstantSource clock;
@@ -49,17 +50,36 @@ public final class LagHistory {
         this.clock = clock;
     }
 
+    /** The partitions to read besides those with a committed offset. */
+    public Partitions<String> toRead(String groupId, PartitionOwners owners) {
+        return owners.hasMembers()
+                ? owners.partitions()
+                : find(groupId).map(GroupProgress::remembered).orElse(Partitions.none());
+    }
+
+    /** Whether the group had offsets and no members when it was last seen. It may be gone since. */
+    public boolean wasStopped(String groupId) {
+        return find(groupId)
+                .filter(progress -> progress.wasStopped(clock.millis()))
+                .isPresent();
+    }
+
     /** Costs O(partitions). A group for which there is no room gets its lag in records only. */
-    public GroupLagResponse add(String groupId, Reading reading, PartitionOwners owners, long groupStuckAfterMillis) {
+    public GroupLagResponse add(
+            String groupId,
+            Reading reading,
+            PartitionOwners owners,
+            long groupStuckAfterMillis,
+            OffsetChanges changes) {
         long nowMillis = clock.millis();
         StallLimit limit = new StallLimit(config.stuckAfter().toMillis(), groupStuckAfterMillis);
         boolean isWatched = config.allGroups() && owners.isAtBrokers();
         return reserve(groupId, reading.partitions().size(), isWatched)
                 .map(progress -> isWatched
-                        ? progress.addWatched(reading, owners, limit, nowMillis)
-                        : progress.add(reading, owners, limit, nowMillis))
-                .orElseGet(() ->
-                        GroupProgress.withoutPast(reading, owners, nowMillis).build());
+                        ? progress.addWatched(reading, owners, changes, limit, nowMillis)
+                        : progress.add(reading, owners, changes, limit, nowMillis))
+                .orElseGet(() -> GroupProgress.withoutPast(SkipWatch.ofLag(reading, owners), owners, nowMillis)
+                        .build());
     }
 
     /** As of the group's last sample in the present leadership. Its members may have changed since. */
@@ -107,12 +127,27 @@ public final class LagHistory {
         List.copyOf(loads.keySet()).stream()
                 .filter(id -> !groupIds.contains(id))
                 .forEach(this::forgetLoad);
-        groups.forEach((groupId, kept) -> {
-            if (!groupIds.contains(groupId)) {
-                heap.release(kept.progress());
-            }
-        });
-        groups.keySet().retainAll(groupIds);
+        List.copyOf(groups.keySet()).stream()
+                .filter(id -> !groupIds.contains(id))
+                .forEach(this::retire);
+    }
+
+    /** A stopped group goes when its offsets expire. What they were is kept for a while, unless another group needs the room. */
+    private synchronized void retire(String groupId) {
+        Kept kept = groups.remove(groupId);
+        if (kept == null) {
+            return;
+        }
+        heap.release(kept.progress());
+        GroupProgress rest = kept.progress().remainder();
+        if (rest.wasStopped(clock.millis())
+                && heap.reserve(rest, Rank.EMPTY, bytesOf(kept.partitions()), () -> evictPast(groupId))) {
+            groups.put(groupId, new Kept(rest, kept.partitions()));
+        }
+    }
+
+    private static long bytesOf(int partitions) {
+        return GROUP_BYTES + PARTITION_BYTES * partitions;
     }
 
     /** Replaces what is kept of the group's load. Returns false if there is no room. */
@@ -150,9 +185,9 @@ public final class LagHistory {
 
     private synchronized Optional<GroupProgress> reserve(String groupId, int partitions, boolean isWatched) {
         Kept before = groups.remove(groupId);
-        GroupProgress progress = before == null ? new GroupProgress() : before.progress();
+        GroupProgress progress = before == null ? new GroupProgress(new SkipWatch()) : before.progress();
         Rank rank = balancing.contains(groupId) ? Rank.BALANCING : isWatched ? Rank.WATCHED_PAST : Rank.PAST;
-        if (!heap.reserve(progress, rank, GROUP_BYTES + PARTITION_BYTES * partitions, () -> evictPast(groupId))) {
+        if (!heap.reserve(progress, rank, bytesOf(partitions), () -> evictPast(groupId))) {
             return Optional.empty();
         }
         groups.put(groupId, new Kept(progress, partitions));

@@ -3,6 +3,7 @@ package io.muster.admin.health;
 import io.muster.core.collection.Partitions;
 import io.muster.core.value.GroupState;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
+import io.muster.rpc.proto.AdminWire.GroupType;
 import io.muster.rpc.proto.AdminWire.TopologyVersion;
 import io.muster.wire.ConstraintCodec;
 import java.util.HashMap;
@@ -28,6 +29,7 @@ public final class PartitionOwners {
     private final boolean hasPatterns;
     private final boolean isAtBrokers;
     private final boolean isUnstable;
+    private final boolean isStreams;
 
     /** @param versions of the topology; may be empty unless {@link #needVersions} */
     public PartitionOwners(GroupDetails group, List<TopologyVersion> versions) {
@@ -48,6 +50,7 @@ public final class PartitionOwners {
             member.getRestoringList().forEach(tasks -> addRestoring(tasks, sources.apply(member)));
         }
         isAtBrokers = group.hasMigration();
+        isStreams = group.getType() == GroupType.GROUP_TYPE_STREAMS || StandIns.isStreams(group);
         isUnstable = hasMembers() && !group.getState().equals(GroupState.STABLE.name());
         paused = ConstraintCodec.pauses(group.getConstraintsList());
         hasPatterns = group.getMembersList().stream()
@@ -75,6 +78,10 @@ public final class PartitionOwners {
 
     boolean isAtBrokers() {
         return isAtBrokers;
+    }
+
+    boolean isStreams() {
+        return isStreams;
     }
 
     boolean isUnstable() {

@@ -49,7 +49,7 @@ record SampleBatch(
     CompletableFuture<?> complete(List<GroupReading> groups) {
         long begunMillis = loads.clock().getAsLong();
         Map<String, Partitions<String>> assigned = new HashMap<>();
-        groups.forEach(group -> assigned.put(group.groupId(), group.owners().partitions()));
+        groups.forEach(group -> assigned.put(group.groupId(), history.toRead(group.groupId(), group.owners())));
         Map<String, List<RefusalTally>> refused = refusals.ofGroups(assigned.keySet(), clock.millis());
         Map<String, CompletableFuture<Reading>> readings =
                 offsets.map(brokers -> brokers.readAll(assigned)).orElse(Map.of());
@@ -94,7 +94,12 @@ record SampleBatch(
     private void store(GroupReading group, Answer answer, List<RefusalTally> refused) {
         Throwable failure = answer.failure();
         GroupLagResponse lag = failure == null
-                ? history.add(group.groupId(), answer.reading(), group.owners(), StallLimit.configOf(group.snapshot()))
+                ? history.add(
+                        group.groupId(),
+                        answer.reading(),
+                        group.owners(),
+                        StallLimit.configOf(group.snapshot()),
+                        OffsetChanges.of(group.snapshot()))
                 : unknown(group.groupId(), failure);
         List<Refusal> described = refused.stream().map(RefusalCodec::describe).toList();
         samples.put(

@@ -139,7 +139,7 @@ class HealthVerdictsTest {
 
     @Test
     void hotPartition_isOk_whileItKeepsUp() {
-        join("b", addLog("u").topic);
+        join("b", addEmptyLog("u"));
         log.end += 5_000;
         assertThat(run(600, 1_000, 1_000)).isEmpty();
 
@@ -164,7 +164,7 @@ class HealthVerdictsTest {
         log.committed = log.end;
         run(590, 0, 0);
         assertThat(text()).contains("deleted 4,000 records of t-0");
-        assertThat(run(10, 0, 0)).isEmpty();
+        assertThat(run(10, 0, 0)).containsExactly("RECORDS_SKIPPED INFO");
     }
 
     @Test
@@ -204,7 +204,7 @@ class HealthVerdictsTest {
     @Test
     void droppedTopic_doesNotCount_evenOnceTheGroupIsEmpty() {
         group.clearMembers();
-        join("b", addLog("u").topic);
+        join("b", addEmptyLog("u"));
         assertThat(run(120, 100, 0)).isEmpty();
         group.clearMembers();
 
@@ -272,7 +272,8 @@ class HealthVerdictsTest {
             log.end += 10 * written;
             log.committed = Math.min(log.end, log.committed + 10 * read);
             Reading reading = new Reading(logs.stream().map(Log::position).toList(), Optional.empty());
-            lag = history.add("g", reading, new PartitionOwners(group.build(), List.of()), stuckAfterMillis);
+            lag = history.add(
+                    "g", reading, new PartitionOwners(group.build(), List.of()), stuckAfterMillis, OffsetChanges.NONE);
             for (Finding finding : explained().getFindingsList()) {
                 found.add(finding.getKind() + finding.getSeverity().name().replace("SEVERITY_", " "));
             }
@@ -287,6 +288,13 @@ class HealthVerdictsTest {
 
     private String text() {
         return explained().getFindings(0).getText();
+    }
+
+    /** The group cannot have skipped anything there. */
+    private String addEmptyLog(String topic) {
+        Log added = addLog(topic);
+        added.start = added.end;
+        return topic;
     }
 
     private Log addLog(String topic) {

@@ -135,7 +135,7 @@ class LagHistoryTest {
     @Test
     void group_withoutRoom_getsItsLagInRecordsOnly_untilAnotherIsGone() {
         history = history(3_000);
-        history.add("other", reading(0, 0), owners(), 0);
+        history.add("other", reading(0, 0), owners(), 0, OffsetChanges.NONE);
 
         GroupLagResponse lag = sample(5, 50);
         assertThat(lag.getTotalLag()).isEqualTo(45);
@@ -200,7 +200,7 @@ class LagHistoryTest {
 
     private GroupLagResponse sample(long committed, long end) {
         nowMillis += 10_000;
-        return history.add("g", reading(committed, end), owners(), 0);
+        return history.add("g", reading(committed, end), owners(), 0, OffsetChanges.NONE);
     }
 
     private PartitionOwners owners() {

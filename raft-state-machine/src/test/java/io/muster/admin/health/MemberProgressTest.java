@@ -204,7 +204,11 @@ class MemberProgressTest {
             positions.add(new Position("t", each, commit, OptionalLong.of(0), last, last));
         }
         lag = history.add(
-                "g", new Reading(positions, Optional.empty()), new PartitionOwners(group.build(), List.of()), 0);
+                "g",
+                new Reading(positions, Optional.empty()),
+                new PartitionOwners(group.build(), List.of()),
+                0,
+                OffsetChanges.NONE);
     }
 
     private LagHistory newLeader() {

@@ -2,6 +2,7 @@ package io.muster.core.load;
 
 import io.muster.admin.explain.Explanations;
 import io.muster.admin.health.LagHistory;
+import io.muster.admin.health.OffsetChanges;
 import io.muster.admin.health.PartitionOwners;
 import io.muster.admin.health.SampledOffsets;
 import io.muster.admin.health.SamplerSetup;
@@ -51,7 +52,11 @@ final class SimulatedSampler {
             positions.add(new Position(unit.id().key(), unit.id().number(), committed, OptionalLong.of(0), end, end));
         }
         GroupLagResponse lag = history.add(
-                "g", new Reading(positions, Optional.empty()), new PartitionOwners(details.build(), List.of()), 0);
+                "g",
+                new Reading(positions, Optional.empty()),
+                new PartitionOwners(details.build(), List.of()),
+                0,
+                OffsetChanges.NONE);
         group.lag = lag;
         if (group.explains) {
             Explanations.withLag(GroupExplanation.getDefaultInstance(), lag).getFindingsList().stream()

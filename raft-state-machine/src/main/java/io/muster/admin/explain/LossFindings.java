@@ -1,0 +1,60 @@
+package io.muster.admin.explain;
+
+import io.muster.core.state.OffsetCheck;
+import io.muster.core.value.history.HistoryEntry;
+import io.muster.core.value.history.HistoryEntry.Ending;
+import io.muster.core.value.history.HistoryEntry.Reason;
+import io.muster.rpc.proto.AdminWire.Finding;
+import io.muster.rpc.proto.AdminWire.GroupExplanation;
+import java.util.Optional;
+
+/** Reports what the leader itself knows of lost records and state: start offsets that it could not give, and deleted changelogs. */
+record LossFindings(GroupFacts facts) {
+    void addTo(GroupExplanation.Builder explanation) {
+        OffsetCheck check = facts.snapshot().context().memory().offsetCheck();
+        if (!check.unusable().isEmpty()) {
+            String error = check.work().error();
+            explanation.addWaits(FindingKind.START_OFFSETS.info("Muster is committing a start offset for "
+                    + Phrases.count(check.unusable().size(), "partition") + "."
+                    + (error.isEmpty() ? "" : " The last try has failed: " + error + ".")));
+        }
+        check.failure()
+                .filter(failure -> facts.nowMillis() - failure.atMillis() < Episode.HOUR_MILLIS)
+                .map(LossFindings::unprotected)
+                .ifPresent(explanation::addFindings);
+        stateLost().ifPresent(explanation::addFindings);
+    }
+
+    private static Finding.Builder unprotected(OffsetCheck.Failure failure) {
+        return FindingKind.START_OFFSETS
+                .warning("Muster could not make sure of a usable committed offset for " + failure.partitions()
+                        + ", so the consumers' auto.offset.reset applies there. " + Phrases.sentence(failure.reason()))
+                .setAdvice(
+                        "Muster tries again at the next rebalance. A partition that has no offset by then starts at its beginning.")
+                .setSinceMillis(failure.atMillis());
+    }
+
+    /** An operator who resets an application deletes its changelogs on purpose, together with its offsets. */
+    private Optional<Finding.Builder> stateLost() {
+        Optional<Finding.Builder> found = Optional.empty();
+        boolean wasReset = false;
+        boolean ranBefore = false;
+        for (HistoryEntry entry : facts.inspection().history()) {
+            wasReset = entry.reason() == Reason.OFFSETS_RESET || (wasReset && !ranBefore);
+            ranBefore = entry.ending().kind() == Ending.Kind.STABLE;
+            if (entry.reason() == Reason.CHANGELOG_DELETED
+                    && facts.nowMillis() - entry.atMillis() < Episode.DAY_MILLIS) {
+                String text = "Changelogs were deleted, so Muster creates them again, empty: " + entry.detail()
+                        + ". The state that they held is lost, except for copies on the instances' disks.";
+                found = Optional.of((wasReset
+                                ? FindingKind.STATE_LOST.info(text)
+                                : FindingKind.STATE_LOST
+                                        .problem(text)
+                                        .setAdvice(
+                                                "To build the state again, reset the application, and let it read its input from the start."))
+                        .setSinceMillis(entry.atMillis()));
+            }
+        }
+        return found.filter(any -> !facts.members().isEmpty());
+    }
+}

@@ -1,0 +1,197 @@
+package io.muster.admin.health;
+
+import io.muster.rpc.proto.AdminWire.GroupLagResponse.Skip;
+import io.muster.rpc.proto.AdminWire.GroupLagResponse.Skip.Cause;
+import io.muster.session.BrokerOffsets.Position;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows one partition from the loss of its usable offset to the next commit. The offsets between the two are in doubt, because a
+ * consumer that has read them quickly commits the same as one that has skipped them. Not thread-safe.
+ */
+final class PartitionSkips {
+    private static final long NONE = -1;
+    private static final long KEPT_MILLIS = Duration.ofDays(1).toMillis();
+
+    /** What a sample shows of the whole group. Times are milliseconds since 1970. */
+    record Sample(
+            PartitionOwners owners, OffsetChanges changes, boolean hadMembers, long previousMillis, long nowMillis) {}
+
+    /** Whether it came after the group's first sample. */
+    private final boolean isLater;
+
+    private boolean dropped;
+    private long readAtMillis;
+    private long committed = NONE;
+    private long logStart = NONE;
+    private long end = NONE;
+    private boolean wasBehind = true;
+    private String owner = "";
+
+    /** Unspecified while the offset is usable. */
+    private Cause cause = Cause.CAUSE_UNSPECIFIED;
+
+    private long owedFrom;
+    private long sinceMillis;
+
+    /** Whether a consumer has had to choose a position since, or the next one will. */
+    private boolean exposed;
+
+    /** The end when the partition was last seen without an owner. A commit below it shows that the consumer has not jumped. */
+    private long unownedEnd = NONE;
+
+    private @Nullable Skip doubt;
+    private long doubtAfterMillis;
+
+    PartitionSkips(boolean isLater, long nowMillis) {
+        this.isLater = isLater;
+        this.readAtMillis = nowMillis;
+    }
+
+    long readAtMillis() {
+        return readAtMillis;
+    }
+
+    void onSample(Position position, Sample sample, List<Skip> found) {
+        dropped = !sample.owners().reads(position.topic(), position.partition()).orElse(!dropped);
+        if (position.end().isEmpty() || position.logStart().isEmpty()) {
+            return;
+        }
+        long now = position.committed().orElse(NONE);
+        long start = position.logStart().getAsLong();
+        long nowEnd = position.end().getAsLong();
+        String nowOwner =
+                sample.owners().of(position.topic(), position.partition()).getMemberId();
+        Skip.Builder skip = Skip.newBuilder().setTopic(position.topic()).setPartition(position.partition());
+        if (now < start || now > nowEnd) {
+            onUnusable(now, start, nowEnd, nowOwner, sample);
+        } else {
+            onUsable(skip, now, start, nowOwner, sample);
+        }
+        wasBehind = end == NONE || now + 1 < end;
+        committed = now;
+        logStart = start;
+        end = nowEnd;
+        owner = nowOwner;
+        readAtMillis = sample.nowMillis();
+        if (doubt != null && isOver(doubt, start, sample)) {
+            doubt = null;
+        }
+        if (!dropped) {
+            describe(skip, start, sample, found);
+        }
+    }
+
+    private void onUnusable(long now, long start, long nowEnd, String nowOwner, Sample sample) {
+        boolean hasOffset = now != NONE;
+        boolean wasUsable = cause == Cause.CAUSE_UNSPECIFIED && committed != NONE && committed <= nowEnd;
+        if (hasOffset && now < start) {
+            // Its owner may be ahead of its commit, or have left out only a transaction marker.
+            exposed |= now == committed && now + 1 < logStart;
+            lose(Cause.CAUSE_OVERTAKEN, start, sample);
+        } else if (hasOffset) {
+            lose(Cause.CAUSE_BEYOND_END, wasUsable ? committed : start, sample);
+            exposed = true;
+        } else if (committed != NONE) {
+            // While a group has members, only the deletion of the topic takes its offsets.
+            boolean isStopped = !sample.hadMembers();
+            lose(
+                    isStopped ? Cause.CAUSE_VANISHED : Cause.CAUSE_NO_OFFSET,
+                    isStopped && wasUsable ? committed : start,
+                    sample);
+            exposed = true;
+        } else if (end == NONE) {
+            lose(Cause.CAUSE_NO_OFFSET, isLater ? start : nowEnd, sample);
+            exposed = isLater;
+        }
+        exposed |= nowOwner.isEmpty() || (end != NONE && !nowOwner.equals(owner));
+        if (nowOwner.isEmpty()) {
+            unownedEnd = nowEnd;
+        } else if (nowEnd <= Math.max(owedFrom, start) && cause != Cause.CAUSE_BEYOND_END) {
+            exposed = false;
+        }
+    }
+
+    private void lose(Cause why, long from, Sample sample) {
+        if (cause != why) {
+            cause = why;
+            owedFrom = from;
+            sinceMillis = sample.nowMillis();
+        }
+    }
+
+    /** An offset that changes while the group has no members was set by a tool. */
+    private void onUsable(Skip.Builder skip, long now, long start, String nowOwner, Sample sample) {
+        if (end == NONE && isLater && !nowOwner.isEmpty()) {
+            lose(Cause.CAUSE_NO_OFFSET, start, sample);
+            exposed = true;
+        } else if (committed != NONE
+                && committed + 1 < start
+                && now >= end
+                && ((wasBehind && end > start) || !nowOwner.equals(owner))) {
+            lose(Cause.CAUSE_OVERTAKEN, start, sample);
+            exposed = true;
+        }
+        boolean byConsumer =
+                now >= unownedEnd && (sample.hadMembers() || sample.owners().hasMembers());
+        if (exposed && now > Math.max(owedFrom, start) && (byConsumer || now == committed) && counts(sample)) {
+            long from = doubt == null ? owedFrom : Math.min(owedFrom, doubt.getFromOffset());
+            doubt = skip.setCause(cause)
+                    .setFromOffset(from)
+                    .setToOffset(now)
+                    .setSinceMillis(sample.nowMillis())
+                    .build();
+            doubtAfterMillis = sample.previousMillis();
+        }
+        cause = Cause.CAUSE_UNSPECIFIED;
+        exposed = false;
+        unownedEnd = NONE;
+    }
+
+    /** Streams starts at the oldest record, and deletes what it has read of its repartition topics. */
+    private boolean counts(Sample sample) {
+        return switch (cause) {
+            case CAUSE_NO_OFFSET ->
+                !sample.owners().isStreams() && !sample.changes().hasStartOffsets();
+            case CAUSE_OVERTAKEN -> !sample.owners().isStreams();
+            case CAUSE_VANISHED, CAUSE_BEYOND_END -> true;
+            case CAUSE_UNSPECIFIED, UNRECOGNIZED -> false;
+        };
+    }
+
+    private boolean isOver(Skip skip, long start, Sample sample) {
+        return skip.getToOffset() <= start
+                || (committed != NONE && committed < skip.getToOffset())
+                || sample.nowMillis() - skip.getSinceMillis() > KEPT_MILLIS
+                || sample.changes()
+                        .explain(skip.getTopic(), skip.getPartition(), doubtAfterMillis, skip.getSinceMillis());
+    }
+
+    private void describe(Skip.Builder skip, long start, Sample sample, List<Skip> found) {
+        if (doubt != null) {
+            found.add(inLog(doubt.toBuilder(), start));
+        }
+        if (!exposed || !counts(sample)) {
+            return;
+        }
+        skip.setCause(cause).setFromOffset(owedFrom).setToOffset(end).setSinceMillis(sinceMillis);
+        boolean recordsWait = end > Math.max(owedFrom, start);
+        if (recordsWait && !owner.isEmpty()) {
+            found.add(inLog(skip, start));
+        }
+        if (cause == Cause.CAUSE_BEYOND_END
+                || (recordsWait
+                        && !sample.owners().hasMembers()
+                        && !sample.changes().hasStartOffsets())) {
+            found.add(inLog(skip.setPending(true), start));
+        }
+    }
+
+    private static Skip inLog(Skip.Builder skip, long start) {
+        return skip.setFromLogStart(skip.getFromOffset() <= start)
+                .setFromOffset(Math.max(skip.getFromOffset(), start))
+                .build();
+    }
+}

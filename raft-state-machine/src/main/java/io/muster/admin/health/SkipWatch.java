@@ -1,0 +1,74 @@
+package io.muster.admin.health;
+
+import io.muster.admin.health.PartitionSkips.Sample;
+import io.muster.core.collection.Partitions;
+import io.muster.rpc.proto.AdminWire.GroupLagResponse.Skip;
+import io.muster.session.BrokerOffsets.Position;
+import io.muster.session.BrokerOffsets.Reading;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/**
+ * Finds the offsets that a group may have skipped. It remembers the partitions of a stopped group, which the brokers no longer name once
+ * they have no committed offset. Not thread-safe.
+ */
+final class SkipWatch {
+    /** A partition whose log cannot be read for this long was probably deleted. */
+    private static final long UNREAD_MILLIS = Duration.ofMinutes(10).toMillis();
+
+    private final Map<String, Map<Integer, PartitionSkips>> partitions = new HashMap<>();
+    private boolean hadMembers;
+    private boolean commits;
+    private long sampledAtMillis;
+
+    /** When the group was last seen, if it was stopped and had had offsets. */
+    OptionalLong stoppedAtMillis() {
+        return commits && !hadMembers ? OptionalLong.of(sampledAtMillis) : OptionalLong.empty();
+    }
+
+    Partitions<String> remembered() {
+        Map<String, Set<Integer>> numbers = new HashMap<>();
+        partitions.forEach((topic, byNumber) -> numbers.put(topic, byNumber.keySet()));
+        return Partitions.copyOf(numbers);
+    }
+
+    /** A group that never commits keeps its offsets elsewhere, and gets none. */
+    List<Skip> onSample(Reading reading, PartitionOwners owners, OffsetChanges changes, long nowMillis) {
+        if (changes.deletedAtMillis() > sampledAtMillis) {
+            partitions.clear();
+            commits = false;
+        }
+        boolean isLater = !partitions.isEmpty();
+        Sample sample = new Sample(owners, changes, hadMembers, sampledAtMillis, nowMillis);
+        List<Skip> found = new ArrayList<>();
+        for (Position position : reading.partitions()) {
+            commits |= position.committed().isPresent();
+            partitions
+                    .computeIfAbsent(position.topic(), unused -> new HashMap<>())
+                    .computeIfAbsent(position.partition(), unused -> new PartitionSkips(isLater, nowMillis))
+                    .onSample(position, sample, found);
+        }
+        partitions
+                .values()
+                .forEach(topic -> topic.values().removeIf(each -> nowMillis - each.readAtMillis() > UNREAD_MILLIS));
+        partitions.values().removeIf(Map::isEmpty);
+        hadMembers = owners.hasMembers();
+        sampledAtMillis = nowMillis;
+        return commits ? found : List.of();
+    }
+
+    /** Without the partitions that were read only because they are remembered. */
+    static Reading ofLag(Reading reading, PartitionOwners owners) {
+        List<Position> committed = reading.partitions().stream()
+                .filter(position -> owners.hasMembers() || position.committed().isPresent())
+                .toList();
+        boolean isComplete = committed.size() < reading.partitions().size()
+                && committed.stream().allMatch(position -> position.end().isPresent());
+        return new Reading(committed, reading.warning().filter(any -> !isComplete));
+    }
+}
