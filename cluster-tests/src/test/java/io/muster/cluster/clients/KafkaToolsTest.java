@@ -248,6 +248,8 @@ class KafkaToolsTest {
         assertThat(alive.get()).contains("Deletion of some consumer groups failed");
         assertThat(table(reset)).contains(LEAVERS + " tools-numbers 0 7");
         assertThat(table(moved)).contains(LEAVERS + " tools-numbers 0 7 10 3 - - -");
+        assertThat(muster.nodes().get(0).run("groups history " + LEAVERS).output())
+                .containsPattern("offsets reset .* client adminclient-1 at \\S+ moved tools-numbers-0 from 10 to 7");
         assertThat(table(forgotten)).contains("tools-numbers 0 Successful");
         assertThat(gone).contains("Deletion of requested consumer groups ('" + LEAVERS + "') was successful.");
         assertThat(listed).contains(READERS).doesNotContain(LEAVERS);

@@ -1,6 +1,7 @@
 package io.muster.cluster.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
 
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.nodes.MusterCluster;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -144,6 +146,42 @@ abstract class NewProtocolsContract {
                     .untilAsserted(() -> assertThat(consumer.poll(Duration.ofMillis(100)))
                             .extracting(ConsumerRecord::offset)
                             .containsExactly(0L));
+        }
+    }
+
+    @Test
+    void startOffsetLatest_skipsOnlyWhatTheFirstSubscriptionFinds() throws Exception {
+        // Given
+        createWithRecords("starts-old", RECORDS);
+        configure("starts", "consumer.start.offset", "latest");
+        assertThat(firstPositions("starts-old")).containsOnly(entry("starts-old-0", (long) RECORDS));
+
+        // When
+        createWithRecords("starts-new", RECORDS);
+
+        // Then
+        assertThat(firstPositions("starts-old", "starts-new"))
+                .containsOnly(entry("starts-old-0", (long) RECORDS), entry("starts-new-0", 0L));
+    }
+
+    /** Of a consumer that never commits, and fails wherever it has no usable offset. */
+    private Map<String, Long> firstPositions(String... topics) {
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers", muster.bootstrap(),
+                "group.id", "starts",
+                "group.protocol", "consumer",
+                "auto.offset.reset", "none",
+                "enable.auto.commit", "false");
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of(topics));
+            await().pollInSameThread().until(() -> {
+                consumer.poll(Duration.ofMillis(50));
+                return consumer.assignment().size() == topics.length;
+            });
+            return consumer.committed(consumer.assignment()).entrySet().stream()
+                    .collect(Collectors.toMap(
+                            each -> each.getKey().toString(),
+                            each -> each.getValue().offset()));
         }
     }
 

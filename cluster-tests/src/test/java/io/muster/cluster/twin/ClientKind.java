@@ -24,7 +24,9 @@ enum ClientKind {
                     "classic",
                     "partition.assignment.strategy",
                     CooperativeStickyAssignor.class.getName())),
-    LIBRDKAFKA_EAGER(1, LibrdkafkaApplication::run, Map.of("group.protocol", "classic"));
+    LIBRDKAFKA_EAGER(1, LibrdkafkaApplication::run, Map.of("group.protocol", "classic")),
+    JAVA_START_OFFSETS(1, JavaApplication::run, Map.of()),
+    LIBRDKAFKA_START_OFFSETS(1, LibrdkafkaApplication::run, Map.of());
 
     /** Runs a client until the member is told to end, or until the client dies. */
     interface Application {
@@ -53,6 +55,16 @@ enum ClientKind {
     /** Muster adopts its twin of such a group. */
     boolean isClassic() {
         return "classic".equals(settings.get("group.protocol"));
+    }
+
+    /** Muster's twin keeps the default {@code auto.offset.reset=latest}, and must read all that Kafka's reads with {@code earliest}. */
+    boolean hasStartOffsets() {
+        return name().endsWith("START_OFFSETS");
+    }
+
+    /** Whether it needs a group config that the releases up to 0.5 lack. */
+    boolean needsConfig() {
+        return isClassic() || hasStartOffsets();
     }
 
     boolean isStatic() {

@@ -33,22 +33,22 @@ record Life(long seed, Map<String, ClientKind> groups, List<Step> steps) {
         }
     }
 
-    /** @param withClassic whether it has classic groups too, which does not change the other events */
-    static Life draw(long seed, boolean withClassic) {
+    /** @param withConfigs whether it has the groups that need a group config too, which does not change the other events */
+    static Life draw(long seed, boolean withConfigs) {
         // Neighbouring seeds would begin with almost the same numbers.
         Random random = new Random(new Random(seed).nextLong());
         List<Step> steps = new ArrayList<>();
         List<Integer> moments = drawServerEvents(random, steps);
         Map<String, ClientKind> groups = new LinkedHashMap<>();
-        Random forClassic = new Random(new Random(~seed).nextLong());
+        Random forConfigs = new Random(new Random(~seed).nextLong());
         for (ClientKind client : ClientKind.values()) {
-            if (client.isClassic() && !withClassic) {
+            if (client.needsConfig() && !withConfigs) {
                 continue;
             }
             for (int i = 1; i <= client.groups; i++) {
                 String name = client.name().toLowerCase(Locale.ROOT).replace('_', '-') + i;
                 groups.put(name, client);
-                Draw draw = new Draw(name, client, client.isClassic() ? forClassic : random, moments, steps);
+                Draw draw = new Draw(name, client, client.needsConfig() ? forConfigs : random, moments, steps);
                 Stream.of(GroupEvent.values())
                         .filter(event -> draw.random().nextDouble() < event.chance)
                         .forEach(event -> event.draw(draw));

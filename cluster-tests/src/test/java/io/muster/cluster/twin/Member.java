@@ -87,7 +87,7 @@ final class Member {
                 "group.protocol",
                 "consumer",
                 "auto.offset.reset",
-                "earliest"));
+                twin.offsetReset()));
         twin.client().settings.forEach((key, value) -> all.put(key, value.replace("{seat}", seat)));
         return all;
     }

@@ -95,9 +95,9 @@ final class Servers implements AutoCloseable {
                         kafka.admin().listConsumerGroupOffsets("none").all().get() != null);
     }
 
-    void adopt(String group) {
+    void configure(String group, String name, String value) {
         var resource = new ConfigResource(ConfigResource.Type.GROUP, group);
-        var set = new AlterConfigOp(new ConfigEntry("consumer.adopt.classic.enable", "true"), AlterConfigOp.OpType.SET);
+        var set = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
         retrying("the config of " + group)
                 .untilAsserted(() -> muster.admin()
                         .incrementalAlterConfigs(Map.of(resource, List.of(set)))

@@ -26,6 +26,7 @@ final class Twin implements AutoCloseable {
     private volatile Set<String> subscription = Set.of();
     private int seats = 1;
     private int started;
+    private volatile String offsetReset = "earliest";
 
     Twin(String group, ClientKind client, Servers.Side side, Path directory) {
         this.id = group + "-" + side.name();
@@ -44,6 +45,15 @@ final class Twin implements AutoCloseable {
 
     String bootstrap() {
         return side.bootstrap();
+    }
+
+    /** The members' {@code auto.offset.reset}. */
+    String offsetReset() {
+        return offsetReset;
+    }
+
+    void resetToLatest() {
+        offsetReset = "latest";
     }
 
     TwinJournal journal() {

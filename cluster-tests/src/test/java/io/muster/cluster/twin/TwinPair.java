@@ -22,7 +22,11 @@ final class TwinPair implements AutoCloseable {
         main = new Topic(name + ".main", servers.kafka.admin(), producer, this::note);
         extra = new Topic(name + ".extra", servers.kafka.admin(), producer, this::note);
         if (client.isClassic()) {
-            servers.adopt(muster.id());
+            servers.configure(muster.id(), "consumer.adopt.classic.enable", "true");
+        }
+        if (client.hasStartOffsets()) {
+            servers.configure(muster.id(), "consumer.start.offset", "earliest");
+            muster.resetToLatest();
         }
         topics.add(main::create);
         subscribeToExtra(false);

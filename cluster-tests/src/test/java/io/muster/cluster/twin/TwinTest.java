@@ -37,7 +37,7 @@ class TwinTest {
         live(LongStream.range(first, first + Integer.getInteger("twin.lives", 20)));
     }
 
-    /** The lives follow each other on the same servers. Another distribution gets no classic groups, because it may not adopt them. */
+    /** The lives follow each other on the same servers. Another distribution gets no groups that need a group config, because it may lack it. */
     private static void live(LongStream seeds) throws Exception {
         Librdkafka.require();
         Optional<PreviousRelease> release = Optional.ofNullable(System.getProperty("twin.distribution"))
