@@ -69,7 +69,7 @@ final class DecisionOutcomes {
         } else if (outcome instanceof TooLarge tooLarge) {
             tooLarge(proposed, tooLarge);
         } else if (outcome instanceof ProposalOutcome.Unwritable unwritable) {
-            undecided(mailbox, causes(proposed), unwritable.cause());
+            undecided(mailbox, mailbox.takeBack(proposed.replies().commands()), unwritable.cause());
         }
         if (stale) {
             groups.unload(mailbox);
@@ -107,18 +107,11 @@ final class DecisionOutcomes {
         effects.startAll(replies.decision());
     }
 
-    /** If no command is open, the waiting ones caused the change and would cause it again. */
-    private static List<PendingCommand> causes(Proposed proposed) {
-        List<PendingCommand> open = proposed.replies().open();
-        return open.isEmpty() ? proposed.mailbox().takeWaiting() : open;
-    }
-
     /** Splits a batch of commands whose decision is too large for the log. A single such command is refused, and the group is unchanged. */
     private void tooLarge(Proposed proposed, TooLarge outcome) {
         GroupMailbox mailbox = proposed.mailbox();
-        List<PendingCommand> open = proposed.replies().open();
-        if (open.size() > 1) {
-            mailbox.split(open);
+        List<PendingCommand> batch = mailbox.takeBack(proposed.replies().commands());
+        if (mailbox.splitFailed(batch)) {
             return;
         }
         LOG.atWarn()
@@ -127,7 +120,7 @@ final class DecisionOutcomes {
                 .addKeyValue("bytes", outcome.bytes())
                 .addKeyValue("limitBytes", outcome.limitBytes())
                 .log("a decision on the group is too large for the log");
-        causes(proposed).forEach(pending -> {
+        batch.forEach(pending -> {
             pending.refuse(GroupError.INVALID_REQUEST, tooLarge(outcome));
             if (pending.command() instanceof InternalCommand command) {
                 dropped(mailbox, command);

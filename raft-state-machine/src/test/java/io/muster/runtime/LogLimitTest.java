@@ -4,13 +4,18 @@ import static io.muster.runtime.SampleHeartbeats.beat;
 import static io.muster.runtime.SampleHeartbeats.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.message.Response.Refused;
+import io.muster.core.state.GroupConfigs;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -78,6 +83,29 @@ final class LogLimitTest {
         // Then
         assertThat(answers).allMatch(LogLimitTest::isJoined);
         assertThat(shard.members("g")).hasSize(31);
+    }
+
+    @Test
+    void joinsThatWaitForOffsets_andAreTooLargeTogether_areDecidedInSteps() {
+        // Given
+        shard.lead();
+        shard.partitions(30);
+        shard.claimsTake(50);
+        shard.ask(new GroupCommand.AlterConfigs(
+                "g", new TreeMap<>(Map.of(GroupConfigs.CONSUMER_START_OFFSET, Optional.of("earliest"))), false));
+        shard.mostBytes(8_000);
+
+        // When
+        List<CompletableFuture<Response>> answers = new ArrayList<>();
+        for (int i = 0; i < 30; i++) {
+            answers.add(shard.leader().submit(join("g", i + "x".repeat(200))));
+        }
+        shard.run(5_000);
+
+        // Then
+        assertThat(shard.tooLarge()).isPositive();
+        assertThat(answers).allMatch(LogLimitTest::isJoined);
+        assertThat(shard.members("g")).hasSize(30);
     }
 
     @Test

@@ -519,6 +519,8 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
             report.accept(new BrokerOutcome.Left());
         } else if (operation instanceof BrokerOperation.CheckExistence) {
             report.accept(offsetsExpired ? new BrokerOutcome.Absent() : new BrokerOutcome.Present());
+        } else if (operation instanceof BrokerOperation.ReadOffsets) {
+            report.accept(new BrokerOutcome.OffsetsRead(List.of()));
         } else {
             report.accept(new BrokerOutcome.HeartbeatOk());
         }

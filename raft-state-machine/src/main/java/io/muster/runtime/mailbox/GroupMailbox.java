@@ -21,6 +21,7 @@ import io.muster.support.Priority;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -433,6 +434,16 @@ public final class GroupMailbox {
         waitsOnlyForOffsets = true;
         topicsNeeded = Collections.emptySortedSet();
         return commands;
+    }
+
+    /** The unanswered commands of a decision that was not stored. Those that it left to wait may have changed the group too. */
+    public List<PendingCommand> takeBack(List<PendingCommand> batch) {
+        Map<Object, PendingCommand> byAnswer = new LinkedHashMap<>();
+        batch.forEach(each -> byAnswer.put(each.answer(), each));
+        waiting.removeIf(each -> byAnswer.replace(each.answer(), each) != null);
+        return byAnswer.values().stream()
+                .filter(each -> !each.answer().isDone())
+                .toList();
     }
 
     public void leaveWaiting(List<PendingCommand> commands, SortedSet<String> topics) {
