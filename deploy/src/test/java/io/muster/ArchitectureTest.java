@@ -39,7 +39,7 @@ final class ArchitectureTest {
     private static final List<String> LAYERS = List.of(
             // Values, and tools without a subject.
             "support",
-            "core.collection core.limit",
+            "core.collection core.limit core.value.config",
             "core.value.assignment core.value.claim core.value.load core.value.member core.value.topic",
             "core.value.classic core.value.steering core.value.topology",
             "core.value",

@@ -8,6 +8,7 @@ import io.muster.core.value.CoordinatorConfig.TypeDefaults;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.assignment.Assignor;
 import io.muster.core.value.classic.MigrationPolicy;
+import io.muster.core.value.config.ConfigChoice;
 import io.muster.core.value.steering.StartPolicy;
 import io.muster.core.value.topology.TopologyPolicy;
 import io.muster.server.config.yaml.ConfigSection;
@@ -28,9 +29,7 @@ final class CoordinatorSection {
                 streams.integer("maxStandbyReplicas", 2, 0, 100),
                 streams.millis("taskOffsetInterval", "60s", "1s", "1h"),
                 streams.integer("acceptableRecoveryLag", 10_000, 0, Integer.MAX_VALUE),
-                streams.choice("topologyUpdatePolicy", "compatible", TopologyPolicy.configValues())
-                        .flatMap(TopologyPolicy::named)
-                        .orElseThrow(),
+                choice(streams, "topologyUpdatePolicy", "compatible", TopologyPolicy.values()),
                 assignors.read(streams, GroupType.STREAMS));
         if (onlyStreams.numStandbyReplicas() > onlyStreams.maxStandbyReplicas()
                 && streams.isValid("maxStandbyReplicas")) {
@@ -40,12 +39,8 @@ final class CoordinatorSection {
                             + onlyStreams.numStandbyReplicas());
         }
         ConfigSection consumer = section.section("consumer");
-        MigrationPolicy policy = consumer.choice("migrationPolicy", "bidirectional", MigrationPolicy.configValues())
-                .flatMap(MigrationPolicy::named)
-                .orElseThrow();
-        StartPolicy start = consumer.choice("startOffset", "client", StartPolicy.configValues())
-                .flatMap(StartPolicy::named)
-                .orElseThrow();
+        MigrationPolicy policy = choice(consumer, "migrationPolicy", "bidirectional", MigrationPolicy.values());
+        StartPolicy start = choice(consumer, "startOffset", "client", StartPolicy.values());
         List<Assignor> partitionAssignors = assignors.read(consumer, GroupType.CONSUMER);
         LoadBalancing loadBalancing =
                 new LoadBalancing(consumer.flag("loadBalancing", false), streams.flag("loadBalancing", false), true);
@@ -134,5 +129,11 @@ final class CoordinatorSection {
                                     ConfigSection.written(bounds.highestMillis()),
                                     ConfigSection.written(millis)));
         }
+    }
+
+    private static <C extends ConfigChoice> C choice(ConfigSection section, String key, String fallback, C[] choices) {
+        return section.choice(key, fallback, ConfigChoice.configValues(choices))
+                .flatMap(name -> ConfigChoice.named(choices, name))
+                .orElseThrow();
     }
 }

@@ -8,6 +8,7 @@ import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.classic.MigrationPolicy;
+import io.muster.core.value.config.ConfigChoice;
 import io.muster.core.value.steering.StartPolicy;
 import io.muster.core.value.topology.TopologyPolicy;
 import java.util.List;
@@ -420,15 +421,13 @@ public final class GroupConfigs {
 
     /** The group's own policy, or the cluster's. */
     public static MigrationPolicy migrationPolicy(Group group, CoordinatorConfig config) {
-        return Optional.ofNullable(group.configs().get(CONSUMER_MIGRATION_POLICY))
-                .flatMap(MigrationPolicy::named)
+        return ownChoice(group, CONSUMER_MIGRATION_POLICY, MigrationPolicy.values())
                 .orElse(config.onlyConsumer().migrationPolicy());
     }
 
     /** The group's own policy, or the cluster's. */
     public static TopologyPolicy topologyPolicy(Group group, CoordinatorConfig config) {
-        return Optional.ofNullable(group.configs().get(STREAMS_TOPOLOGY_UPDATE_POLICY))
-                .flatMap(TopologyPolicy::named)
+        return ownChoice(group, STREAMS_TOPOLOGY_UPDATE_POLICY, TopologyPolicy.values())
                 .orElse(config.onlyStreams().topologyPolicy());
     }
 
@@ -437,9 +436,12 @@ public final class GroupConfigs {
         if (!group.is(GroupType.CONSUMER) || context.featureLevel() < FeatureLevel.START_OFFSETS) {
             return StartPolicy.CLIENT;
         }
-        return Optional.ofNullable(group.configs().get(CONSUMER_START_OFFSET))
-                .flatMap(StartPolicy::named)
+        return ownChoice(group, CONSUMER_START_OFFSET, StartPolicy.values())
                 .orElse(context.config().onlyConsumer().startPolicy());
+    }
+
+    private static <C extends ConfigChoice> Optional<C> ownChoice(Group group, String name, C[] choices) {
+        return Optional.ofNullable(group.configs().get(name)).flatMap(value -> ConfigChoice.named(choices, value));
     }
 
     /** The tags by which standby copies are to be spread; empty if none are configured. */
@@ -501,9 +503,9 @@ public final class GroupConfigs {
     private static Optional<String> validate(String name, String value, CoordinatorConfig config) {
         return switch (name) {
             case STREAMS_ASSIGNOR_NAME -> validateAssignor(value.trim(), config);
-            case CONSUMER_MIGRATION_POLICY -> validateChoice(name, value, MigrationPolicy.configValues());
-            case CONSUMER_START_OFFSET -> validateChoice(name, value, StartPolicy.configValues());
-            case STREAMS_TOPOLOGY_UPDATE_POLICY -> validateChoice(name, value, TopologyPolicy.configValues());
+            case CONSUMER_MIGRATION_POLICY -> validateChoice(name, value, MigrationPolicy.values());
+            case CONSUMER_START_OFFSET -> validateChoice(name, value, StartPolicy.values());
+            case STREAMS_TOPOLOGY_UPDATE_POLICY -> validateChoice(name, value, TopologyPolicy.values());
             case STREAMS_RACK_AWARE_TAGS -> validateTags(value);
             default ->
                 typeOf(name) == ValueType.BOOLEAN ? validateBoolean(name, value) : validateNumber(name, value, config);
@@ -522,7 +524,8 @@ public final class GroupConfigs {
                 + known + ".";
     }
 
-    private static Optional<String> validateChoice(String name, String value, List<String> choices) {
+    private static Optional<String> validateChoice(String name, String value, ConfigChoice[] all) {
+        List<String> choices = ConfigChoice.configValues(all);
         return choices.stream().anyMatch(value.trim()::equalsIgnoreCase)
                 ? Optional.empty()
                 : invalid(name, value, "String must be one of (case insensitive): " + String.join(", ", choices));

@@ -11,6 +11,7 @@ import io.muster.core.streams.state.StreamsGroup;
 import io.muster.core.streams.state.StreamsMember;
 import io.muster.core.topology.CanonicalTopology;
 import io.muster.core.topology.TopologyVersions;
+import io.muster.core.value.config.ConfigChoice;
 import io.muster.core.value.topology.Topology;
 import io.muster.core.value.topology.TopologyPolicy;
 import io.muster.core.value.topology.TopologyVersion;
@@ -128,7 +129,7 @@ class TopologyVersionsProperties {
         private String policy() {
             return random.nextBoolean()
                     ? "compatible"
-                    : TopologyPolicy.configValues().get(random.nextInt(3));
+                    : ConfigChoice.configValues(TopologyPolicy.values()).get(random.nextInt(3));
         }
 
         private Topology topology() {
