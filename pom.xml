@@ -13,6 +13,7 @@
 
   <modules>
     <module>storage</module>
+    <module>raft-state-machine/core</module>
     <module>raft-state-machine/messages</module>
     <module>raft-state-machine</module>
     <module>wire-gateway</module>
@@ -104,6 +105,7 @@
         <scope>import</scope>
       </dependency>
       <dependency><groupId>io.muster</groupId><artifactId>storage</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.muster</groupId><artifactId>core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.muster</groupId><artifactId>messages</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.muster</groupId><artifactId>raft-state-machine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.muster</groupId><artifactId>wire-gateway</artifactId><version>${project.version}</version></dependency>

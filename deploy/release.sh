@@ -16,7 +16,7 @@ edit() {
 
 # The first version in each pom is Muster's: the root's own, or that of a module's parent.
 set_version() {
-  for pom in pom.xml */pom.xml raft-state-machine/messages/pom.xml; do
+  for pom in pom.xml */pom.xml raft-state-machine/*/pom.xml; do
     edit "$pom" "1,/<version>/s|<version>[^<]*<|<version>$1<|"
   done
 }

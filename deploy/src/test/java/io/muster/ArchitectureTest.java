@@ -21,7 +21,6 @@ import io.muster.codec.ValueCodec;
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.state.DecisionClock;
 import io.muster.core.state.DecisionContext;
-import io.muster.support.Backoff;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
@@ -205,8 +204,7 @@ final class ArchitectureTest {
                             "java.util.stream",
                             "java.util.regex",
                             "org.jspecify..",
-                            "com.google.re2j")
-                    .or(type(Backoff.class)));
+                            "com.google.re2j"));
 
     @ArchTest
     static final ArchRule core_readsNoClockAndNoRandom = noClasses()

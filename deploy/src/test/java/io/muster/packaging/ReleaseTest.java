@@ -106,7 +106,7 @@ class ReleaseTest {
         Files.writeString(Files.createDirectory(repository.resolve("target")).resolve("mvn"), "#!/bin/sh\n");
         Files.writeString(Files.createDirectory(repository.resolve(".ci")).resolve("run"), CI);
         shell("""
-                (cd "$OLDPWD/.." && tar c .gitignore CHANGELOG.md pom.xml */pom.xml */messages/pom.xml deploy/release.sh %s) | tar x
+                (cd "$OLDPWD/.." && tar c .gitignore CHANGELOG.md pom.xml */pom.xml raft-state-machine/*/pom.xml deploy/release.sh %s) | tar x
                 awk '{ print } /^## Unreleased/ { print "- A change." }' CHANGELOG.md >target/log
                 mv target/log CHANGELOG.md
                 chmod +x target/mvn .ci/run

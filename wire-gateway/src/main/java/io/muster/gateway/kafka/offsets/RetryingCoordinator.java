@@ -2,9 +2,9 @@ package io.muster.gateway.kafka.offsets;
 
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
+import io.muster.core.value.Backoff;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.kafka.order.ConnectionThread;
-import io.muster.support.Backoff;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;

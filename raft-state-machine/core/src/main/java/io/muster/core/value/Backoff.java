@@ -1,6 +1,6 @@
-package io.muster.support;
+package io.muster.core.value;
 
-/** A delay that doubles with each failure, up to a maximum. It has no state and no jitter, so the pure core may use it. */
+/** A delay that doubles with each failure, up to a maximum. It has no state and no jitter. */
 public record Backoff(long firstMillis, long maxMillis) {
     /** @param failures in a row; 1 or less gives the first delay */
     public long delayMillis(int failures) {

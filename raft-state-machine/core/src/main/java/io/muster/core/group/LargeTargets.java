@@ -8,10 +8,10 @@ import io.muster.core.state.GroupDraft;
 import io.muster.core.state.LargeTarget;
 import io.muster.core.state.LargeTarget.AssignorRetry;
 import io.muster.core.state.TypedGroup;
+import io.muster.core.value.Backoff;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.assignment.Assignor;
 import io.muster.core.value.assignment.AssignorFailure;
-import io.muster.support.Backoff;
 import java.util.Optional;
 import java.util.function.Supplier;
 

@@ -14,6 +14,7 @@ import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
 import io.muster.core.state.SeekProgress;
+import io.muster.core.value.Backoff;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.TimerKey;
@@ -23,7 +24,6 @@ import io.muster.core.value.steering.PartitionScope;
 import io.muster.core.value.steering.Seek;
 import io.muster.core.value.steering.Seek.Stage;
 import io.muster.core.value.steering.SeekRequest;
-import io.muster.support.Backoff;
 import java.util.List;
 import java.util.Optional;
 

@@ -6,9 +6,9 @@ import io.muster.core.state.ClaimFailures;
 import io.muster.core.state.ClaimProgress;
 import io.muster.core.state.ClaimProgress.Wanted;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.value.Backoff;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.claim.Claim;
-import io.muster.support.Backoff;
 import java.util.function.UnaryOperator;
 
 /** Reads and changes what a draft remembers of the claim's operations, and keeps the claim's timers in step with it. */
