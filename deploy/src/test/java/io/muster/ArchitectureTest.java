@@ -82,7 +82,8 @@ final class ArchitectureTest {
             "node",
             "node.data",
             // The gateway.
-            "gateway.kafka.message gateway.kafka.order gateway.metrics",
+            "gateway.message gateway.kafka.order gateway.metrics",
+            "gateway.upstream",
             "gateway.channel gateway.kafka.offsets",
             "gateway.kafka.permissions",
             "gateway.kafka",
@@ -142,6 +143,10 @@ final class ArchitectureTest {
                             .and(not(type(ValueCodec.class))));
 
     @ArchTest
+    static final ArchRule apisAndBrokerClient_doNotKnowEachOther =
+            slices().matching("io.muster.gateway.(kafka|broker)..").should().notDependOnEachOther();
+
+    @ArchTest
     void libraries_areKnownInTheirPackagesOnly(JavaClasses classes) {
         checkUsers(classes, "org.rocksdb..", "storage");
         checkUsers(classes, "org.apache.ratis..", "raft..");
@@ -197,14 +202,14 @@ final class ArchitectureTest {
             .resideInAPackage(CORE)
             .should()
             .onlyDependOnClassesThat(resideInAnyPackage(
-                            CORE,
-                            "java.lang..",
-                            "java.util",
-                            "java.util.function",
-                            "java.util.stream",
-                            "java.util.regex",
-                            "org.jspecify..",
-                            "com.google.re2j"));
+                    CORE,
+                    "java.lang..",
+                    "java.util",
+                    "java.util.function",
+                    "java.util.stream",
+                    "java.util.regex",
+                    "org.jspecify..",
+                    "com.google.re2j"));
 
     @ArchTest
     static final ArchRule core_readsNoClockAndNoRandom = noClasses()

@@ -39,8 +39,13 @@ class QuickstartScriptTest {
     @BeforeEach
     void createProject() throws IOException {
         Files.writeString(root.resolve("pom.xml"), "<version>1</version>\n");
-        for (String module :
-                List.of("storage", "raft-state-machine", "raft-state-machine/core", "raft-state-machine/messages", "wire-gateway", "deploy")) {
+        for (String module : List.of(
+                "storage",
+                "raft-state-machine",
+                "raft-state-machine/core",
+                "raft-state-machine/messages",
+                "wire-gateway",
+                "deploy")) {
             Files.createDirectories(root.resolve(module).resolve("src/main"));
             Files.createFile(root.resolve(module).resolve("pom.xml"));
         }

@@ -2,8 +2,8 @@ package io.muster.gateway;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.gateway.broker.metadata.BrokerWatch;
-import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.serving.Shortfall;
+import io.muster.gateway.upstream.BrokerAddress;
 import io.muster.session.ConnectedGateways;
 import java.util.ArrayList;
 import java.util.List;

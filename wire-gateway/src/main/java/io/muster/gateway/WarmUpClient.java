@@ -1,8 +1,8 @@
 package io.muster.gateway;
 
 import io.muster.gateway.config.TlsConfig;
-import io.muster.gateway.kafka.message.KafkaFrames;
-import io.muster.gateway.kafka.message.PinnedVersions;
+import io.muster.gateway.message.KafkaFrames;
+import io.muster.gateway.message.PinnedVersions;
 import io.muster.gateway.tls.LocalHandshake;
 import java.io.DataInputStream;
 import java.io.IOException;

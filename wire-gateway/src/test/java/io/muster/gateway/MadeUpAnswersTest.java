@@ -2,9 +2,9 @@ package io.muster.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.gateway.kafka.message.ErrorResponses;
-import io.muster.gateway.kafka.message.KafkaRequest;
-import io.muster.gateway.kafka.message.MalformedRequestException;
+import io.muster.gateway.message.ErrorResponses;
+import io.muster.gateway.message.KafkaRequest;
+import io.muster.gateway.message.MalformedRequestException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.muster.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.message.KafkaRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.muster.gateway;
 
-import io.muster.gateway.kafka.message.KafkaFrames;
+import io.muster.gateway.message.KafkaFrames;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;

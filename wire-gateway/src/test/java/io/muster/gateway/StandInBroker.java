@@ -1,8 +1,8 @@
 package io.muster.gateway;
 
-import io.muster.gateway.kafka.message.KafkaFrames;
-import io.muster.gateway.kafka.message.KafkaRequest;
-import io.muster.gateway.kafka.message.MalformedRequestException;
+import io.muster.gateway.message.KafkaFrames;
+import io.muster.gateway.message.KafkaRequest;
+import io.muster.gateway.message.MalformedRequestException;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -8,7 +8,7 @@ import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
-import io.muster.gateway.kafka.message.KafkaFrames;
+import io.muster.gateway.message.KafkaFrames;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -183,7 +183,7 @@ class GatewayBeforeKafkaTest {
     }
 
     private static byte[] request(ApiKeys api, int version, int correlationId, ApiMessage body) {
-        return io.muster.gateway.kafka.message.KafkaFrames.request(api, (short) version, "raw", correlationId, body)
+        return io.muster.gateway.message.KafkaFrames.request(api, (short) version, "raw", correlationId, body)
                 .array();
     }
 

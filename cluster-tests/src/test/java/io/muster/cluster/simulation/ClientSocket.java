@@ -1,6 +1,6 @@
 package io.muster.cluster.simulation;
 
-import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.message.ClientSoftware;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.muster.cluster.simulation;
 import io.muster.cluster.simulation.broker.BrokerModel;
 import io.muster.gateway.broker.BrokerConnection;
 import io.muster.gateway.broker.BrokerNetwork;
-import io.muster.gateway.broker.UpstreamException;
+import io.muster.gateway.upstream.UpstreamException;
 import io.muster.support.Timers;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

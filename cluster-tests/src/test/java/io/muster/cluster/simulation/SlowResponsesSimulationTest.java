@@ -2,7 +2,7 @@ package io.muster.cluster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.message.ClientSoftware;
 import io.muster.raft.apply.DrivenStateMachine;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.muster.cluster.simulation;
 
 import io.muster.core.message.CommitCommand;
-import io.muster.gateway.kafka.ClientSoftware;
+import io.muster.gateway.message.ClientSoftware;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.muster.gateway.advertisement;
 
-import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.upstream.BrokerAddress;
 import io.muster.session.GatewayPresence;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;

@@ -1,5 +1,6 @@
 package io.muster.gateway.broker;
 
+import io.muster.gateway.upstream.UpstreamException;
 import io.muster.support.Futures;
 import io.muster.support.ThreadOwner;
 import java.util.ArrayDeque;

@@ -3,6 +3,7 @@ package io.muster.gateway.broker;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.muster.gateway.upstream.UpstreamException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

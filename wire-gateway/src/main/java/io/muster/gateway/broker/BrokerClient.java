@@ -2,6 +2,7 @@ package io.muster.gateway.broker;
 
 import io.muster.gateway.channel.HostNames;
 import io.muster.gateway.config.UpstreamConfig;
+import io.muster.gateway.upstream.UpstreamException;
 import io.muster.support.Scheduler;
 import io.muster.support.ThreadOwner;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.muster.gateway.broker;
 
 import io.muster.gateway.config.UpstreamConfig;
-import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.upstream.BrokerAddress;
 import io.muster.support.AtomicFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.muster.gateway.broker;
 
+import io.muster.gateway.upstream.UpstreamException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;

@@ -1,6 +1,6 @@
 package io.muster.gateway.broker;
 
-import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.upstream.BrokerAddress;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

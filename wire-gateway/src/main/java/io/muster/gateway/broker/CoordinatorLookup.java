@@ -1,5 +1,6 @@
 package io.muster.gateway.broker;
 
+import io.muster.gateway.upstream.UpstreamException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

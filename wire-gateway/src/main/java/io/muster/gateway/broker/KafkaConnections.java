@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import io.muster.gateway.channel.HostNames;
 import io.muster.gateway.config.PluginClasses;
 import io.muster.gateway.config.UpstreamConfig;
+import io.muster.gateway.upstream.UpstreamException;
 import io.muster.support.LogThrottle;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

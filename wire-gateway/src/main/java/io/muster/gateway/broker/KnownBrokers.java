@@ -2,7 +2,8 @@ package io.muster.gateway.broker;
 
 import io.muster.gateway.channel.FailureOrder;
 import io.muster.gateway.config.UpstreamConfig;
-import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.upstream.BrokerAddress;
+import io.muster.gateway.upstream.UpstreamException;
 import io.muster.support.Futures;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,6 +3,7 @@ package io.muster.gateway.broker;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.muster.core.value.steering.PartitionOffsets;
+import io.muster.gateway.upstream.UpstreamException;
 import io.muster.support.Futures;
 import java.util.ArrayList;
 import java.util.Collection;

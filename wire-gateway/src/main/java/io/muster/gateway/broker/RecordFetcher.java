@@ -2,6 +2,7 @@ package io.muster.gateway.broker;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.muster.gateway.upstream.UpstreamException;
 import io.muster.support.Futures;
 import java.util.LinkedHashMap;
 import java.util.Map;

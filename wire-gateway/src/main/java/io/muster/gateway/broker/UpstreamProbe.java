@@ -2,6 +2,7 @@ package io.muster.gateway.broker;
 
 import io.muster.gateway.config.PluginClasses;
 import io.muster.gateway.config.UpstreamConfig;
+import io.muster.gateway.upstream.UpstreamException;
 import io.muster.support.DaemonThreads;
 import io.muster.support.Futures;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package io.muster.gateway.check;
 
 import io.muster.gateway.broker.BrokerClient;
-import io.muster.gateway.broker.UpstreamException;
 import io.muster.gateway.broker.UpstreamProbe;
 import io.muster.gateway.broker.UpstreamProbe.BrokerAnswer;
 import io.muster.gateway.check.BrokerReport.Finding;
 import io.muster.gateway.check.BrokerReport.Verdict;
 import io.muster.gateway.check.ClaimRequirements.Requirement;
 import io.muster.gateway.config.UpstreamConfig;
+import io.muster.gateway.upstream.UpstreamException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -2,13 +2,13 @@ package io.muster.gateway.check;
 
 import io.muster.gateway.broker.BrokerCalls;
 import io.muster.gateway.broker.BrokerClient;
-import io.muster.gateway.broker.UpstreamException;
 import io.muster.gateway.check.BrokerReport.Finding;
 import io.muster.gateway.check.BrokerReport.Verdict;
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.direct.BrokerLayout;
 import io.muster.gateway.direct.LayoutPlan;
 import io.muster.gateway.direct.LayoutReader;
+import io.muster.gateway.upstream.UpstreamException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

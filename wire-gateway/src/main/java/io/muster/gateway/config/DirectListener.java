@@ -1,6 +1,6 @@
 package io.muster.gateway.config;
 
-import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.upstream.BrokerAddress;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;

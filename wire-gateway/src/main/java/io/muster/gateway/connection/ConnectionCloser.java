@@ -1,7 +1,7 @@
 package io.muster.gateway.connection;
 
 import io.muster.gateway.channel.CloseReason;
-import io.muster.gateway.kafka.message.MalformedRequestException;
+import io.muster.gateway.message.MalformedRequestException;
 import io.muster.gateway.proxy.BrokerSilentException;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.CorruptedFrameException;

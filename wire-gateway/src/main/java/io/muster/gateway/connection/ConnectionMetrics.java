@@ -1,6 +1,6 @@
 package io.muster.gateway.connection;
 
-import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.message.KafkaRequest;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.util.AttributeKey;

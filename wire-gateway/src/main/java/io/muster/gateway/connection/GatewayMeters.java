@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.Timer;
 import io.muster.gateway.channel.CloseReason;
 import io.muster.gateway.channel.EventLoopThread;
 import io.muster.gateway.connection.ConnectionMetrics.Outcome;
-import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.metrics.Meters;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;

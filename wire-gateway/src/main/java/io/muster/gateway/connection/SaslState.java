@@ -1,10 +1,10 @@
 package io.muster.gateway.connection;
 
 import io.muster.gateway.frame.FrameMemory;
-import io.muster.gateway.kafka.message.KafkaFrames;
-import io.muster.gateway.kafka.message.KafkaRequest;
-import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.permissions.Permissions;
+import io.muster.gateway.message.KafkaFrames;
+import io.muster.gateway.message.KafkaRequest;
+import io.muster.gateway.message.MalformedRequestException;
 import io.muster.gateway.proxy.ProxyConnection;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

@@ -1,7 +1,7 @@
 package io.muster.gateway.connection;
 
 import io.muster.gateway.channel.LargeFrame;
-import io.muster.gateway.kafka.message.KafkaFrames;
+import io.muster.gateway.message.KafkaFrames;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

@@ -1,8 +1,8 @@
 package io.muster.gateway.connection;
 
-import io.muster.gateway.kafka.UpstreamVersions;
-import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.proxy.BrokerHealthProbe;
+import io.muster.gateway.upstream.UpstreamVersions;
+import io.muster.gateway.upstream.VirtualBrokers;
 
 /**
  * The upstream brokers as the connections of a gateway know them.

@@ -1,7 +1,7 @@
 package io.muster.gateway.direct;
 
 import io.muster.gateway.config.DirectListener;
-import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.upstream.BrokerAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

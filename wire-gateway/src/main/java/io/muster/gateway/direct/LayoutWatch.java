@@ -1,10 +1,10 @@
 package io.muster.gateway.direct;
 
-import io.muster.gateway.broker.UpstreamException;
 import io.muster.gateway.config.DirectListener;
-import io.muster.gateway.kafka.BrokerAddress;
-import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.metrics.Meters;
+import io.muster.gateway.upstream.BrokerAddress;
+import io.muster.gateway.upstream.UpstreamException;
+import io.muster.gateway.upstream.VirtualBrokers;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.LeaderlessOffsets;
 import io.muster.support.Scheduler;

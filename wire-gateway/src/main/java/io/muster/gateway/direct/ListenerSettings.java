@@ -1,6 +1,6 @@
 package io.muster.gateway.direct;
 
-import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.upstream.BrokerAddress;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.muster.gateway.frame;
 
 import io.muster.core.limit.ClientLimit;
 import io.muster.gateway.config.ConnectionLimits;
-import io.muster.gateway.kafka.message.KafkaFrames;
-import io.muster.gateway.kafka.message.RequestBytes;
 import io.muster.gateway.kafka.permissions.PermissionMemory;
+import io.muster.gateway.message.KafkaFrames;
+import io.muster.gateway.message.RequestBytes;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.util.Set;

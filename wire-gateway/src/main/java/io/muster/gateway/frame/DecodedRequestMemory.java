@@ -1,8 +1,8 @@
 package io.muster.gateway.frame;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.muster.gateway.kafka.message.DecodeAllowance;
-import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.message.DecodeAllowance;
+import io.muster.gateway.message.KafkaRequest;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.muster.gateway.frame;
 
 import io.muster.core.collection.SafeCopies;
-import io.muster.gateway.kafka.message.KafkaFrames;
+import io.muster.gateway.message.KafkaFrames;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
 import java.util.Set;

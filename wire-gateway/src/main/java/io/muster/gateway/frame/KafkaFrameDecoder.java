@@ -2,7 +2,7 @@ package io.muster.gateway.frame;
 
 import io.muster.gateway.channel.LargeFrame;
 import io.muster.gateway.channel.ReadGate;
-import io.muster.gateway.kafka.message.KafkaFrames;
+import io.muster.gateway.message.KafkaFrames;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;

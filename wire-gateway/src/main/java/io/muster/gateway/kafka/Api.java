@@ -1,8 +1,8 @@
 package io.muster.gateway.kafka;
 
-import io.muster.gateway.kafka.message.KafkaRequest;
-import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.order.OrderingKey;
+import io.muster.gateway.message.KafkaRequest;
+import io.muster.gateway.message.MalformedRequestException;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.ApiMessage;
 

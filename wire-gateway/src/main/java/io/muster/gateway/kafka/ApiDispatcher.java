@@ -1,7 +1,7 @@
 package io.muster.gateway.kafka;
 
-import io.muster.gateway.kafka.message.KafkaRequest;
-import io.muster.gateway.kafka.message.PinnedVersions;
+import io.muster.gateway.message.KafkaRequest;
+import io.muster.gateway.message.PinnedVersions;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;

@@ -3,11 +3,12 @@ package io.muster.gateway.kafka;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.member.ClientInfo;
-import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import io.muster.gateway.kafka.offsets.OffsetRequests;
 import io.muster.gateway.kafka.order.ConnectionThread;
 import io.muster.gateway.kafka.permissions.Permissions;
+import io.muster.gateway.message.ClientSoftware;
+import io.muster.gateway.message.KafkaRequest;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 

@@ -2,6 +2,8 @@ package io.muster.gateway.kafka;
 
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
+import io.muster.gateway.message.ClientSoftware;
+import io.muster.gateway.message.ClientTrait;
 import java.util.Optional;
 
 /**

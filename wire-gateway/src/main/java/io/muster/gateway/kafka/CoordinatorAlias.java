@@ -1,5 +1,7 @@
 package io.muster.gateway.kafka;
 
+import io.muster.gateway.upstream.BrokerAddress;
+
 /**
  * A second broker id for a coordinator's address. A client that does not know an id either takes the address that comes with it, or asks
  * for Metadata (ADR 11).

@@ -3,6 +3,8 @@ package io.muster.gateway.kafka;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberHeartbeat.Delivery;
 import io.muster.core.message.MemberRequest.Connection;
+import io.muster.gateway.message.ClientSoftware;
+import io.muster.gateway.message.ClientTrait;
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka;
 
+import io.muster.gateway.upstream.VirtualBrokers;
 import java.util.OptionalInt;
 import java.util.function.IntPredicate;
 

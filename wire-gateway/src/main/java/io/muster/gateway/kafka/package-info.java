@@ -1,6 +1,6 @@
 /**
- * What an API is written against: {@code Api}, its {@code Route}, the client's session, and the brokers as clients see
- * them. Knows no sockets.
+ * What an API is written against: {@code Api}, its {@code Route} and the client's session.
+ * Knows no sockets.
  */
 @NullMarked
 package io.muster.gateway.kafka;

@@ -2,7 +2,7 @@ package io.muster.gateway.ports;
 
 import io.muster.core.collection.SafeCopies;
 import io.muster.gateway.channel.CloseReason;
-import io.muster.gateway.kafka.VirtualBrokers;
+import io.muster.gateway.upstream.VirtualBrokers;
 import io.netty.channel.Channel;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.config.GatewayLocation;
 import io.muster.gateway.config.GatewayLocation.BootstrapPort;
 import io.muster.gateway.connection.FreshnessGuard;
-import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.upstream.BrokerAddress;
 import io.muster.session.AddressScheme;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;

@@ -3,7 +3,7 @@ package io.muster.gateway.ports;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.gateway.config.DirectListener;
 import io.muster.gateway.config.GatewayLocation;
-import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.upstream.BrokerAddress;
 import io.muster.session.AddressScheme;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package io.muster.gateway.ports;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.gateway.channel.CloseReason;
-import io.muster.gateway.kafka.VirtualBrokers;
+import io.muster.gateway.upstream.VirtualBrokers;
 import io.muster.session.AddressScheme;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;

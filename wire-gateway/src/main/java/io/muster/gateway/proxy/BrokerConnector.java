@@ -1,8 +1,8 @@
 package io.muster.gateway.proxy;
 
 import io.muster.gateway.channel.HostNames;
-import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.tls.UpstreamTls;
+import io.muster.gateway.upstream.BrokerAddress;
 import io.muster.support.Futures;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;

@@ -1,8 +1,8 @@
 package io.muster.gateway.proxy;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.muster.gateway.kafka.BrokerAddress;
-import io.muster.gateway.kafka.message.KafkaFrames;
+import io.muster.gateway.message.KafkaFrames;
+import io.muster.gateway.upstream.BrokerAddress;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;

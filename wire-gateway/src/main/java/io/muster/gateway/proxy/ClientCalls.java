@@ -1,8 +1,8 @@
 package io.muster.gateway.proxy;
 
-import io.muster.gateway.kafka.UpstreamVersions;
-import io.muster.gateway.kafka.message.KafkaFrames;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
+import io.muster.gateway.message.KafkaFrames;
+import io.muster.gateway.upstream.UpstreamVersions;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

@@ -1,9 +1,9 @@
 package io.muster.gateway.release;
 
 import io.muster.core.message.ClassicCommand;
-import io.muster.gateway.broker.UpstreamException;
 import io.muster.gateway.broker.UpstreamProbe;
 import io.muster.gateway.config.UpstreamConfig;
+import io.muster.gateway.upstream.UpstreamException;
 import io.muster.support.Futures;
 import java.time.Duration;
 import java.util.ArrayList;

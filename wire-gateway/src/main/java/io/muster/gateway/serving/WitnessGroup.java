@@ -4,7 +4,7 @@ import io.muster.gateway.broker.BrokerNetwork;
 import io.muster.gateway.broker.ConnectionPool;
 import io.muster.gateway.broker.CoordinatorLookup;
 import io.muster.gateway.broker.KnownBrokers;
-import io.muster.gateway.broker.UpstreamException;
+import io.muster.gateway.upstream.UpstreamException;
 import io.muster.support.RepeatFilter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.muster.gateway.tls;
 
 import io.muster.gateway.channel.TlsLayer;
 import io.muster.gateway.config.UpstreamConfig;
-import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.upstream.BrokerAddress;
 import io.muster.support.LogThrottle;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;

@@ -2,7 +2,7 @@ package io.muster.gateway.advertisement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.upstream.BrokerAddress;
 import io.muster.session.GatewayPresence;
 import io.muster.session.GatewayPresence.Details;
 import java.util.List;

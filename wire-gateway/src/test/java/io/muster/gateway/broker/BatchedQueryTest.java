@@ -2,6 +2,7 @@ package io.muster.gateway.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.gateway.upstream.UpstreamException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

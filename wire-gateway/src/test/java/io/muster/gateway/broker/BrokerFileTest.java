@@ -2,7 +2,7 @@ package io.muster.gateway.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.upstream.BrokerAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

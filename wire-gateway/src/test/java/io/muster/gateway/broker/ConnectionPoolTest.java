@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.muster.gateway.StandInBroker;
 import io.muster.gateway.config.UpstreamConfig;
+import io.muster.gateway.upstream.UpstreamException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import io.muster.gateway.OpenGateway;
 import io.muster.gateway.RawClient;
 import io.muster.gateway.StandInBroker;
 import io.muster.gateway.channel.EventLoopThread;
-import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.metrics.Meters;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

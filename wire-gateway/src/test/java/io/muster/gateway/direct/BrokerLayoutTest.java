@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.gateway.config.DirectListener;
 import io.muster.gateway.direct.BrokerLayout.DescribedBroker;
-import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.upstream.BrokerAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,11 +2,11 @@ package io.muster.gateway.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.gateway.kafka.message.DecodeAllowance.Need;
-import io.muster.gateway.kafka.message.KafkaFrames;
-import io.muster.gateway.kafka.message.KafkaRequest;
-import io.muster.gateway.kafka.message.MalformedRequestException;
-import io.muster.gateway.kafka.message.RequestBytes;
+import io.muster.gateway.message.DecodeAllowance.Need;
+import io.muster.gateway.message.KafkaFrames;
+import io.muster.gateway.message.KafkaRequest;
+import io.muster.gateway.message.MalformedRequestException;
+import io.muster.gateway.message.RequestBytes;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collections;

@@ -3,6 +3,7 @@ package io.muster.gateway.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.MemberHeartbeat.Delivery;
+import io.muster.gateway.message.ClientSoftware;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

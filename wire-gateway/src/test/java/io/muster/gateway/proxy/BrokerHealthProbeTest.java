@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.muster.gateway.StandInBroker;
 import io.muster.gateway.channel.HostNames;
-import io.muster.gateway.kafka.BrokerAddress;
+import io.muster.gateway.upstream.BrokerAddress;
 import io.muster.testing.TestPorts;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;

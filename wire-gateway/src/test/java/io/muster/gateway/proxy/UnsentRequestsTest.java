@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.gateway.channel.HostNames;
-import io.muster.gateway.kafka.BrokerAddress;
-import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.offsets.ClientClosedException;
+import io.muster.gateway.upstream.BrokerAddress;
+import io.muster.gateway.upstream.UpstreamVersions;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;

@@ -12,7 +12,7 @@ import io.muster.core.value.claim.MusterMembers;
 import io.muster.core.value.claim.OffsetsDigest;
 import io.muster.gateway.broker.BrokerConnection;
 import io.muster.gateway.broker.ConnectionPool;
-import io.muster.gateway.broker.UpstreamException;
+import io.muster.gateway.upstream.UpstreamException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

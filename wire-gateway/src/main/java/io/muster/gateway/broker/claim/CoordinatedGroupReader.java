@@ -6,7 +6,7 @@ import io.muster.gateway.broker.BatchedQuery;
 import io.muster.gateway.broker.BrokerCalls;
 import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.CoordinatorLookup;
-import io.muster.gateway.broker.UpstreamException;
+import io.muster.gateway.upstream.UpstreamException;
 import io.muster.session.CoordinatedGroups;
 import io.muster.support.Futures;
 import java.util.HashMap;

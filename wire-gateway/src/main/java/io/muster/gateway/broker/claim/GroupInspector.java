@@ -4,7 +4,7 @@ import io.muster.core.value.claim.OffsetsDigest;
 import io.muster.gateway.broker.BatchedQuery;
 import io.muster.gateway.broker.BrokerNetwork;
 import io.muster.gateway.broker.ConnectionPool;
-import io.muster.gateway.broker.UpstreamException;
+import io.muster.gateway.upstream.UpstreamException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,7 @@ import io.muster.core.state.HistoryMessages;
 import io.muster.core.value.GroupState;
 import io.muster.gateway.broker.BrokerCalls;
 import io.muster.gateway.broker.BrokerClient;
-import io.muster.gateway.broker.UpstreamException;
+import io.muster.gateway.upstream.UpstreamException;
 import io.muster.session.CoordinatedGroups.GroupIds;
 import io.muster.support.Futures;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import io.muster.core.migration.ClassicConversion;
 import io.muster.core.migration.MemberSwap;
 import io.muster.core.value.classic.ClassicProfile;
 import io.muster.core.value.member.ClientInfo;
-import io.muster.gateway.kafka.message.EmbeddedProtocol;
+import io.muster.gateway.message.EmbeddedProtocol;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

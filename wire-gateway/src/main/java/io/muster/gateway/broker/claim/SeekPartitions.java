@@ -2,7 +2,7 @@ package io.muster.gateway.broker.claim;
 
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.value.steering.PartitionScope;
-import io.muster.gateway.broker.UpstreamException;
+import io.muster.gateway.upstream.UpstreamException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.muster.gateway.broker.AbortedBatches;
 import io.muster.gateway.broker.BrokerCalls;
 import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.RecordFetcher;
-import io.muster.gateway.kafka.PartitionBacklogs;
+import io.muster.gateway.upstream.PartitionBacklogs;
 import io.muster.session.BatchedOffsets;
 import io.muster.session.BrokerOffsets;
 import io.muster.session.BrokerOffsets.Position;

@@ -3,7 +3,7 @@ package io.muster.gateway.broker.metadata;
 import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.BrokerFile;
 import io.muster.gateway.broker.ClusterView;
-import io.muster.gateway.broker.UpstreamException;
+import io.muster.gateway.upstream.UpstreamException;
 import io.muster.support.Scheduler;
 import java.util.Optional;
 import org.slf4j.Logger;

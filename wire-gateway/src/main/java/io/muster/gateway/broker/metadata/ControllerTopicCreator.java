@@ -2,9 +2,9 @@ package io.muster.gateway.broker.metadata;
 
 import io.muster.gateway.broker.BrokerCalls;
 import io.muster.gateway.broker.BrokerClient;
-import io.muster.gateway.broker.UpstreamException;
 import io.muster.gateway.config.UpstreamConfig;
-import io.muster.gateway.kafka.TopicCreator;
+import io.muster.gateway.upstream.TopicCreator;
+import io.muster.gateway.upstream.UpstreamException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Node;

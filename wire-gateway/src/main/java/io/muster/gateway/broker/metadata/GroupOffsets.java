@@ -8,7 +8,7 @@ import io.muster.gateway.broker.OffsetReader;
 import io.muster.gateway.broker.OffsetReader.Failure;
 import io.muster.gateway.broker.OffsetReader.LogOffsets;
 import io.muster.gateway.broker.OffsetReader.Result;
-import io.muster.gateway.kafka.PartitionEnds;
+import io.muster.gateway.upstream.PartitionEnds;
 import io.muster.session.BatchedOffsets;
 import io.muster.session.BrokerOffsets;
 import io.muster.support.Futures;

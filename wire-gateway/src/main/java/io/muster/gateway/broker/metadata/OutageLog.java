@@ -1,6 +1,6 @@
 package io.muster.gateway.broker.metadata;
 
-import io.muster.gateway.broker.UpstreamException;
+import io.muster.gateway.upstream.UpstreamException;
 import io.muster.session.ConnectedGateways;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package io.muster.gateway.broker.metadata;
 
 import io.muster.core.value.topic.TopicInfo;
-import io.muster.gateway.kafka.message.TopicIds;
+import io.muster.gateway.message.TopicIds;
 import io.muster.runtime.port.TopicReport;
 import java.util.ArrayList;
 import java.util.Collection;

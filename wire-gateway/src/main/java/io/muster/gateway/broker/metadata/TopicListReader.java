@@ -3,7 +3,7 @@ package io.muster.gateway.broker.metadata;
 import io.muster.core.collection.NameSet;
 import io.muster.gateway.broker.BrokerCalls;
 import io.muster.gateway.broker.BrokerClient;
-import io.muster.gateway.kafka.TopicList;
+import io.muster.gateway.upstream.TopicList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -3,20 +3,20 @@ package io.muster.gateway.kafka.api;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ApiDispatcher;
-import io.muster.gateway.kafka.BrokerGroups;
 import io.muster.gateway.kafka.LiveBrokers;
-import io.muster.gateway.kafka.PartitionBacklogs;
-import io.muster.gateway.kafka.PartitionEnds;
-import io.muster.gateway.kafka.TopicCreator;
-import io.muster.gateway.kafka.TopicList;
-import io.muster.gateway.kafka.UpstreamVersions;
-import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.api.classic.ClassicApis;
 import io.muster.gateway.kafka.api.configs.ConfigApis;
 import io.muster.gateway.kafka.api.groups.GroupApis;
 import io.muster.gateway.kafka.api.heartbeat.HeartbeatApis;
 import io.muster.gateway.kafka.api.offsets.OffsetApis;
 import io.muster.gateway.kafka.api.proxy.ProxyApis;
+import io.muster.gateway.upstream.BrokerGroups;
+import io.muster.gateway.upstream.PartitionBacklogs;
+import io.muster.gateway.upstream.PartitionEnds;
+import io.muster.gateway.upstream.TopicCreator;
+import io.muster.gateway.upstream.TopicList;
+import io.muster.gateway.upstream.UpstreamVersions;
+import io.muster.gateway.upstream.VirtualBrokers;
 
 /** All APIs that are not simply forwarded. A new one is registered in its own package. */
 public final class ApiRegistry {

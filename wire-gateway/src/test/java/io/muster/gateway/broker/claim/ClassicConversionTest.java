@@ -13,7 +13,7 @@ import io.muster.core.value.classic.ClassicGroup;
 import io.muster.core.value.classic.ClassicProfile;
 import io.muster.core.value.classic.ClassicSubscription;
 import io.muster.core.value.member.ClientInfo;
-import io.muster.gateway.kafka.message.EmbeddedBytes;
+import io.muster.gateway.message.EmbeddedBytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

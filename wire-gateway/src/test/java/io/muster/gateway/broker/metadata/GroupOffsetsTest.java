@@ -7,7 +7,7 @@ import io.muster.core.collection.Partitions;
 import io.muster.gateway.StandInBroker;
 import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.config.UpstreamConfig;
-import io.muster.gateway.kafka.message.MalformedRequestException;
+import io.muster.gateway.message.MalformedRequestException;
 import io.muster.session.BrokerOffsets.Position;
 import io.muster.session.BrokerOffsets.Reading;
 import java.io.IOException;

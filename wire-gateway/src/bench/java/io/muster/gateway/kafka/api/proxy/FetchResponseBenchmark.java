@@ -1,6 +1,6 @@
 package io.muster.gateway.kafka.api.proxy;
 
-import io.muster.gateway.kafka.message.KafkaFrames;
+import io.muster.gateway.message.KafkaFrames;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.muster.gateway.kafka.api.common;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.kafka.ClientSession;
-import io.muster.gateway.kafka.message.ErrorMapper;
+import io.muster.gateway.message.ErrorMapper;
 import io.muster.support.Futures;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import io.muster.core.message.GroupDescription;
 import io.muster.core.message.GroupDescription.StaleSubtopology;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.topology.Topology;
-import io.muster.gateway.kafka.message.EmbeddedProtocol;
+import io.muster.gateway.message.EmbeddedProtocol;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -2,8 +2,8 @@ package io.muster.gateway.kafka.api.common;
 
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.gateway.kafka.Route;
-import io.muster.gateway.kafka.message.KafkaFrames;
-import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.message.KafkaFrames;
+import io.muster.gateway.message.KafkaRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,9 +2,9 @@ package io.muster.gateway.kafka.api.common;
 
 import io.muster.core.limit.ClientLimit;
 import io.muster.gateway.kafka.Route;
-import io.muster.gateway.kafka.message.ErrorResponses;
-import io.muster.gateway.kafka.message.KafkaRequest;
-import io.muster.gateway.kafka.message.MalformedRequestException;
+import io.muster.gateway.message.ErrorResponses;
+import io.muster.gateway.message.KafkaRequest;
+import io.muster.gateway.message.MalformedRequestException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

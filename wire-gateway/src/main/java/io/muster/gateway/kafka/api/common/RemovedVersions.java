@@ -3,10 +3,10 @@ package io.muster.gateway.kafka.api.common;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
-import io.muster.gateway.kafka.UpstreamVersions;
-import io.muster.gateway.kafka.message.KafkaRequest;
-import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.order.OrderingKey;
+import io.muster.gateway.message.KafkaRequest;
+import io.muster.gateway.message.MalformedRequestException;
+import io.muster.gateway.upstream.UpstreamVersions;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.ApiMessage;
 

@@ -3,9 +3,9 @@ package io.muster.gateway.kafka.api.configs;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ApiDispatcher;
-import io.muster.gateway.kafka.BrokerGroups;
-import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.api.common.RemovedVersions;
+import io.muster.gateway.upstream.BrokerGroups;
+import io.muster.gateway.upstream.UpstreamVersions;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Registers the APIs that read and change configs. */

@@ -1,12 +1,12 @@
 package io.muster.gateway.kafka.api.configs;
 
 import io.muster.gateway.coordinator.Coordinator;
-import io.muster.gateway.kafka.BrokerGroups;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.api.common.BrokerRelease;
-import io.muster.gateway.kafka.message.KafkaRequest;
-import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
+import io.muster.gateway.message.KafkaRequest;
+import io.muster.gateway.message.MalformedRequestException;
+import io.muster.gateway.upstream.BrokerGroups;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;

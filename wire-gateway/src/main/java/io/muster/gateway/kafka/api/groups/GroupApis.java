@@ -2,8 +2,8 @@ package io.muster.gateway.kafka.api.groups;
 
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ApiDispatcher;
-import io.muster.gateway.kafka.VirtualBrokers;
 import io.muster.gateway.kafka.api.common.HiddenMembers;
+import io.muster.gateway.upstream.VirtualBrokers;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Registers the APIs that administer groups. */

@@ -3,11 +3,11 @@ package io.muster.gateway.kafka.api.heartbeat;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ApiDispatcher;
 import io.muster.gateway.kafka.LiveBrokers;
-import io.muster.gateway.kafka.PartitionBacklogs;
-import io.muster.gateway.kafka.PartitionEnds;
-import io.muster.gateway.kafka.TopicCreator;
-import io.muster.gateway.kafka.TopicList;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
+import io.muster.gateway.upstream.PartitionBacklogs;
+import io.muster.gateway.upstream.PartitionEnds;
+import io.muster.gateway.upstream.TopicCreator;
+import io.muster.gateway.upstream.TopicList;
 import java.time.Duration;
 import org.apache.kafka.common.protocol.ApiKeys;
 

@@ -8,7 +8,7 @@ import io.muster.core.message.StreamsCommand;
 import io.muster.core.value.GroupType;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSession;
-import io.muster.gateway.kafka.PartitionEnds;
+import io.muster.gateway.upstream.PartitionEnds;
 import java.util.concurrent.CompletableFuture;
 
 /** Puts the questions in a heartbeat's response to the brokers. Their answers go to the coordinator as commands. */

@@ -7,7 +7,7 @@ import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.member.Endpoint;
 import io.muster.gateway.kafka.api.common.Answers;
 import io.muster.gateway.kafka.api.common.KafkaTypes;
-import io.muster.gateway.kafka.message.ErrorMapper;
+import io.muster.gateway.message.ErrorMapper;
 import java.util.List;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData.EndpointToPartitions;

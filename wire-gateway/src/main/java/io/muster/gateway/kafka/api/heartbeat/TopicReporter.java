@@ -11,7 +11,7 @@ import io.muster.core.value.topology.TopicQuestions;
 import io.muster.core.value.topology.Topology.InternalTopic;
 import io.muster.core.value.topology.TopologyVersion.TopicReport;
 import io.muster.gateway.coordinator.Coordinator;
-import io.muster.gateway.kafka.PartitionBacklogs;
+import io.muster.gateway.upstream.PartitionBacklogs;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

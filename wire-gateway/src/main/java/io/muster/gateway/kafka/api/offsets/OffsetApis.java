@@ -2,9 +2,9 @@ package io.muster.gateway.kafka.api.offsets;
 
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ApiDispatcher;
-import io.muster.gateway.kafka.UpstreamVersions;
 import io.muster.gateway.kafka.api.common.RemovedVersions;
 import io.muster.gateway.kafka.order.OrderingKey.Kind;
+import io.muster.gateway.upstream.UpstreamVersions;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Registers the APIs of offsets and transactions. */

@@ -3,9 +3,9 @@ package io.muster.gateway.kafka.api.offsets;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
-import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.order.OrderingKey;
 import io.muster.gateway.kafka.order.OrderingKey.Kind;
+import io.muster.gateway.message.KafkaRequest;
 
 /**
  * Forwards transaction requests in order. The end of a transaction waits for the connection's transactional commits, and the next

@@ -2,8 +2,8 @@ package io.muster.gateway.kafka.api.offsets;
 
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSession;
-import io.muster.gateway.kafka.message.KafkaRequest;
 import io.muster.gateway.kafka.order.OrderingKey;
+import io.muster.gateway.message.KafkaRequest;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData;

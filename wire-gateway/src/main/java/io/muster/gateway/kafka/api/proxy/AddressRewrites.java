@@ -1,12 +1,12 @@
 package io.muster.gateway.kafka.api.proxy;
 
 import io.muster.gateway.kafka.Api;
-import io.muster.gateway.kafka.BrokerAddress;
-import io.muster.gateway.kafka.ClientSoftware;
-import io.muster.gateway.kafka.ClientTrait;
 import io.muster.gateway.kafka.Route;
-import io.muster.gateway.kafka.VirtualBrokers;
-import io.muster.gateway.kafka.message.KafkaFrames;
+import io.muster.gateway.message.ClientSoftware;
+import io.muster.gateway.message.ClientTrait;
+import io.muster.gateway.message.KafkaFrames;
+import io.muster.gateway.upstream.BrokerAddress;
+import io.muster.gateway.upstream.VirtualBrokers;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

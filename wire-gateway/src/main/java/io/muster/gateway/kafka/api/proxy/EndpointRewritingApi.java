@@ -3,7 +3,7 @@ package io.muster.gateway.kafka.api.proxy;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
-import io.muster.gateway.kafka.message.KafkaRequest;
+import io.muster.gateway.message.KafkaRequest;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

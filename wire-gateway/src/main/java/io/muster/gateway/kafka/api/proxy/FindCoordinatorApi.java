@@ -1,16 +1,16 @@
 package io.muster.gateway.kafka.api.proxy;
 
 import io.muster.gateway.kafka.Api;
-import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.ClientSession;
-import io.muster.gateway.kafka.ClientSoftware;
-import io.muster.gateway.kafka.ClientTrait;
 import io.muster.gateway.kafka.CoordinatorAlias;
 import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.Route;
-import io.muster.gateway.kafka.VirtualBrokers;
-import io.muster.gateway.kafka.message.KafkaRequest;
-import io.muster.gateway.kafka.message.MalformedRequestException;
+import io.muster.gateway.message.ClientSoftware;
+import io.muster.gateway.message.ClientTrait;
+import io.muster.gateway.message.KafkaRequest;
+import io.muster.gateway.message.MalformedRequestException;
+import io.muster.gateway.upstream.BrokerAddress;
+import io.muster.gateway.upstream.VirtualBrokers;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;

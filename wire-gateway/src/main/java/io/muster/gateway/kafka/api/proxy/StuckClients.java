@@ -2,12 +2,12 @@ package io.muster.gateway.kafka.api.proxy;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.core.value.member.ClientInfo;
-import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.CachedCoordinators;
-import io.muster.gateway.kafka.ClientSoftware;
-import io.muster.gateway.kafka.ClientTrait;
 import io.muster.gateway.kafka.CoordinatorAlias;
-import io.muster.gateway.kafka.LostGateways;
+import io.muster.gateway.message.ClientSoftware;
+import io.muster.gateway.message.ClientTrait;
+import io.muster.gateway.upstream.BrokerAddress;
+import io.muster.gateway.upstream.LostGateways;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

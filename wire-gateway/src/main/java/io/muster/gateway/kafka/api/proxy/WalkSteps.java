@@ -1,6 +1,6 @@
 package io.muster.gateway.kafka.api.proxy;
 
-import io.muster.gateway.kafka.message.KafkaFrames;
+import io.muster.gateway.message.KafkaFrames;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

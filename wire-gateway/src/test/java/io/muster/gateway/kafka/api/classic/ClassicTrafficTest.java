@@ -11,7 +11,7 @@ import io.muster.core.value.GroupError;
 import io.muster.gateway.coordinator.ObservedGroups;
 import io.muster.gateway.kafka.api.GroupOwner;
 import io.muster.gateway.kafka.api.classic.ClassicTraffic.Forwarded;
-import io.muster.gateway.kafka.message.EmbeddedBytes;
+import io.muster.gateway.message.EmbeddedBytes;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;

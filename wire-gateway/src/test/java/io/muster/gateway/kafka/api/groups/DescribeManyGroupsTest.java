@@ -12,7 +12,7 @@ import io.muster.core.value.GroupState;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.GroupOwner;
 import io.muster.gateway.kafka.api.OpenSession;
-import io.muster.gateway.kafka.message.MalformedRequestException;
+import io.muster.gateway.message.MalformedRequestException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

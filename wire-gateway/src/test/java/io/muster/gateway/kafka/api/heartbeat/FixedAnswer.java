@@ -2,9 +2,9 @@ package io.muster.gateway.kafka.api.heartbeat;
 
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
-import io.muster.gateway.kafka.ClientSoftware;
 import io.muster.gateway.kafka.api.GroupOwner;
 import io.muster.gateway.kafka.api.OpenSession;
+import io.muster.gateway.message.ClientSoftware;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
-import io.muster.gateway.kafka.ClientSoftware;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.OpenSession;
-import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
+import io.muster.gateway.message.ClientSoftware;
+import io.muster.gateway.message.MalformedRequestException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

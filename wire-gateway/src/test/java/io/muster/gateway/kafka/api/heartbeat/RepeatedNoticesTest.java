@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.StreamsStatus;
-import io.muster.gateway.kafka.ClientSoftware;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.OpenSession;
-import io.muster.gateway.kafka.message.KafkaFrames;
-import io.muster.gateway.kafka.message.KafkaRequest;
-import io.muster.gateway.kafka.message.MalformedRequestException;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
+import io.muster.gateway.message.ClientSoftware;
+import io.muster.gateway.message.KafkaFrames;
+import io.muster.gateway.message.KafkaRequest;
+import io.muster.gateway.message.MalformedRequestException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;

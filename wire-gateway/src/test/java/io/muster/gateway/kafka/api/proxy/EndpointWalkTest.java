@@ -2,8 +2,8 @@ package io.muster.gateway.kafka.api.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.gateway.kafka.message.KafkaFrames;
-import io.muster.gateway.kafka.message.RandomRequests;
+import io.muster.gateway.message.KafkaFrames;
+import io.muster.gateway.message.RandomRequests;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.HashSet;

@@ -6,13 +6,13 @@ import static io.muster.gateway.kafka.api.proxy.StuckClients.Remedy.REFUSAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.value.member.ClientInfo;
-import io.muster.gateway.kafka.BrokerAddress;
 import io.muster.gateway.kafka.CachedCoordinators;
-import io.muster.gateway.kafka.ClientSoftware;
 import io.muster.gateway.kafka.CoordinatorAlias;
-import io.muster.gateway.kafka.LostGateways;
 import io.muster.gateway.kafka.api.proxy.StuckClients.Lookup;
 import io.muster.gateway.kafka.api.proxy.StuckClients.Remedy;
+import io.muster.gateway.message.ClientSoftware;
+import io.muster.gateway.upstream.BrokerAddress;
+import io.muster.gateway.upstream.LostGateways;
 import io.muster.session.GatewayPresence;
 import java.time.Duration;
 import java.util.List;
