@@ -21,7 +21,7 @@ final class FailingGroups {
     static final long WINDOW_MILLIS = 60_000;
 
     /** Below the window, so that a group whose retries fail never drops out of the list. */
-    private static final long MAX_RETRY_MILLIS = 30_000;
+    private static final long MAX_RETRY_MILLIS = WINDOW_MILLIS / 2;
 
     private static final int MAX_GROUPS = 1_000;
     private static final int MAX_LINES_PER_WINDOW = 10;

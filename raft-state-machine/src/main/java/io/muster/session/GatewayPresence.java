@@ -26,7 +26,7 @@ public record GatewayPresence(
     public static final Duration INTERVAL = Duration.ofMillis(500);
 
     /** How long a presence, or a node's list of them, counts without being repeated. */
-    public static final Duration LIFETIME = Duration.ofSeconds(3);
+    public static final Duration LIFETIME = INTERVAL.multipliedBy(6);
 
     public GatewayPresence {
         brokerIds = SafeCopies.setOf(brokerIds);

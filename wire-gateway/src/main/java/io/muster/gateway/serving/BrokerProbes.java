@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 /** Sends each broker an ApiVersions request about once a second, on a connection that serves nothing else. Thread-safe. */
 public final class BrokerProbes implements ServingCheck.Brokers {
     private static final long INTERVAL_NANOS = Duration.ofMillis(900).toNanos();
-    private static final long VALID_NANOS = Duration.ofMillis(1_900).toNanos();
+
+    /** One probe may be missed. */
+    private static final long VALID_NANOS =
+            2 * INTERVAL_NANOS + Duration.ofMillis(100).toNanos();
 
     /** A firewall may stop only new connections. */
     private static final long RECONNECT_NANOS = Duration.ofSeconds(30).toNanos();

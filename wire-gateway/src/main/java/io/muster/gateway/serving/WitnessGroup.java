@@ -50,7 +50,7 @@ public final class WitnessGroup implements ServingCheck.Witness {
     private static final int ROUND_MILLIS = 10_000;
 
     /** One round may fail. */
-    private static final long VALID_NANOS = Duration.ofSeconds(25).toNanos();
+    private static final long VALID_NANOS = TimeUnit.MILLISECONDS.toNanos(ROUND_MILLIS) * 5 / 2;
 
     /** After such a break in the questions, the gateway has been connected, and an earlier answer is about another fault. */
     private static final long BREAK_NANOS = Duration.ofSeconds(2).toNanos();
