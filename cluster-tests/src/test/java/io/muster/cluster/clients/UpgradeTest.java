@@ -35,6 +35,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,8 +45,6 @@ import org.slf4j.LoggerFactory;
 @Isolated("It builds a release, whose nodes and commands then start without a class archive, and must answer in time.")
 class UpgradeTest {
     private static final Logger LOG = LoggerFactory.getLogger(UpgradeTest.class);
-    /** The oldest release that runs beside this build. It has feature level 5. */
-    private static final String LOWER_LEVEL = "d3dc0ef7";
 
     /** From 0.3 on, a release's command takes backups of later clusters too. */
     private static final int FIRST_LEVEL_WITH_LASTING_BACKUP = 8;
@@ -73,11 +73,14 @@ class UpgradeTest {
         upgradeFrom(PreviousRelease.find(), stateDir);
     }
 
-    @Test
+    /** The first is the oldest release that runs beside this build. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"0.2, d3dc0ef7", "0.4.0, 791fb11a"})
     @Tag("soak")
-    void rollingUpgrade_fromALowerLevel_costsNoRebalance_andTheRaisedLevelRefusesADowngrade(@TempDir Path stateDir)
-            throws Exception {
-        upgradeFrom(PreviousRelease.of(LOWER_LEVEL), stateDir);
+    void rollingUpgrade_fromALowerLevel_costsNoRebalance_andTheRaisedLevelRefusesADowngrade(
+            String release, String commit, @TempDir Path stateDir) throws Exception {
+        LOG.warn("the upgrade from {}", release);
+        upgradeFrom(PreviousRelease.of(commit), stateDir);
     }
 
     private void upgradeFrom(PreviousRelease previous, Path stateDir) throws Exception {
@@ -148,13 +151,14 @@ class UpgradeTest {
                     .pollInterval(Duration.ofSeconds(1))
                     .untilAsserted(() -> {
                         AdminRun doctor = node.run("doctor");
-                        assertThat(doctor.exit()).as(doctor.output()).isZero();
+                        assertThat(doctor.exit())
+                                .as("%s:%n%s", step, doctor.output())
+                                .isZero();
                         assertThat(shardsOf(node))
                                 .extracting(ShardState::getLeaderId)
                                 .isEqualTo(ids);
                     });
         }
-        LOG.warn("{}:\n{}", step, muster.nodes().get(0).run("doctor").output());
         probes.forEach(ErrorProbe::awaitCommit);
         probes.forEach(ErrorProbe::leave);
         assertThat(probes).flatMap(ErrorProbe::errors).as(step).isEmpty();
