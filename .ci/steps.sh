@@ -65,7 +65,16 @@ has_passed() {
   awk -v test="$1" '$2 == test || index($2, test "#") == 1 { ran = 1; if ($1 != "passed") failed = 1 } END { exit !ran || failed }' "$2"
 }
 
+# Classes run side by side, so their times add up to more than that of their step.
+slowest_classes() {
+  echo "==== The slowest classes, in seconds"
+  awk '/Tests run: .* -- in / && match($0, /elapsed: [0-9,.]+/) {
+    seconds = substr($0, RSTART + 9, RLENGTH - 9); gsub(/,/, "", seconds); printf "%7.0f  %s\n", seconds, $NF
+  }' "$logs"/*.log | sort -rn | sed -n 1,20p
+}
+
 finish() {
+  slowest_classes
   echo "==== The run took $((SECONDS / 60)) minutes and $((SECONDS % 60)) seconds."
   cat "$logs/times" "$logs/flaky" "$logs/failures"
   if [ -s "$logs/failures" ]; then

@@ -37,6 +37,7 @@ class CiStepsTest {
                 .anyMatch(line -> line.startsWith("FLAKY SampleTest#slowOnce "))
                 .noneMatch(line -> line.startsWith("FAILED"));
         assertThat(runs()).containsExactly("slowOnce", "slowOnce");
+        assertThat(run.output()).containsPattern("slowest classes.*\n +\\d+  SampleTest\n");
     }
 
     @Test
