@@ -92,8 +92,9 @@ class ClientsThroughFaultsTest {
         workload.assertNobodyNoticed(before);
     }
 
+    /** In the full tier, {@code SecureClusterTest} wipes a leader. */
     @Test
-    @Tag("full")
+    @Tag("soak")
     void followerKilledAndWiped_noClientNotices() {
         // Given
         Workload.Groups before = workload.groups();

@@ -43,11 +43,10 @@ import org.apache.kafka.streams.kstream.Consumed;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** One command shows the groups of brokers that have SASL and ACLs. */
 @Tag("full")
@@ -73,9 +72,19 @@ class FirstLookTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"V3_9", "V4_4"})
-    void oneCommand_showsAllGroups_changesNothing_andNeedsOnlyDescribe(KafkaVersion version) throws Exception {
+    @Test
+    void oneCommand_showsAllGroups_changesNothing_andNeedsOnlyDescribe() throws Exception {
+        lookAt(KafkaVersion.V3_9);
+    }
+
+    /** In the full tier, the twin test's nodes watch the groups that Kafka 4 coordinates. */
+    @Test
+    @Tag("soak")
+    void oneCommand_onKafka4_showsItsNewKindsOfGroupsToo() throws Exception {
+        lookAt(KafkaVersion.V4_4);
+    }
+
+    private void lookAt(KafkaVersion version) throws Exception {
         boolean isKafka4 = version == KafkaVersion.V4_4;
         brokers = keep(KafkaBrokers.start(KafkaSetup.of(version).withUsers(USERS)));
         admin = keep(brokers.admin());
