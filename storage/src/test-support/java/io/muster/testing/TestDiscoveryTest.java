@@ -1,8 +1,10 @@
 package io.muster.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.commons.support.AnnotationSupport.findAnnotatedMethods;
 import static org.junit.platform.commons.support.AnnotationSupport.findRepeatableAnnotations;
 import static org.junit.platform.commons.support.AnnotationSupport.isAnnotated;
+import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN;
 
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -19,6 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.ReflectionSupport;
 
@@ -47,6 +50,15 @@ class TestDiscoveryTest {
         assertThat(CLASSES.stream().flatMap(TestDiscoveryTest::testMethods))
                 .as("JUnit passes over private and static tests")
                 .noneMatch(method -> (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) != 0);
+    }
+
+    @Test
+    void everyScene_hasATestFactory() {
+        assertThat(CLASSES)
+                .filteredOn(type -> !Modifier.isAbstract(type.getModifiers())
+                        && !SideBySide.scenesIn(type).isEmpty())
+                .noneMatch(type ->
+                        findAnnotatedMethods(type, TestFactory.class, TOP_DOWN).isEmpty());
     }
 
     @Test

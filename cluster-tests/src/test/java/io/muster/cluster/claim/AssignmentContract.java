@@ -6,6 +6,7 @@ import io.muster.cluster.kafka.RawKafka;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.ClaimIdentity;
+import io.muster.testing.SideBySide.Scene;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,7 @@ interface AssignmentContract {
     /** A new connection to the broker. */
     RawKafka connection();
 
-    @Test
+    @Scene
     default void assignment_costsARebalanceOnlyWhenItChanges_andMayBeInterruptedAnywhere() throws InterruptedException {
         ClaimIdentity first = blue().take("assigned");
         try (RawKafka broker = connection()) {
@@ -66,10 +67,9 @@ interface AssignmentContract {
         }
     }
 
-    @Test
+    @Scene
     default void claim_ofAnOlderRelease_isRecognized_fenced_andAssigned() throws InterruptedException {
         // Given
-        blue().take("warm-up");
         try (RawKafka broker = connection()) {
             ClaimIdentity older = ClassicMember.enterAsOlderClaim(broker, "older", "muster-blue", 'x');
 

@@ -15,12 +15,15 @@ import io.muster.gateway.check.BrokerCheck;
 import io.muster.gateway.check.BrokerReport;
 import io.muster.gateway.check.CannotCheckException;
 import io.muster.gateway.config.UpstreamConfig;
+import io.muster.testing.SideBySide;
+import io.muster.testing.SideBySide.Scene;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -28,7 +31,10 @@ import org.apache.kafka.common.protocol.Errors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 
 /** What a broker must do for Muster to own groups on it: the checks of {@code muster check-broker}, and what needs a broker of our own. */
@@ -69,13 +75,24 @@ abstract class ClaimContract
         }
     }
 
+    @BeforeEach
+    void awaitCoordinator() {
+        blue.take("warm-up");
+    }
+
     @AfterAll
     void stopBroker() throws IOException {
         blue.close();
         brokers.process().close();
     }
 
-    @Test
+    /** Each join waits for the initial rebalance delay. Tests that depend on that time, or that burden the broker, run alone. */
+    @TestFactory
+    Stream<DynamicTest> scenes() {
+        return SideBySide.scenesOf(this);
+    }
+
+    @Scene
     void checksOfCheckBroker_allHold() throws CannotCheckException {
         UpstreamConfig config = new UpstreamConfig(List.of(brokers.bootstrap()), "blue", Map.of());
 
@@ -89,9 +106,6 @@ abstract class ClaimContract
 
     @Test
     void firstJoin_isReportedLockedBeforeItIsAnswered() throws InterruptedException {
-        // Given
-        blue.take("warm-up");
-
         // When
         Claims.Ended join = blue.run("locked", new BrokerOperation.Join(Claims.SESSION_MILLIS));
 
@@ -103,7 +117,6 @@ abstract class ClaimContract
     @Test
     void newGroups_areFoundVacant_andClaimedTogether() {
         // Given
-        blue.take("warm-up");
         List<BrokerOutcome> reports = new CopyOnWriteArrayList<>();
 
         // When
@@ -124,10 +137,9 @@ abstract class ClaimContract
                         && joined.offsets().equals(OffsetsDigest.EMPTY));
     }
 
-    @Test
+    @Scene
     void digest_changesWithTheOffsets_andNotWithTheJoin() {
         // Given
-        blue.take("warm-up");
         try (RawKafka broker = connection()) {
             Offsets offsets = new Offsets(broker);
             assertThat(offsets.commitWithoutMember("digest", 1)).isEqualTo(Errors.NONE);
@@ -150,7 +162,7 @@ abstract class ClaimContract
     }
 
     /** This is why commits wait for the claim (ADR 5). */
-    @Test
+    @Scene
     void commitWithoutMember_isNotFencedForGood() throws InterruptedException {
         // Given
         ClaimIdentity identity = blue.take("no-member");
@@ -173,11 +185,8 @@ abstract class ClaimContract
         }
     }
 
-    @Test
+    @Scene
     void sessionTimeout_thatIsTooLong_isShortened() throws InterruptedException {
-        // Given
-        blue.take("warm-up");
-
         // When
         BrokerOutcome outcome =
                 blue.run("ladder", new BrokerOperation.Join(3_600_000)).outcome();
@@ -186,7 +195,7 @@ abstract class ClaimContract
         assertThat(((BrokerOutcome.Joined) outcome).sessionTimeoutMillis()).isEqualTo(1_800_000);
     }
 
-    @Test
+    @Scene
     void claimedGroup_refusesAClusterOfAnotherName() throws InterruptedException {
         // Given
         blue.take("others");
@@ -199,10 +208,9 @@ abstract class ClaimContract
         }
     }
 
-    @Test
+    @Scene
     void claim_ofAGroupWhereAClassicMemberLives_isRefused() throws InterruptedException {
         // Given
-        blue.take("warm-up");
         try (RawKafka broker = connection()) {
             ClassicMember.enter(broker, "classic", "one", "range");
 
@@ -225,10 +233,9 @@ abstract class ClaimContract
     }
 
     /** A wholly valid subscription would let the outsider in, because the member has no assignment yet. */
-    @Test
+    @Scene
     void claim_keepsOutAConsumer_beforeItsFirstSync() {
         assumeThat(version).isEqualTo(KafkaVersion.V4_4);
-        blue.take("warm-up");
         try (RawKafka broker = connection()) {
             ClassicMember.joinAsClaim(broker, "unsynced", "muster-blue", ClassicMember.metadataIn(broker, "warm-up"));
 
@@ -237,7 +244,7 @@ abstract class ClaimContract
     }
 
     /** The generations begin again after such a client. A fence that joined, and whose report was lost, would hide the gap from the next one. */
-    @Test
+    @Scene
     void fence_afterAClientOfTheConsumerProtocol_showsTheGapHoweverOftenItIsRepeated() throws InterruptedException {
         // Given
         assumeThat(version).isEqualTo(KafkaVersion.V4_4);
@@ -266,7 +273,7 @@ abstract class ClaimContract
                         lost -> assertThat(lost.gone()).isTrue());
     }
 
-    @Test
+    @Scene
     void fence_refusesOpenTransactions_inEachVersionThatAGatewaySends() throws InterruptedException {
         // Given
         ClaimIdentity old = blue.take("tx");
@@ -335,7 +342,7 @@ abstract class ClaimContract
         }
     }
 
-    @Test
+    @Scene
     void fence_doesNotWaitForAPendingForeignMember() throws InterruptedException {
         // Given
         ClaimIdentity old = blue.take("pending");
@@ -352,7 +359,7 @@ abstract class ClaimContract
         }
     }
 
-    @Test
+    @Scene
     void claim_ofAClusterOfTheSameName_isTakenOverOnPurpose() throws InterruptedException {
         // Given
         try (Claims first = green("first");
@@ -371,7 +378,7 @@ abstract class ClaimContract
         }
     }
 
-    @Test
+    @Scene
     void claim_ofAnEarlierLeadership_isReplaced() throws InterruptedException {
         // Given
         try (Claims earlier = green("earlier");
@@ -387,7 +394,7 @@ abstract class ClaimContract
     }
 
     /** A new assignment keeps the member id at first. If it stayed so, both clusters would take the member for their own. */
-    @Test
+    @Scene
     void clone_thatChangesTheAssignment_takesTheClaimOnlyOnce() throws InterruptedException {
         // Given
         try (Claims first = green("before", "first");
@@ -410,7 +417,7 @@ abstract class ClaimContract
                 brokers.bootstrap(), "green", new ClaimMarks(marks[marks.length - 1], List.of(marks), false, true));
     }
 
-    @Test
+    @Scene
     void leave_givesTheGroupBack() throws InterruptedException {
         // Given
         ClaimIdentity identity = blue.take("given-back");

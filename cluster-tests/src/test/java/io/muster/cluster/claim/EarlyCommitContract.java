@@ -7,6 +7,7 @@ import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.OffsetsDigest;
+import io.muster.testing.SideBySide.Scene;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,6 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Test;
 
 /** The part of {@link ClaimContract} in which members commit while the claim's join waits for the initial rebalance delay (ADR 5). */
 interface EarlyCommitContract {
@@ -43,7 +43,7 @@ interface EarlyCommitContract {
         }
     }
 
-    @Test
+    @Scene
     default void earlyCommit_isStored_andTheEndOfTheJoinFencesItsIdentity() {
         try (RawKafka broker = connection()) {
             // When
@@ -60,7 +60,7 @@ interface EarlyCommitContract {
         }
     }
 
-    @Test
+    @Scene
     default void earlyCommit_inATransaction_isStored_andTheEndOfTheJoinFencesItsIdentity() {
         try (RawKafka broker = connection()) {
             // When
@@ -79,7 +79,7 @@ interface EarlyCommitContract {
         }
     }
 
-    @Test
+    @Scene
     default void earlyCommit_ofAGroupThatWasUsedBefore_findsItsGenerationAndItsOffsets() {
         try (RawKafka broker = connection()) {
             // When
@@ -103,7 +103,7 @@ interface EarlyCommitContract {
         }
     }
 
-    @Test
+    @Scene
     default void check_thatFindsUsers_tellsTheClaimFromAWriterWithoutAMember() throws InterruptedException {
         try (RawKafka broker = connection()) {
             // Given
@@ -131,7 +131,7 @@ interface EarlyCommitContract {
     }
 
     /** A new leader's fence may come before or after the end of the join. */
-    @Test
+    @Scene
     default void fence_ofAProvisionalIdentity_showsThatTheClaimNeverLeft() throws InterruptedException {
         try (RawKafka broker = connection()) {
             Offsets offsets = new Offsets(broker);
@@ -159,7 +159,7 @@ interface EarlyCommitContract {
         }
     }
 
-    @Test
+    @Scene
     default void fence_ofAProvisionalIdentity_showsTheGapIfTheClaimHasLeft() throws InterruptedException {
         try (RawKafka broker = connection()) {
             // Given

@@ -8,6 +8,7 @@ import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.classic.ClassicMembers;
+import io.muster.testing.SideBySide.Scene;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,6 @@ interface MigrationContract {
     @Test
     default void takeOver_fencesTheClassicMember_andDoesNotWaitForTheInitialDelay() throws InterruptedException {
         // Given
-        blue().take("warm-up");
         try (RawKafka broker = connection()) {
             ClaimIdentity classic = ClassicMember.enter(broker, "upgraded", "one", "range");
 
@@ -41,10 +41,9 @@ interface MigrationContract {
         }
     }
 
-    @Test
+    @Scene
     default void takeOver_afterAGatewayDiedInTheMiddleOfOne_goesOnWithItsPlaceholder() throws InterruptedException {
         // Given
-        blue().take("warm-up");
         try (RawKafka broker = connection()) {
             ClaimIdentity placeholder =
                     ClassicMember.enter(broker, "resumed", "muster-blue.placeholder", "muster-blue");
@@ -59,10 +58,9 @@ interface MigrationContract {
         }
     }
 
-    @Test
+    @Scene
     default void takeOver_ofAGroupThatOthersHaveEntered_leavesThemUndisturbed() throws InterruptedException {
         // Given
-        blue().take("warm-up");
         try (RawKafka broker = connection()) {
             ClaimIdentity other = ClassicMember.enter(broker, "entered", "other", "range");
 
@@ -76,7 +74,7 @@ interface MigrationContract {
         }
     }
 
-    @Test
+    @Scene
     default void leaveForASuccessor_keepsTheGroupFromBeingEmpty_untilItJoins() throws InterruptedException {
         // Given
         ClaimIdentity claim = blue().take("downgraded");
@@ -92,7 +90,7 @@ interface MigrationContract {
         }
     }
 
-    @Test
+    @Scene
     default void leaveForASuccessor_withAReplacedIdentity_leavesTheClaimUndisturbed() throws InterruptedException {
         // Given
         ClaimIdentity replaced = blue().take("late-leave");

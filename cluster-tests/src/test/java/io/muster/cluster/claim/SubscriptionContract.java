@@ -9,6 +9,7 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.ClaimSubscription.Coverage;
 import io.muster.core.value.classic.ClassicMembers;
+import io.muster.testing.SideBySide.Scene;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.protocol.Errors;
@@ -25,10 +26,9 @@ interface SubscriptionContract {
     /** A new connection to the broker. */
     RawKafka connection();
 
-    @Test
+    @Scene
     default void subscription_keepsAllOffsets_untilItDropsTheirTopic() throws InterruptedException {
         String group = "subscribed";
-        blue().take("warm-up");
         try (RawKafka broker = connection()) {
             Offsets offsets = new Offsets(broker);
             assertThat(offsets.commitWithoutMember(group, 1)).isEqualTo(Errors.NONE);
@@ -51,7 +51,7 @@ interface SubscriptionContract {
         }
     }
 
-    @Test
+    @Scene
     default void subscription_ofALateReplacement_isNotTakenForTheOneInForce() throws InterruptedException {
         // Given
         String group = "late-subscription";
@@ -83,7 +83,7 @@ interface SubscriptionContract {
         }
     }
 
-    @Test
+    @Scene
     default void subscription_followsTheFeatureLevel() throws InterruptedException {
         String group = "levels";
         try (RawKafka broker = connection();
@@ -105,10 +105,9 @@ interface SubscriptionContract {
         }
     }
 
-    @Test
+    @Scene
     default void migration_keepsAllOffsets_underTheClaimAndThePlaceholder() throws InterruptedException {
         String group = "migrating-offsets";
-        blue().take("warm-up");
         try (RawKafka broker = connection()) {
             ClaimIdentity classic = ClassicMember.enter(broker, group, "one", "range");
             assertThat(new Offsets(broker).commit(group, classic, 1)).isEqualTo(Errors.NONE);

@@ -16,6 +16,8 @@ import io.muster.rpc.proto.AdminWire.GroupExplanation;
 import io.muster.rpc.proto.AdminWire.GroupLoad;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
 import io.muster.rpc.proto.AdminWire.Rebalance;
+import io.muster.testing.SideBySide;
+import io.muster.testing.SideBySide.Scene;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,17 +48,15 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Real consumers with automatic commits get the advice, and then the moves. Each group reads the topic of its own name. */
 @Tag("full")
-@Execution(ExecutionMode.CONCURRENT)
 class AssignmentByLoadTest {
     private static final Logger LOG = LoggerFactory.getLogger(AssignmentByLoadTest.class);
     private static final int PARTITIONS = 12;
@@ -81,8 +81,13 @@ class AssignmentByLoadTest {
         muster.close();
     }
 
+    @TestFactory
+    Stream<DynamicTest> scenes() {
+        return SideBySide.scenesOf(this);
+    }
+
     /** The slow member gets 80 records a second, and handles 50. */
-    @Test
+    @Scene
     @SuppressWarnings("try") // the members only have to run
     void javaGroup_withASlowMember_isAdvised_andThenRelieved() throws Exception {
         String group = "load-java";
@@ -96,7 +101,7 @@ class AssignmentByLoadTest {
     }
 
     /** Both members handle 100 records a second. One gets 120, and the other 30. */
-    @Test
+    @Scene
     void librdkafkaGroup_withHotPartitions_isAdvised_andThenRelieved() throws Exception {
         Librdkafka.require();
         String group = "load-librdkafka";

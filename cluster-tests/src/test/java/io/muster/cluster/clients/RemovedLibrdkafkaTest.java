@@ -10,21 +10,22 @@ import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
+import io.muster.testing.SideBySide;
+import io.muster.testing.SideBySide.Scene;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A librdkafka member stands still for longer than its session, and its group goes on without it. It must not keep its partitions. */
 @Tag("full")
-@Execution(ExecutionMode.CONCURRENT)
 class RemovedLibrdkafkaTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int PARTITIONS = 2;
@@ -50,7 +51,12 @@ class RemovedLibrdkafkaTest {
         }
     }
 
-    @Test
+    @TestFactory
+    Stream<DynamicTest> scenes() {
+        return SideBySide.scenesOf(this);
+    }
+
+    @Scene
     void member_ofAGroupThatTurnedClassic_givesUpItsPartitions_andSharesThemAgain() throws Exception {
         String group = "turned-classic";
         ConcurrentMap<String, Integer> readByClassic = new ConcurrentHashMap<>();
@@ -87,7 +93,7 @@ class RemovedLibrdkafkaTest {
         }
     }
 
-    @Test
+    @Scene
     void member_ofADeletedGroup_givesUpItsPartitions_andCommitsAgain() throws Exception {
         String group = "deleted-meanwhile";
         try (NumberedTopic topic = new NumberedTopic(KAFKA.brokers().bootstrap(), group, PARTITIONS);

@@ -7,10 +7,12 @@ import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.nodes.MusterCluster;
+import io.muster.testing.SideBySide;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
@@ -25,18 +27,16 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /**
  * The first consumer of a group reads, commits and closes before the claim's join ends: the brokers answer it only after their
  * initial rebalance delay, which is here longer than the coordinator lets a request wait.
  */
-@Execution(ExecutionMode.CONCURRENT)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
 @Tag("full")
@@ -80,9 +80,12 @@ class FirstCommitTest {
     }
 
     /** A busy machine can miss the delay, so this takes new groups until one commit is in time. */
-    @ParameterizedTest
-    @EnumSource
-    void commit_ofANewGroupsOnlyConsumer_isStoredBeforeTheJoinEnds(Way way) {
+    @TestFactory
+    Stream<DynamicTest> commit_ofANewGroupsOnlyConsumer_isStoredBeforeTheJoinEnds() {
+        return inEachWay(this::commitUntilOneIsInTime);
+    }
+
+    private void commitUntilOneIsInTime(Way way) {
         try (RawKafka broker = new RawKafka(brokers.port(0))) {
             Awaitility.await().atMost(Duration.ofMinutes(2)).until(() -> {
                 String group = "first-commits-" + UUID.randomUUID();
@@ -93,15 +96,20 @@ class FirstCommitTest {
     }
 
     /** The gateway gives up guessing this group's generation. */
-    @ParameterizedTest
-    @EnumSource
-    void commit_thatHasToWaitForTheJoin_isStored(Way way) throws ExecutionException, InterruptedException {
-        // Given
-        String group = "first-commits-" + way;
-        leaveEmptyAfter(40, group);
+    @TestFactory
+    Stream<DynamicTest> commit_thatHasToWaitForTheJoin_isStored() {
+        return inEachWay(way -> {
+            // Given
+            String group = "first-commits-" + way;
+            leaveEmptyAfter(40, group);
 
-        // Then
-        assertStoredThoughItClosesAtOnce(group, way);
+            // Then
+            assertStoredThoughItClosesAtOnce(group, way);
+        });
+    }
+
+    private static Stream<DynamicTest> inEachWay(ThrowingConsumer<Way> test) {
+        return SideBySide.tests(Way.values().length, List.of(Way.values()), Way::name, test);
     }
 
     private void assertStoredThoughItClosesAtOnce(String group, Way way)
