@@ -68,7 +68,7 @@ final class LargeMessages {
     }
 
     /** A request without its length. */
-    byte[] request(ApiKeys api, short version, Shape shape) {
+    synchronized byte[] request(ApiKeys api, short version, Shape shape) {
         RequestHeaderData header = new RequestHeaderData()
                 .setRequestApiKey(api.id)
                 .setRequestApiVersion(version)
@@ -81,7 +81,7 @@ final class LargeMessages {
     }
 
     /** A classic member's subscription or assignment, with its version. */
-    byte[] embedded(Schema[] schemas, Shape shape) {
+    synchronized byte[] embedded(Schema[] schemas, Shape shape) {
         out.clear().putShort((short) (schemas.length - 1));
         write(schemas[schemas.length - 1], "", shape, 0);
         return Arrays.copyOf(out.array(), out.position());

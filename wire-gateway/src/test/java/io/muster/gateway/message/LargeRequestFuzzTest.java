@@ -1,22 +1,25 @@
 package io.muster.gateway.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.sun.management.ThreadMXBean;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.value.classic.ClassicProfile;
+import io.muster.testing.SideBySide;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.ConsumerProtocolAssignment;
 import org.apache.kafka.common.message.ConsumerProtocolSubscription;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -92,16 +95,21 @@ class LargeRequestFuzzTest {
         }
     }
 
-    static Stream<Arguments> decodedLists() {
-        return decodedApis().flatMap(LargeRequestFuzzTest::listsOf);
+    private record RequestList(ApiKeys api, String path) {}
+
+    /** Quadratic work that allocates nothing runs into the time limit. Two run at a time, because the module has nothing else to run. */
+    @TestFactory
+    @Tag("full")
+    Stream<DynamicTest> request_withAVeryLongList_isHandled() {
+        return SideBySide.tests(
+                2,
+                decodedApis().flatMap(LargeRequestFuzzTest::listsOf).toList(),
+                RequestList::toString,
+                list -> assertTimeoutPreemptively(
+                        Duration.ofSeconds(120), () -> handleVeryLong(list.api(), list.path())));
     }
 
-    /** Quadratic work that allocates nothing runs into the time limit. */
-    @ParameterizedTest
-    @MethodSource("decodedLists")
-    @Tag("full")
-    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void request_withAVeryLongList_isHandled(ApiKeys api, String path) {
+    private static void handleVeryLong(ApiKeys api, String path) {
         LargeMessages.Shape shape = new LargeMessages.Shape(path, VERY_MANY, LargeMessages.Names.COLLIDING, 0);
         byte[] frame = MESSAGES.request(api, api.latestVersion(), shape);
         FuzzedSession session = new FuzzedSession(new FuzzedGroups());
@@ -156,10 +164,10 @@ class LargeRequestFuzzTest {
                 .isLessThan(FIXED_BYTES);
     }
 
-    private static Stream<Arguments> listsOf(ApiKeys api) {
+    private static Stream<RequestList> listsOf(ApiKeys api) {
         return LargeMessages.paths(api.messageType.requestSchemas()[api.latestVersion()], "").stream()
                 .filter(path -> !path.endsWith("_tagged_fields"))
-                .map(path -> Arguments.of(api, path));
+                .map(path -> new RequestList(api, path));
     }
 
     private static int versionOf(byte[] subscription) {
