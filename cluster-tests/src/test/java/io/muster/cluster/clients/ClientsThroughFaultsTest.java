@@ -9,6 +9,8 @@ import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import io.muster.cluster.nodes.OneClusterAtATime;
+import io.muster.testing.SideBySide;
+import io.muster.testing.SideBySide.Scene;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -16,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.common.TopicPartition;
@@ -23,8 +26,10 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -128,8 +133,13 @@ class ClientsThroughFaultsTest {
         workload.assertNobodyNoticed(before);
     }
 
-    @Test
+    @TestFactory
     @Tag("full")
+    Stream<DynamicTest> scenes() {
+        return SideBySide.scenesOf(this);
+    }
+
+    @Scene
     void patternSubscription_getsTopicsAsTheyAppear() throws ExecutionException, InterruptedException {
         // Given
         NumberedTopic.create(muster.bootstrap(), "shelf-1", 2, 1);
@@ -158,8 +168,7 @@ class ClientsThroughFaultsTest {
         });
     }
 
-    @Test
-    @Tag("full")
+    @Scene
     void kafkaTools_listAndDescribeTheGroups() {
         String gateways = muster.bootstrap();
         Workload.Names names = workload.names();

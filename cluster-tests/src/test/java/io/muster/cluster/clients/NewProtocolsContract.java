@@ -43,7 +43,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -322,7 +321,6 @@ abstract class NewProtocolsContract {
     }
 
     @Test
-    @Tag("full")
     @Order(Integer.MAX_VALUE)
     void stoppedGroup_isResetAtTheBrokers_andGoesOnFromThere() throws Exception {
         // When
