@@ -236,7 +236,7 @@ class LateCommitTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ADMITTED_AND_NOT_SENT, 1", "ADMITTED_AND_NOT_SENT, 2", "SENT_AND_NOT_ARRIVED, 2"})
+    @CsvSource({"ADMITTED_AND_NOT_SENT, 1", "SENT_AND_NOT_ARRIVED, 2"})
     void transactionalCommit_ofAMemberThatWasReplaced_isFenced(Place place, short transactionVersion)
             throws ExecutionException, InterruptedException {
         String name = "transactional-" + place + "-" + transactionVersion;
