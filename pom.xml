@@ -32,6 +32,7 @@
     <tests.excluded>full | soak</tests.excluded>
     <tests.forks>2</tests.forks>
     <tests.memory>-XX:MetaspaceSize=128m</tests.memory>
+    <tests.agent/>
     <!-- A test that hangs is interrupted. The JVM's limit ends those that JUnit cannot interrupt, such as properties. -->
     <tests.limitSeconds>900</tests.limitSeconds>
     <tests.jvmLimitSeconds>3600</tests.jvmLimitSeconds>
@@ -239,7 +240,7 @@
               <MUSTER_CONNECT_TIMEOUT>20</MUSTER_CONNECT_TIMEOUT>
             </environmentVariables>
             <!-- The optimizing compiler would take a core from the tests, for code that runs only briefly. -->
-            <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC ${tests.memory}</argLine>
+            <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC ${tests.memory} @{tests.agent}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>
@@ -341,6 +342,50 @@
         <tests.limitSeconds>86400</tests.limitSeconds>
         <tests.jvmLimitSeconds>86400</tests.jvmLimitSeconds>
       </properties>
+    </profile>
+    <!-- Runs the tests with JaCoCo. The last module, cluster-tests, writes the report of all into target/coverage. -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <defaultGoal>verify</defaultGoal>
+        <plugins>
+          <!-- The tests' JVMs append to this file. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>old-coverage</id>
+                <phase>initialize</phase>
+                <goals><goal>clean</goal></goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes><include>jacoco.exec</include></includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
+            <executions>
+              <execution>
+                <goals><goal>prepare-agent</goal></goals>
+                <configuration>
+                  <propertyName>tests.agent</propertyName>
+                  <includes><include>io.muster.*</include></includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Checks all sources with Spotless, Error Prone and NullAway, and runs no test. -->
     <profile>

@@ -135,6 +135,36 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <id>coverage</id>
+      <!-- The report has the modules that are named here. That leaves out messages, whose classes are generated. -->
+      <dependencies>
+        <dependency><groupId>io.muster</groupId><artifactId>storage</artifactId></dependency>
+        <dependency><groupId>io.muster</groupId><artifactId>core</artifactId></dependency>
+        <dependency><groupId>io.muster</groupId><artifactId>raft-state-machine</artifactId></dependency>
+        <dependency><groupId>io.muster</groupId><artifactId>wire-gateway</artifactId></dependency>
+        <dependency><groupId>io.muster</groupId><artifactId>deploy</artifactId><scope>compile</scope></dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>report</id>
+                <phase>verify</phase>
+                <goals><goal>report-aggregate</goal></goals>
+                <configuration>
+                  <title>Muster</title>
+                  <outputDirectory>${basedir}/../target/coverage</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Compiles what benchmark.sh runs, apart from the tests. -->
     <profile>
       <id>benchmark</id>
