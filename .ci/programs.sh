@@ -9,7 +9,9 @@ kubernetes_programs=(etcd=3.4.16 kubernetes-server=1.32.3 kubernetes-client=1.32
 tools=$PWD/target/tools
 kubernetes=$tools/kubernetes-$(echo "${kubernetes_programs[@]}" | cksum | cut -d ' ' -f 1)
 
-export PATH=$kubernetes/bin:$PATH:$tools/prometheus/usr/bin:$tools/haproxy/usr/sbin:$tools/conda/bin
+export PATH=$kubernetes/bin:$PATH:$tools/prometheus/usr/bin:$tools/haproxy/usr/sbin:$tools/conda/bin:$tools/packages/bin
+# The files of a Debian with Java, which stands in for the base images.
+export CONTAINER_BASE=${CONTAINER_BASE:-$tools/container-base.tar}
 export CONFLUENT_KAFKA_PYTHON=${CONFLUENT_KAFKA_PYTHON:-$tools/librdkafka/bin/python}
 # The directory's name follows the versions, so a change of one installs them again.
 OTHER_CLIENTS=$tools/clients-$(echo "${client_programs[@]}" "${client_libraries[@]}" | cksum | cut -d ' ' -f 1)
@@ -55,4 +57,18 @@ install_programs() (
   install_other_clients
   # The upgrades build earlier releases from their commits.
   [ "$(git rev-parse --is-shallow-repository)" = false ] || git fetch -q --unshallow
+)
+
+# Only the soak's part `packages` needs these.
+install_package_programs() (
+  set -e
+  apt_get update || echo "WARNING: apt-get update failed." >&2
+  apt_get install --no-install-recommends aardvark-dns crun iptables lintian mmdebstrap netavark podman
+  [ -x "$tools/packages/bin/actionlint" ] || micromamba create -q -y -p "$tools/packages" -c conda-forge actionlint docker-compose
+  [ ! -s "$CONTAINER_BASE" ] || return 0
+  # It comes from the machine's own Debian sources.
+  local sources=/etc/apt/sources.list.d/debian.sources
+  [ -e $sources ] || sources=/etc/apt/sources.list
+  mmdebstrap --quiet --variant=essential --include=passwd,default-jre-headless --format=tar "" "$CONTAINER_BASE.new" $sources
+  mv "$CONTAINER_BASE.new" "$CONTAINER_BASE"
 )

@@ -7,6 +7,10 @@
     <version>0.5.1-SNAPSHOT</version>
   </parent>
   <artifactId>deploy</artifactId>
+  <properties>
+    <licenses.phase>package</licenses.phase>
+    <sbom.phase>none</sbom.phase>
+  </properties>
   <dependencies>
     <dependency><groupId>io.muster</groupId><artifactId>wire-gateway</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
@@ -47,6 +51,18 @@
           <tarLongFileMode>posix</tarLongFileMode>
         </configuration>
         <executions>
+          <execution>
+            <id>licenses</id>
+            <phase>${licenses.phase}</phase>
+            <goals><goal>single</goal></goals>
+            <configuration>
+              <descriptors>
+                <descriptor>src/main/assembly/licenses.xml</descriptor>
+              </descriptors>
+              <finalName>licenses</finalName>
+              <attach>false</attach>
+            </configuration>
+          </execution>
           <execution>
             <id>distribution</id>
             <phase>package</phase>
@@ -128,7 +144,11 @@
                   <filesets>
                     <fileset>
                       <directory>${distribution}</directory>
-                      <includes><include>lib*/*</include><include>client/*</include><include>docs/**</include></includes>
+                      <includes><include>lib*/*</include><include>client/*</include><include>docs/**</include><include>**/licenses/**</include></includes>
+                    </fileset>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes><include>licenses/**</include><include>packages/*.cdx.json</include></includes>
                     </fileset>
                   </filesets>
                 </configuration>
@@ -155,6 +175,27 @@
             </executions>
           </plugin>
           <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>debian-changelog</id>
+                <phase>${packages.phase}</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>sh</executable>
+                  <arguments>
+                    <argument>${basedir}/src/build/debian-changelog.sh</argument>
+                    <argument>${project.version}</argument>
+                    <argument>${deb.maintainer}</argument>
+                    <argument>${project.build.outputTimestamp}</argument>
+                    <argument>${project.build.directory}/changelog.gz</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.vafer</groupId>
             <artifactId>jdeb</artifactId>
             <version>1.15</version>
@@ -166,8 +207,6 @@
                   <controlDir>${basedir}/debian/control</controlDir>
                   <deb>${packages}/muster_${project.version}_all.deb</deb>
                   <changesEnabled>false</changesEnabled>
-                  <!-- Nearly all of it is jars, which are compressed already. -->
-                  <compression>none</compression>
                   <attach>false</attach>
                   <dataSet>
                     <data>
@@ -175,15 +214,19 @@
                       <mapper><type>perm</type><prefix>/usr/share/muster</prefix><filemode>755</filemode></mapper>
                     </data>
                     <data>
-                      <type>directory</type><src>${distribution}</src><includes>lib/*,lib-quickstart/bc*,client/*,plugins/README.txt,api/*,monitoring/*</includes>
+                      <type>directory</type><src>${distribution}</src><includes>lib/*,lib-quickstart/bc*,client/**,plugins/README.txt,api/*,monitoring/*</includes>
                       <mapper><type>perm</type><prefix>/usr/share/muster</prefix><filemode>644</filemode></mapper>
                     </data>
                     <data>
-                      <type>directory</type><src>${distribution}</src><includes>*.md,docs/**,examples/*</includes>
+                      <type>directory</type><src>${distribution}</src><includes>*.md,NOTICE,docs/**,examples/*,licenses/**</includes>
                       <mapper><type>perm</type><prefix>/usr/share/doc/muster</prefix><filemode>644</filemode></mapper>
                     </data>
                     <data>
-                      <type>file</type><src>${basedir}/../LICENSE</src><dst>/usr/share/doc/muster/copyright</dst>
+                      <type>file</type><src>${basedir}/debian/copyright</src><dst>/usr/share/doc/muster/copyright</dst>
+                      <mapper><type>perm</type><filemode>644</filemode></mapper>
+                    </data>
+                    <data>
+                      <type>file</type><src>${project.build.directory}/changelog.gz</src><dst>/usr/share/doc/muster/changelog.gz</dst>
                       <mapper><type>perm</type><filemode>644</filemode></mapper>
                     </data>
                     <data>
@@ -215,26 +258,22 @@
               </execution>
             </executions>
           </plugin>
+          <!-- Maven skips this plugin in an offline build, which therefore has no SBOM. -->
           <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.3</version>
             <executions>
               <execution>
                 <id>sbom</id>
-                <phase>${packages.phase}</phase>
-                <goals><goal>exec</goal></goals>
+                <phase>${sbom.phase}</phase>
+                <goals><goal>makeBom</goal></goals>
                 <configuration>
-                  <executable>${java.home}/bin/java</executable>
-                  <arguments>
-                    <argument>-XX:+UseSerialGC</argument>
-                    <argument>-classpath</argument>
-                    <classpath/>
-                    <argument>src/build/java/Sbom.java</argument>
-                    <argument>${settings.localRepository}</argument>
-                    <argument>${project.version}</argument>
-                    <argument>${distribution}</argument>
-                    <argument>${packages}/muster-${project.version}.cdx.json</argument>
-                  </arguments>
+                  <projectType>application</projectType>
+                  <outputFormat>json</outputFormat>
+                  <outputDirectory>${packages}</outputDirectory>
+                  <outputName>muster-${project.version}.cdx</outputName>
+                  <skipAttach>true</skipAttach>
                 </configuration>
               </execution>
             </executions>
@@ -268,6 +307,22 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- The SBOM takes half a minute, for eight hashes of every jar. So only -DskipTests, the soak and a release write it. -->
+    <profile>
+      <id>soak</id>
+      <properties>
+        <sbom.phase>${packages.phase}</sbom.phase>
+      </properties>
+    </profile>
+    <profile>
+      <id>sbom</id>
+      <activation>
+        <property><name>skipTests</name></property>
+      </activation>
+      <properties>
+        <sbom.phase>${packages.phase}</sbom.phase>
+      </properties>
     </profile>
     <profile>
       <id>checks</id>

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds what is missing and runs `muster quickstart` with the given options, for example: deploy/quickstart.sh --once
 # With --bootstrap-server HOST:PORT, it runs `muster server` for your own Kafka instead.
-# Needs a JDK 17 and Maven; stop it with Ctrl-C.
+# Needs a JDK 17, and fetches Maven if there is none; stop it with Ctrl-C.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 name=muster-$(awk -F '[<>]' '/<version>/ { print $3; exit }' "$root/pom.xml")
@@ -37,13 +37,15 @@ show_steps() {
 }
 
 build() {
-  local status=0
+  local status=0 maven
+  maven=$(command -v mvn) || maven=$root/.mvn/mvnw
   echo "Building Muster, without tests ..."
   mkdir -p "$root/deploy/target"
   rm -f "$stamp"
   # A file that is edited during the build is newer than the stamp.
   touch "$stamp.new"
-  (cd "$root" && mvn -B -Dquick -pl deploy -am package) 2>&1 | tee "$log" | show_steps || status=$?
+  # The jars keep their own licences. Copying those out would take seconds.
+  (cd "$root" && "$maven" -B -Dquick -Dlicenses.phase=none -pl deploy -am package) 2>&1 | tee "$log" | show_steps || status=$?
   if [ "$status" -ne 0 ]; then
     # Maven's errors, or its last words if it did not get as far as reporting any.
     { grep -m 40 '^\[ERROR\] .' "$log" || tail -n 20 "$log"; } >&2

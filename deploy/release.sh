@@ -45,9 +45,10 @@ edit CHANGELOG.md "s|^## Unreleased$|&\\
 # The commit comes first, because the build puts its id into the packages.
 git commit -qam "Release $version"
 mvn -B -q clean
-.ci/run -Dsurface.record=this
+.ci/run -Dsurface.record=this -Dsbom.phase=package
 
 packages=deploy/target/packages
+[ -f "$packages/muster-$version.cdx.json" ] || refuse "the build wrote no SBOM; Maven must be online for it"
 cp "deploy/target/muster-$version.tar.gz" "$packages"
 (cd "$packages" && shasum -a 256 muster* >SHA256SUMS)
 # Later builds must offer programs all that this one does.

@@ -6,7 +6,8 @@ RUN groupadd --gid 10001 muster \
     && useradd --uid 10001 --gid muster --home-dir /var/lib/muster --no-create-home --shell /usr/sbin/nologin muster \
     && install -d -o muster -g muster -m 0700 /var/lib/muster /etc/muster/tls
 
-COPY LICENSE /opt/muster/
+COPY LICENSE NOTICE /opt/muster/
+COPY licenses /opt/muster/licenses
 COPY bin /opt/muster/bin
 COPY lib /opt/muster/lib
 # With any jars that you have put there, such as a login module.

@@ -18,6 +18,14 @@
   </fileSets>
   <files>
     <file>
+      <source>../LICENSE</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../NOTICE</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>helm/muster/Chart.yaml</source>
       <fileMode>0644</fileMode>
       <filtered>true</filtered>

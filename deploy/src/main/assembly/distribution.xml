@@ -26,7 +26,24 @@
       <includes>
         <include>container/*</include>
         <include>examples/*</include>
+        <include>licenses/*</include>
         <include>monitoring/*</include>
+      </includes>
+    </fileSet>
+    <fileSet>
+      <directory>target/licenses</directory>
+      <outputDirectory>licenses</outputDirectory>
+    </fileSet>
+    <!-- Programs take the directory client with them, so it has the licences of its own jars. -->
+    <fileSet>
+      <directory>licenses</directory>
+      <outputDirectory>client/licenses</outputDirectory>
+      <includes>
+        <include>README.txt</include>
+        <include>grpc-NOTICE.txt</include>
+        <include>jsr305.txt</include>
+        <include>netty-NOTICE.txt</include>
+        <include>protobuf.txt</include>
       </includes>
     </fileSet>
     <fileSet>
@@ -41,6 +58,7 @@
       <outputDirectory>.</outputDirectory>
       <includes>
         <include>LICENSE</include>
+        <include>NOTICE</include>
         <include>README.md</include>
         <include>CHANGELOG.md</include>
         <include>SECURITY.md</include>
@@ -49,6 +67,9 @@
     </fileSet>
   </fileSets>
   <files>
+    <file><source>../LICENSE</source><outputDirectory>licenses</outputDirectory><destName>Apache-2.0.txt</destName></file>
+    <file><source>../LICENSE</source><outputDirectory>client/licenses</outputDirectory><destName>Apache-2.0.txt</destName></file>
+    <file><source>../NOTICE</source><outputDirectory>client</outputDirectory></file>
     <file>
       <source>debian/muster.service</source>
       <outputDirectory>config</outputDirectory>

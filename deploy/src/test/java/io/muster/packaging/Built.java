@@ -2,8 +2,11 @@ package io.muster.packaging;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The files that {@code mvn package} has made. Tests that read them end in IT, so that they run after it. */
 final class Built {
@@ -25,6 +28,17 @@ final class Built {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** @param glob a path in the distribution, with wildcards in its last part */
+    static List<Path> files(String glob) throws IOException {
+        Path pattern = DISTRIBUTION.resolve(glob);
+        List<Path> files = new ArrayList<>();
+        try (DirectoryStream<Path> found = Files.newDirectoryStream(
+                pattern.getParent(), pattern.getFileName().toString())) {
+            found.forEach(files::add);
+        }
+        return files;
     }
 
     private static Path target(String pattern) {

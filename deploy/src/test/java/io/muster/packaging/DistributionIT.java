@@ -1,57 +1,80 @@
 package io.muster.packaging;
 
+import static io.muster.packaging.Built.files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.muster.server.config.MusterConfig;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.jar.JarFile;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The unpacked distribution: its SBOM, its jars, and the container's files as far as they can be checked without an engine. */
+/** The unpacked distribution: its jars, their licences, and the container's files as far as they can be checked without an engine. */
 @Tag("full")
 class DistributionIT {
     private static final Path CONTAINER = Built.DISTRIBUTION.resolve("container");
     private static final String RATIS_NETTY = "META-INF/native/liborg_apache_ratis_thirdparty_netty_";
 
-    @Test
-    void sbom_listsEveryJar_withItsOriginLicenseAndHash() throws Exception {
-        JsonNode sbom = new ObjectMapper().readTree(Built.SBOM.toFile());
-        Map<String, JsonNode> byPurl = new HashMap<>();
-        sbom.get("components")
-                .forEach(component -> byPurl.put(component.get("purl").asText(), component));
-        Path raft = files("lib/ratis-server-[0-9]*.jar").get(0);
-        String version = Matches.of("ratis-server-(.*)\\.jar", raft.toString()).get(0);
-        byte[] hash = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(raft));
+    @ParameterizedTest
+    @CsvSource({"lib, licenses", "lib-quickstart, licenses", "client, client/licenses"})
+    void everyJarOfAThirdParty_hasItsLicenseText(String jars, String licenses) throws IOException {
+        Path directory = Built.DISTRIBUTION.resolve(licenses);
+        List<String[]> index = licenseIndex();
 
-        assertThat(sbom.at("/metadata/component/version").asText()).isEqualTo(Built.VERSION);
-        assertThat(byPurl)
-                .hasSize(files("lib/*").size()
-                        + files("lib-quickstart/*").size()
-                        + files("client/muster-*").size());
-        assertThat(byPurl.keySet())
-                .contains("pkg:maven/io.muster/storage@" + Built.VERSION)
-                .anyMatch(purl ->
-                        purl.matches("pkg:maven/io.netty/netty-transport-native-epoll@.*\\?classifier=linux-x86_64"));
-        JsonNode ratis = byPurl.get("pkg:maven/org.apache.ratis/ratis-server@" + version);
-        assertThat(ratis.at("/hashes/0/content").asText())
-                .isEqualTo(HexFormat.of().formatHex(hash));
-        assertThat(ratis.at("/licenses/0/license/name").asText()).contains("Apache");
+        assertThat(files(jars + "/*.jar"))
+                .filteredOn(jar -> !jar.toString().endsWith(Built.VERSION + ".jar"))
+                .isNotEmpty()
+                .allSatisfy(jar -> {
+                    String name = jar.getFileName().toString();
+                    List<Path> texts = new ArrayList<>(licensesIn(directory.resolve(name.replace(".jar", ""))));
+                    index.stream()
+                            .filter(line -> matches(line[0], jar))
+                            .flatMap(line -> Stream.of(line).skip(1))
+                            .forEach(file -> texts.add(directory.resolve(file)));
+                    assertThat(texts)
+                            .as("%s carries no licence, so deploy/licenses/README.txt must name one", name)
+                            .isNotEmpty()
+                            .allSatisfy(text -> assertThat(text).isNotEmptyFile());
+                });
+    }
+
+    @Test
+    void licenseIndex_namesOnlyJarsThatAreShipped() throws IOException {
+        List<Path> jars = files("lib/*.jar");
+        jars.addAll(files("lib-quickstart/*.jar"));
+
+        assertThat(licenseIndex())
+                .map(line -> line[0])
+                .allMatch(pattern -> jars.stream().anyMatch(jar -> matches(pattern, jar)));
+    }
+
+    @Test
+    void everyPackage_hasTheNotice_andTheLicenses() throws Exception {
+        List<String> licenses = licensesIn(Built.DISTRIBUTION.resolve("licenses")).stream()
+                .map(file -> Built.DISTRIBUTION.relativize(file).toString())
+                .toList();
+
+        assertThat(licenses).anyMatch(file -> file.matches("licenses/kafka-clients-.*/LICENSE"));
+        assertThat(Programs.run("tar", "tf", Built.DISTRIBUTION.getParent() + ".tar.gz")
+                        .output())
+                .contains(Built.VERSION + "/NOTICE", "licenses/README.txt")
+                .contains(licenses);
+        assertThat(Programs.run("dpkg-deb", "--contents", Built.DEB).output())
+                .contains("doc/muster/NOTICE", "doc/muster/licenses/README.txt", "client/licenses/README.txt")
+                .contains(licenses);
+        assertThat(Programs.run("tar", "tf", Built.CHART).output()).contains("muster/LICENSE", "muster/NOTICE");
     }
 
     @Test
@@ -106,7 +129,7 @@ class DistributionIT {
         List<String> sources = Matches.of("(?m)^COPY (\\S+)", Files.readString(CONTAINER.resolve("Dockerfile")));
 
         assertThat(sources)
-                .contains("bin", "lib")
+                .contains("bin", "lib", "licenses")
                 .allSatisfy(source -> assertThat(files(source)).isNotEmpty());
     }
 
@@ -147,18 +170,28 @@ class DistributionIT {
         assertThat(compose.get("volumes").has("kafka")).isTrue();
     }
 
-    private static String[] both(String pattern, String x86, String arm) {
-        return new String[] {pattern.replace("%s", x86), pattern.replace("%s", arm)};
+    /** The lines of the table in licenses/README.txt: a pattern of jars, and then its files. */
+    private static List<String[]> licenseIndex() throws IOException {
+        return Matches.of("(?m)^  (\\S.*)", Files.readString(Path.of("licenses/README.txt"))).stream()
+                .map(line -> line.split(" +"))
+                .toList();
     }
 
-    /** @param glob a path in the distribution, with wildcards in its last part */
-    private static List<Path> files(String glob) throws IOException {
-        Path pattern = Built.DISTRIBUTION.resolve(glob);
-        List<Path> files = new ArrayList<>();
-        try (DirectoryStream<Path> found = Files.newDirectoryStream(
-                pattern.getParent(), pattern.getFileName().toString())) {
-            found.forEach(files::add);
+    private static boolean matches(String pattern, Path jar) {
+        return jar.getFileSystem().getPathMatcher("glob:" + pattern).matches(jar.getFileName());
+    }
+
+    private static List<Path> licensesIn(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
+            return List.of();
         }
-        return files;
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(file -> file.getFileName().toString().contains("LICENSE"))
+                    .toList();
+        }
+    }
+
+    private static String[] both(String pattern, String x86, String arm) {
+        return new String[] {pattern.replace("%s", x86), pattern.replace("%s", arm)};
     }
 }

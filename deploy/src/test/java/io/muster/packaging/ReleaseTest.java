@@ -22,7 +22,9 @@ class ReleaseTest {
         #!/bin/sh
         [ -z "$FAIL" ] || exit 1
         mkdir -p deploy/target/packages raft-state-machine/target
-        touch "deploy/target/muster-$(awk -F '[<>]' '/<version>/ { print $3; exit }' pom.xml).tar.gz"
+        name=muster-$(awk -F '[<>]' '/<version>/ { print $3; exit }' pom.xml)
+        touch "deploy/target/$name.tar.gz"
+        case $* in *-Dsbom.phase=package*) touch "deploy/target/packages/$name.cdx.json" ;; esac
         git describe --always --dirty --abbrev=40 >target/built-from
         echo renewed >raft-state-machine/target/admin-api.binpb
         case $* in *-Dsurface.record=this*)
@@ -51,7 +53,7 @@ class ReleaseTest {
         assertVersionFollowsChangelog(repository);
         assertThat(repository.resolve("deploy/target/packages/SHA256SUMS"))
                 .content()
-                .contains("muster-90.1.0.tar.gz");
+                .contains("muster-90.1.0.tar.gz", "muster-90.1.0.cdx.json");
         assertThat(repository.resolve(DESCRIPTORS + "/90.1.0.binpb")).hasContent("renewed");
         assertThat(repository.resolve(SURFACES + "/90.1.0.txt")).hasContent("facts");
         assertThat(repository.resolve(SURFACES + "/90.1.0.yaml")).hasContent("example");
