@@ -1,5 +1,7 @@
 package io.muster.core.state;
 
+import java.util.function.Consumer;
+
 /**
  * What one leadership remembers of a group and the log does not keep: emptied when the leadership ends and whenever an outcome is
  * unknown. All its times are the leader's monotonic milliseconds.
@@ -89,223 +91,90 @@ public record LeaderMemory(
     }
 
     public LeaderMemory withCommits(CommitLedger next) {
-        return new LeaderMemory(
-                next,
-                connections,
-                claim,
-                streams,
-                patterns,
-                largeTarget,
-                derived,
-                seek,
-                producers,
-                turnover,
-                unconfirmed,
-                deletedTopics,
-                offsetCheck);
+        return with(copy -> copy.commits = next);
     }
 
     public LeaderMemory withConnections(KnownConnections next) {
-        return new LeaderMemory(
-                commits,
-                next,
-                claim,
-                streams,
-                patterns,
-                largeTarget,
-                derived,
-                seek,
-                producers,
-                turnover,
-                unconfirmed,
-                deletedTopics,
-                offsetCheck);
+        return with(copy -> copy.connections = next);
     }
 
     public LeaderMemory withClaim(ClaimProgress next) {
-        return new LeaderMemory(
-                commits,
-                connections,
-                next,
-                streams,
-                patterns,
-                largeTarget,
-                derived,
-                seek,
-                producers,
-                turnover,
-                unconfirmed,
-                deletedTopics,
-                offsetCheck);
+        return with(copy -> copy.claim = next);
     }
 
     public LeaderMemory withStreams(StreamsMemory next) {
-        return new LeaderMemory(
-                commits,
-                connections,
-                claim,
-                next,
-                patterns,
-                largeTarget,
-                derived,
-                seek,
-                producers,
-                turnover,
-                unconfirmed,
-                deletedTopics,
-                offsetCheck);
+        return with(copy -> copy.streams = next);
     }
 
     public LeaderMemory withPatterns(PatternRequest next) {
-        return new LeaderMemory(
-                commits,
-                connections,
-                claim,
-                streams,
-                next,
-                largeTarget,
-                derived,
-                seek,
-                producers,
-                turnover,
-                unconfirmed,
-                deletedTopics,
-                offsetCheck);
+        return with(copy -> copy.patterns = next);
     }
 
     public LeaderMemory withLargeTarget(LargeTarget next) {
-        return new LeaderMemory(
-                commits,
-                connections,
-                claim,
-                streams,
-                patterns,
-                next,
-                derived,
-                seek,
-                producers,
-                turnover,
-                unconfirmed,
-                deletedTopics,
-                offsetCheck);
+        return with(copy -> copy.largeTarget = next);
     }
 
     public LeaderMemory withDerived(CachedDerivation.Results next) {
-        return new LeaderMemory(
-                commits,
-                connections,
-                claim,
-                streams,
-                patterns,
-                largeTarget,
-                next,
-                seek,
-                producers,
-                turnover,
-                unconfirmed,
-                deletedTopics,
-                offsetCheck);
+        return with(copy -> copy.derived = next);
     }
 
     public LeaderMemory withSeek(SeekProgress next) {
-        return new LeaderMemory(
-                commits,
-                connections,
-                claim,
-                streams,
-                patterns,
-                largeTarget,
-                derived,
-                next,
-                producers,
-                turnover,
-                unconfirmed,
-                deletedTopics,
-                offsetCheck);
+        return with(copy -> copy.seek = next);
     }
 
     public LeaderMemory withProducers(KnownProducers next) {
-        return new LeaderMemory(
-                commits,
-                connections,
-                claim,
-                streams,
-                patterns,
-                largeTarget,
-                derived,
-                seek,
-                next,
-                turnover,
-                unconfirmed,
-                deletedTopics,
-                offsetCheck);
+        return with(copy -> copy.producers = next);
     }
 
     public LeaderMemory withTurnover(Turnover next) {
-        return new LeaderMemory(
-                commits,
-                connections,
-                claim,
-                streams,
-                patterns,
-                largeTarget,
-                derived,
-                seek,
-                producers,
-                next,
-                unconfirmed,
-                deletedTopics,
-                offsetCheck);
+        return with(copy -> copy.turnover = next);
     }
 
     public LeaderMemory withUnconfirmed(UnconfirmedAssignments next) {
-        return new LeaderMemory(
-                commits,
-                connections,
-                claim,
-                streams,
-                patterns,
-                largeTarget,
-                derived,
-                seek,
-                producers,
-                turnover,
-                next,
-                deletedTopics,
-                offsetCheck);
+        return with(copy -> copy.unconfirmed = next);
     }
 
     public LeaderMemory withDeletedTopics(DeletedTopics next) {
-        return new LeaderMemory(
-                commits,
-                connections,
-                claim,
-                streams,
-                patterns,
-                largeTarget,
-                derived,
-                seek,
-                producers,
-                turnover,
-                unconfirmed,
-                next,
-                offsetCheck);
+        return with(copy -> copy.deletedTopics = next);
     }
 
     public LeaderMemory withOffsetCheck(OffsetCheck next) {
+        return with(copy -> copy.offsetCheck = next);
+    }
+
+    private LeaderMemory with(Consumer<Copy> change) {
+        Copy copy = new Copy();
+        change.accept(copy);
         return new LeaderMemory(
-                commits,
-                connections,
-                claim,
-                streams,
-                patterns,
-                largeTarget,
-                derived,
-                seek,
-                producers,
-                turnover,
-                unconfirmed,
-                deletedTopics,
-                next);
+                copy.commits,
+                copy.connections,
+                copy.claim,
+                copy.streams,
+                copy.patterns,
+                copy.largeTarget,
+                copy.derived,
+                copy.seek,
+                copy.producers,
+                copy.turnover,
+                copy.unconfirmed,
+                copy.deletedTopics,
+                copy.offsetCheck);
+    }
+
+    /** Starts with the components of this instance. */
+    private final class Copy {
+        CommitLedger commits = commits();
+        KnownConnections connections = connections();
+        ClaimProgress claim = claim();
+        StreamsMemory streams = streams();
+        PatternRequest patterns = patterns();
+        LargeTarget largeTarget = largeTarget();
+        CachedDerivation.Results derived = derived();
+        SeekProgress seek = seek();
+        KnownProducers producers = producers();
+        Turnover turnover = turnover();
+        UnconfirmedAssignments unconfirmed = unconfirmed();
+        DeletedTopics deletedTopics = deletedTopics();
+        OffsetCheck offsetCheck = offsetCheck();
     }
 }
