@@ -41,9 +41,14 @@ final class AdminErrors {
 
     /** NOT_FOUND for a group that was to be steered. It may be a classic group, which {@code groups list} shows too. */
     static StatusRuntimeException notSteerable(String groupId) {
+        return groupNotFound(
+                groupId, " not found in Muster. A classic group can be steered once it has migrated or is adopted.");
+    }
+
+    /** @param rest follows "Group ID" in the message */
+    static StatusRuntimeException groupNotFound(String groupId, String rest) {
         return ErrorDetails.error(
-                Status.NOT_FOUND.withDescription("Group " + groupId
-                        + " not found in Muster. A classic group can be steered once it has migrated or is adopted."),
+                Status.NOT_FOUND.withDescription("Group " + groupId + rest),
                 GroupError.GROUP_ID_NOT_FOUND.name(),
                 ErrorDetails.resource("group", groupId));
     }
@@ -70,14 +75,12 @@ final class AdminErrors {
         return ErrorDetails.find(failure, ResourceInfo.class)
                 .filter(resource -> ErrorDetails.reasonOf(failure).equals(reason))
                 .flatMap(resource -> atBrokers.apply(resource.getResourceName()))
-                .map(group -> ErrorDetails.error(
-                        Status.NOT_FOUND.withDescription("Group " + group.getGroupId()
-                                + " not found among those that this cluster coordinates, and this command works only for those. The brokers have it, so Kafka's own tools can delete it or reset its offsets. "
+                .map(group -> groupNotFound(
+                        group.getGroupId(),
+                        " not found among those that this cluster coordinates, and this command works only for those. The brokers have it, so Kafka's own tools can delete it or reset its offsets. "
                                 + (group.getMigration().getText() + " "
                                                 + group.getMigration().getAdoptionText())
-                                        .strip()),
-                        reason,
-                        ErrorDetails.resource("group", group.getGroupId())))
+                                        .strip()))
                 .orElseGet(() -> errorOf(failure));
     }
 

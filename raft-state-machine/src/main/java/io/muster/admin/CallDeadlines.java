@@ -4,6 +4,7 @@ import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Deadline;
 import io.grpc.Status;
+import io.muster.support.Futures;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -67,8 +68,6 @@ final class CallDeadlines {
 
     /** The results of calls that run side by side, in their order. */
     static <T> CompletableFuture<List<T>> all(Stream<CompletableFuture<T>> calls) {
-        List<CompletableFuture<T>> begun = calls.toList();
-        return CompletableFuture.allOf(begun.toArray(CompletableFuture<?>[]::new))
-                .thenApply(done -> begun.stream().map(CompletableFuture::join).toList());
+        return Futures.all(calls.toList());
     }
 }

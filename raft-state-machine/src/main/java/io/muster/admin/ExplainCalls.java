@@ -7,7 +7,6 @@ import io.muster.admin.explain.WhatIf;
 import io.muster.admin.health.ForeignClaimSearch;
 import io.muster.admin.health.StandIns;
 import io.muster.core.GroupSnapshot;
-import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.GroupExplanation;
@@ -15,7 +14,6 @@ import io.muster.rpc.proto.AdminWire.GroupRequest;
 import io.muster.rpc.proto.AdminWire.ListRefusalsResponse;
 import io.muster.rpc.proto.AdminWire.WhatIfRequest;
 import io.muster.rpc.proto.AdminWire.WhatIfResponse;
-import io.muster.rpc.transport.ErrorDetails;
 import io.muster.runtime.query.LeaderSnapshot;
 import io.muster.session.RefusalTable;
 import io.muster.wire.RefusalCodec;
@@ -184,9 +182,6 @@ record ExplainCalls(
     }
 
     private static RuntimeException notFound(String groupId) {
-        return ErrorDetails.error(
-                Status.NOT_FOUND.withDescription("Group " + groupId + " not found."),
-                GroupError.GROUP_ID_NOT_FOUND.name(),
-                ErrorDetails.resource("group", groupId));
+        return AdminErrors.groupNotFound(groupId, " not found.");
     }
 }

@@ -31,7 +31,7 @@ import java.util.function.Function;
  */
 record LagCalls(Optional<BrokerOffsets> offsets, LagHistory history, Executor thread) {
     private static final String NO_UPSTREAM = "NO_UPSTREAM";
-    private static final String UPSTREAM_FAILED = "UPSTREAM_FAILED";
+    static final String UPSTREAM_FAILED = "UPSTREAM_FAILED";
     private static final long VANISHED_TIMEOUT_MILLIS = 1_000;
 
     boolean knowsBrokers() {
@@ -84,8 +84,7 @@ record LagCalls(Optional<BrokerOffsets> offsets, LagHistory history, Executor th
     private CompletableFuture<GroupLagResponse> of(
             GroupDetails group, long stuckAfterMillis, OffsetChanges changes, List<TopologyVersion> versions) {
         if (offsets.isEmpty()) {
-            return CompletableFuture.failedFuture(failure(
-                    NO_UPSTREAM, "this node knows no brokers; set its upstream.bootstrapServers, or ask another node"));
+            return CompletableFuture.failedFuture(noUpstream());
         }
         PartitionOwners owners = new PartitionOwners(group, versions);
         return offsets.get()
@@ -129,7 +128,12 @@ record LagCalls(Optional<BrokerOffsets> offsets, LagHistory history, Executor th
                                 Futures.unwrap(cause).getMessage(), "the brokers did not answer in time"));
     }
 
-    private static RuntimeException failure(String reason, String message) {
+    static RuntimeException noUpstream() {
+        return failure(
+                NO_UPSTREAM, "this node knows no brokers; set its upstream.bootstrapServers, or ask another node");
+    }
+
+    static RuntimeException failure(String reason, String message) {
         return ErrorDetails.error(Status.FAILED_PRECONDITION.withDescription(message), reason);
     }
 }

@@ -1,9 +1,7 @@
 package io.muster.admin;
 
-import io.grpc.Status;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire.ListBrokersResponse;
-import io.muster.rpc.transport.ErrorDetails;
 import io.muster.session.BrokerListing;
 import io.muster.support.Futures;
 import java.util.Optional;
@@ -20,13 +18,11 @@ record ListBrokersCalls(Optional<BrokerListing> listing) {
     }
 
     CompletableFuture<ListBrokersResponse> list() {
-        return listing.orElseThrow(() -> failure(
-                        "NO_UPSTREAM",
-                        "this node knows no brokers; set its upstream.bootstrapServers, or ask another node"))
+        return listing.orElseThrow(LagCalls::noUpstream)
                 .read()
                 .exceptionally(cause -> {
-                    throw failure(
-                            "UPSTREAM_FAILED",
+                    throw LagCalls.failure(
+                            LagCalls.UPSTREAM_FAILED,
                             "no broker answers: " + Futures.unwrap(cause).getMessage());
                 })
                 .thenApply(ListBrokersCalls::encode);
@@ -41,9 +37,5 @@ record ListBrokersCalls(Optional<BrokerListing> listing) {
                         .setRack(broker.rack())
                         .setLive(broker.live()));
         return response.build();
-    }
-
-    private static RuntimeException failure(String reason, String message) {
-        return ErrorDetails.error(Status.FAILED_PRECONDITION.withDescription(message), reason);
     }
 }

@@ -1,12 +1,10 @@
 package io.muster.admin;
 
 import io.grpc.Context;
-import io.grpc.Status;
 import io.muster.admin.explain.TopologyReport;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.state.HistoryMessages;
-import io.muster.core.value.GroupError;
 import io.muster.core.value.topology.TopologyVersion.State;
 import io.muster.core.versions.TopologyOverview;
 import io.muster.rpc.proto.AdminServiceGrpc;
@@ -16,7 +14,6 @@ import io.muster.rpc.proto.AdminWire.GroupResponse;
 import io.muster.rpc.proto.AdminWire.GroupTopology;
 import io.muster.rpc.proto.AdminWire.RollBackTopologyRequest;
 import io.muster.rpc.proto.AdminWire.RollBackTopologyResponse;
-import io.muster.rpc.transport.ErrorDetails;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -114,9 +111,6 @@ record TopologyCalls(LocalGroups groups, LeaderCalls leaders, TopicDriftCalls dr
     private static RuntimeException notFound(GroupSnapshot snapshot) {
         String groupId = snapshot.group().id();
         String reason = snapshot.group().typed().type().isPresent() ? " is not a streams group." : " not found.";
-        return ErrorDetails.error(
-                Status.NOT_FOUND.withDescription("Group " + groupId + reason),
-                GroupError.GROUP_ID_NOT_FOUND.name(),
-                ErrorDetails.resource("group", groupId));
+        return AdminErrors.groupNotFound(groupId, reason);
     }
 }

@@ -13,8 +13,6 @@ import io.muster.rpc.proto.AdminWire.ListConstraintsResponse;
 import io.muster.rpc.proto.AdminWire.PartitionScope;
 import io.muster.support.Printable;
 import io.muster.wire.ConstraintCodec;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -45,8 +43,8 @@ final class ConstraintOutput {
                     subject(constraint),
                     state(progress).toLowerCase(Locale.ROOT).replace('_', ' '),
                     constraint.getSetBy(),
-                    time(constraint.getSinceMillis()),
-                    constraint.hasUntilMillis() ? time(constraint.getUntilMillis()) : "-",
+                    RefusalOutput.toSeconds(constraint.getSinceMillis()),
+                    constraint.hasUntilMillis() ? RefusalOutput.toSeconds(constraint.getUntilMillis()) : "-",
                     orDash(constraint.getNote()));
             if (!progress.getText().isEmpty()) {
                 remarks.add(Printable.line(progress.getText()));
@@ -109,9 +107,5 @@ final class ConstraintOutput {
         }
         String except = ConstraintCodec.decode(constraint.getExcept()).text();
         return ConstraintCodec.decode(constraint.getScope()).text() + (except.isEmpty() ? "" : " except " + except);
-    }
-
-    private static Instant time(long millis) {
-        return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS);
     }
 }

@@ -13,7 +13,6 @@ import io.muster.rpc.proto.AdminWire.Rebalance;
 import io.muster.support.Printable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -112,7 +111,7 @@ final class ExplainOutput {
     }
 
     private static String text(Finding finding) {
-        String text = wrap("  %-9s".formatted(severity(finding)), finding.getText());
+        String text = wrap("  %-9s".formatted(GroupTable.severity(finding)), finding.getText());
         return finding.getAdvice().isEmpty() ? text : text + NL + advice(" ".repeat(11) + "Try: ", finding.getAdvice());
     }
 
@@ -165,10 +164,6 @@ final class ExplainOutput {
         return text.lines().map(line -> "  " + line).collect(Collectors.joining(NL));
     }
 
-    private static String severity(Finding finding) {
-        return finding.getSeverity().name().replace("SEVERITY_", "").toLowerCase(Locale.ROOT);
-    }
-
     private static Json json(GroupExplanation explanation) {
         return new Json()
                 .put("groupId", explanation.getGroupId())
@@ -191,7 +186,7 @@ final class ExplainOutput {
     private static Json json(Finding finding) {
         return new Json()
                 .put("kind", finding.getKind())
-                .put("severity", severity(finding))
+                .put("severity", GroupTable.severity(finding))
                 .put("text", finding.getText())
                 .put("advice", finding.getAdvice())
                 .put("memberIds", finding.getMemberIdsList())

@@ -22,10 +22,8 @@ import io.muster.wire.AdminGroupCodec;
 import io.muster.wire.ConstraintCodec;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -180,11 +178,12 @@ public final class ConstraintReport {
         facts.members()
                 .forEach(member -> warming.addAll(
                         footprints.of(member.id(), member.target().warmup())));
-        return union(members.stream()
+        return Partitions.union(members.stream()
                 .map(member -> wholeTarget(member)
                         .active()
                         .filter((id, partition) ->
-                                !Collections.disjoint(warming, footprints.of(member.id(), id, partition)))));
+                                !Collections.disjoint(warming, footprints.of(member.id(), id, partition))))
+                .toList());
     }
 
     private TaskAssignment wholeTarget(MemberFacts member) {
@@ -192,7 +191,7 @@ public final class ConstraintReport {
     }
 
     private TaskAssignment parked() {
-        return active(union(constraints.parked().values().stream()));
+        return active(Partitions.union(constraints.parked().values()));
     }
 
     private static TaskAssignment active(Partitions<String> work) {
@@ -202,18 +201,9 @@ public final class ConstraintReport {
     private static TaskAssignment sum(Stream<TaskAssignment> shares) {
         List<TaskAssignment> all = shares.toList();
         return new TaskAssignment(
-                union(all.stream().map(TaskAssignment::active)),
-                union(all.stream().map(TaskAssignment::standby)),
-                union(all.stream().map(TaskAssignment::warmup)));
-    }
-
-    /** Adding them one by one would take quadratic time. */
-    private static Partitions<String> union(Stream<Partitions<String>> parts) {
-        Map<String, List<Integer>> all = new HashMap<>();
-        parts.forEach(part -> part.byKey()
-                .forEach((key, numbers) ->
-                        all.computeIfAbsent(key, unused -> new ArrayList<>()).addAll(numbers)));
-        return Partitions.copyOf(all);
+                Partitions.union(all.stream().map(TaskAssignment::active).toList()),
+                Partitions.union(all.stream().map(TaskAssignment::standby).toList()),
+                Partitions.union(all.stream().map(TaskAssignment::warmup).toList()));
     }
 
     private static ConstraintProgress.Builder done() {

@@ -180,23 +180,18 @@ final class NodeStream
 
     @Override
     public void refusals(List<RefusalTally> tallies) {
-        send(Wire.GatewayFrame.newBuilder()
-                .setRequests(Wire.Requests.getDefaultInstance())
+        send(emptyBatch()
                 .addAllRefusals(tallies.stream().map(RefusalCodec::encode).toList()));
     }
 
     @Override
     public void limits(List<LimitUse> limits) {
-        send(Wire.GatewayFrame.newBuilder()
-                .setRequests(Wire.Requests.getDefaultInstance())
-                .setLimits(LimitsCodec.encode(limits)));
+        send(emptyBatch().setLimits(LimitsCodec.encode(limits)));
     }
 
     @Override
     public void renewLeases(LeaseRenewals renewals) {
-        send(Wire.GatewayFrame.newBuilder()
-                .setRequests(Wire.Requests.getDefaultInstance())
-                .setLeaseRenewals(LeaseCodec.encode(renewals)));
+        send(emptyBatch().setLeaseRenewals(LeaseCodec.encode(renewals)));
     }
 
     @Override
@@ -204,19 +199,19 @@ final class NodeStream
         send(Wire.GatewayFrame.newBuilder().setPresence(PresenceCodec.encode(presence)));
     }
 
-    /** The empty batch makes it a kind of frame that older nodes accept. */
     @Override
     public void ping() {
-        send(Wire.GatewayFrame.newBuilder()
-                .setRequests(Wire.Requests.getDefaultInstance())
-                .setPulse(true));
+        send(emptyBatch().setPulse(true));
     }
 
     @Override
     public void reach(ReachReport report) {
-        send(Wire.GatewayFrame.newBuilder()
-                .setRequests(Wire.Requests.getDefaultInstance())
-                .setReach(ReachCodec.encode(report)));
+        send(emptyBatch().setReach(ReachCodec.encode(report)));
+    }
+
+    /** The empty batch makes it a kind of frame that older nodes accept. */
+    private static Wire.GatewayFrame.Builder emptyBatch() {
+        return Wire.GatewayFrame.newBuilder().setRequests(Wire.Requests.getDefaultInstance());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.muster.core.collection;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -59,6 +60,17 @@ public record Partitions<K extends Comparable<? super K>>(SortedMap<K, SortedSet
         TreeMap<K, SortedSet<Integer>> sorted = new TreeMap<>();
         map.forEach((key, numbers) -> sorted.put(key, PartitionNumbers.copyOf(numbers)));
         return new Partitions<>(sorted);
+    }
+
+    /** Takes one pass, where adding the parts one by one would take quadratic time. */
+    public static <K extends Comparable<? super K>> Partitions<K> union(Collection<Partitions<K>> parts) {
+        if (parts.size() == 1) {
+            return parts.iterator().next();
+        }
+        Map<K, List<Integer>> all = new HashMap<>();
+        parts.forEach(part -> part.byKey.forEach((key, numbers) ->
+                all.computeIfAbsent(key, none -> new ArrayList<>()).addAll(numbers)));
+        return copyOf(all);
     }
 
     public boolean isEmpty() {

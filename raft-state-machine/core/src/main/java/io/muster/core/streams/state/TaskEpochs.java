@@ -5,12 +5,7 @@ import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.StreamsGroupRecord.CurrentSet;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.GroupDraft;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -43,22 +38,10 @@ public final class TaskEpochs {
     static Partitions<String> heldSince(StreamsMember member, int epoch) {
         CurrentSet current = member.current();
         if (!current.heldSince().isEmpty()) {
-            return union(current.heldSince().headMap(epoch + 1).values());
+            return Partitions.union(current.heldSince().headMap(epoch + 1).values());
         }
         int previous = current.previousMemberEpoch();
         return previous > 0 && epoch >= previous ? member.held().active() : Partitions.none();
-    }
-
-    /** Takes one pass, however many parts there are. */
-    private static Partitions<String> union(Collection<Partitions<String>> parts) {
-        if (parts.size() == 1) {
-            return parts.iterator().next();
-        }
-        Map<String, List<Integer>> all = new HashMap<>();
-        parts.forEach(part -> part.byKey()
-                .forEach((subtopology, numbers) -> all.computeIfAbsent(subtopology, id -> new ArrayList<>())
-                        .addAll(numbers)));
-        return Partitions.copyOf(all);
     }
 
     /** A task that was pending revocation has been given up, so it counts as new if it comes back. */
