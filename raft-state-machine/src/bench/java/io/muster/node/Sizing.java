@@ -92,11 +92,12 @@ public final class Sizing {
                 defaults.streams(),
                 new CoordinatorConfig.StreamsDefaults(0, 0, 2, 60_000, 10_000, TopologyPolicy.COMPATIBLE, List.of()),
                 new CoordinatorConfig.Retention(
-                        1_800_000, 1_000, 600_000, defaults.retention().historyMillis()),
+                        1_800_000, 1_000, 1_000, 600_000, defaults.retention().historyMillis()),
                 defaults.onlyConsumer(),
                 defaults.maxWaitMillis(),
                 defaults.largeTargetSize(),
-                defaults.shortHeartbeats());
+                defaults.shortHeartbeats(),
+                defaults.loadBalancing());
     }
 
     private void heap(StoppedClock clock) {

@@ -36,10 +36,6 @@ public interface CoordinatedGroups {
             empty = List.copyOf(empty);
             gaps = List.copyOf(gaps);
         }
-
-        public GroupIds(List<String> live, List<String> empty) {
-            this(live, empty, List.of());
-        }
     }
 
     /**

@@ -188,7 +188,7 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
                 tasks,
                 TaskAssignment.EMPTY,
                 new TreeMap<>(Map.of(2, Partitions.of("0", 300), 7, Partitions.of("0", 0)))));
-        records.add(new StreamsGroupRecord.FormerProcessSet("process", List.of(new FormerTasks(tasks, 9)), true));
+        records.add(new StreamsGroupRecord.FormerProcessSet("process", List.of(new FormerTasks(tasks, 9, 0)), true));
         records.add(new StreamsGroupRecord.FormerProcessForgotten("process"));
         return new StoredSamples(6, records, List.of());
     }
@@ -317,7 +317,8 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
         List<GroupRecord> records = new ArrayList<>();
         for (int i = 0; i < stages.size(); i++) {
             SeekPosition position = new SeekPosition(SeekPosition.Kind.valueOf(kinds.get(i)), 3 - i);
-            SeekRequest request = new SeekRequest("s", partitions, position, true, "operator", "note");
+            SeekRequest request =
+                    new SeekRequest("s", partitions, position, true, "operator", "note", SeekGuard.NONE, 0);
             records.add(new CommonRecord.SeekSet(
                     new Seek(request, Seek.Stage.valueOf(stages.get(i)), 8, TIME, TIME + 1, moves, "reason")));
         }

@@ -24,6 +24,7 @@ import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
 import io.muster.core.state.KnownConnections;
 import io.muster.core.state.LeaderMemory;
+import io.muster.core.value.ChangedConfigs;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.TimerChange;
 import io.muster.core.value.TimerKey;
@@ -401,7 +402,7 @@ public final class GroupStory {
     /** The leader has a custom assignor that behaves as {@link StoryAssignor#behave} says, or with {@code missing} has none. */
     public void customAssignor(String how) {
         if (how.equals("missing")) {
-            config = config.withAssignors(List.of(), List.of());
+            config = ChangedConfigs.withAssignors(config, List.of(), List.of());
         } else {
             customAssignor.behave(how);
             config = customAssignor.addedTo(config);

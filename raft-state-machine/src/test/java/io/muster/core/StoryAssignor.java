@@ -5,6 +5,7 @@ import io.muster.core.assignor.partition.PartitionAssignors;
 import io.muster.core.assignor.task.TaskAssignor;
 import io.muster.core.assignor.task.TaskAssignors;
 import io.muster.core.collection.Partitions;
+import io.muster.core.value.ChangedConfigs;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.assignment.AssignorException;
 import io.muster.core.value.assignment.AssignorFailure.Reason;
@@ -25,7 +26,8 @@ public final class StoryAssignor implements PartitionAssignor, TaskAssignor {
 
     /** It comes after the default assignors. */
     CoordinatorConfig addedTo(CoordinatorConfig config) {
-        return config.withAssignors(
+        return ChangedConfigs.withAssignors(
+                config,
                 List.of(PartitionAssignors.BUILT_IN.standard(), this),
                 List.of(TaskAssignors.BUILT_IN.standard(), this));
     }

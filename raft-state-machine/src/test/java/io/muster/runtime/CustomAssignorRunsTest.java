@@ -7,6 +7,7 @@ import io.muster.core.assignor.partition.PartitionAssignor;
 import io.muster.core.assignor.partition.PartitionAssignors;
 import io.muster.core.collection.Partitions;
 import io.muster.core.state.TypedGroup;
+import io.muster.core.value.ChangedConfigs;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.assignment.AssignorException;
 import io.muster.core.value.assignment.AssignorFailure.Reason;
@@ -22,8 +23,8 @@ import org.junit.jupiter.api.Test;
 /** A shard's leader hands the runs of a custom assignor to its threads, and goes on meanwhile. */
 final class CustomAssignorRunsTest {
     private final HeldAssignor assignor = new HeldAssignor();
-    private final ShardFixture shard =
-            new ShardFixture(CoordinatorConfig.defaults("test").withAssignors(List.of(assignor), List.of()));
+    private final ShardFixture shard = new ShardFixture(
+            ChangedConfigs.withAssignors(CoordinatorConfig.defaults("test"), List.of(assignor), List.of()));
 
     private record Run(String groupId, boolean timedOutBefore, Runnable finish, CompletableFuture<?> result) {}
 

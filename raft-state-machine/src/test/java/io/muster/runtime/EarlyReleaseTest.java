@@ -12,6 +12,7 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.message.Response;
+import io.muster.core.value.ChangedConfigs;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
@@ -230,8 +231,9 @@ final class EarlyReleaseTest {
     @ValueSource(booleans = {false, true})
     void claim_staysForTenMinutes_ifThatIsConfigured_orOlderNodesMayLead(boolean isConfigured) {
         if (isConfigured) {
-            shard = new ShardFixture(CoordinatorConfig.defaults("test")
-                    .withRetention(new CoordinatorConfig.Retention(1_800_000, RELEASE_MILLIS, MINUTE, MINUTE)));
+            shard = new ShardFixture(ChangedConfigs.withRetention(
+                    CoordinatorConfig.defaults("test"),
+                    new CoordinatorConfig.Retention(1_800_000, RELEASE_MILLIS, RELEASE_MILLIS, MINUTE, MINUTE)));
         } else {
             shard.lead();
             shard.setFeatureLevel(FeatureLevel.EARLY_RELEASES - 1);

@@ -47,7 +47,7 @@ final class EffectRunnerTest {
 
     @Test
     void claimOperation_thatCannotBeStarted_isUnavailable() {
-        BrokerOperation check = new BrokerOperation.CheckExistence(0);
+        BrokerOperation check = new BrokerOperation.CheckExistence(0, false);
 
         effects.start(new Effect.AskBrokers("g", check), Requester.UNKNOWN);
 

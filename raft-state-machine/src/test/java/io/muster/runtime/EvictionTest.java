@@ -9,6 +9,7 @@ import io.muster.core.message.Command;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
+import io.muster.core.value.ChangedConfigs;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
@@ -27,8 +28,9 @@ final class EvictionTest {
     private static final long CHECK_MILLIS = 600_000;
     private static final Command DESCRIBE = new GroupCommand.Describe("g", GroupType.CONSUMER);
 
-    private final ShardFixture shard = new ShardFixture(CoordinatorConfig.defaults("test")
-            .withRetention(new CoordinatorConfig.Retention(1_800_000, RELEASE_MILLIS, CHECK_MILLIS, CHECK_MILLIS)));
+    private final ShardFixture shard = new ShardFixture(ChangedConfigs.withRetention(
+            CoordinatorConfig.defaults("test"),
+            new CoordinatorConfig.Retention(1_800_000, RELEASE_MILLIS, RELEASE_MILLIS, CHECK_MILLIS, CHECK_MILLIS)));
 
     @BeforeEach
     void createAnEmptyGroup() {

@@ -10,6 +10,7 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.Refused;
+import io.muster.core.value.ChangedConfigs;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.history.HistoryEntry;
@@ -27,8 +28,8 @@ final class GroupRemnantsTest {
 
     @Test
     void historyOfADeletedGroup_isAnswered_andForgottenOnceItsRetentionIsOver() {
-        ShardFixture shortMemory = new ShardFixture(CoordinatorConfig.defaults("test")
-                .withRetention(CoordinatorConfig.Retention.DEFAULT.withHistoryMillis(60_000)));
+        ShardFixture shortMemory =
+                new ShardFixture(ChangedConfigs.withHistoryMillis(CoordinatorConfig.defaults("test"), 60_000));
         shortMemory.lead();
         deletedGroup(shortMemory, "g");
 
@@ -45,8 +46,8 @@ final class GroupRemnantsTest {
 
     @Test
     void historyOfADeletedGroup_isForgottenByANewLeader() {
-        ShardFixture shortMemory = new ShardFixture(CoordinatorConfig.defaults("test")
-                .withRetention(CoordinatorConfig.Retention.DEFAULT.withHistoryMillis(60_000)));
+        ShardFixture shortMemory =
+                new ShardFixture(ChangedConfigs.withHistoryMillis(CoordinatorConfig.defaults("test"), 60_000));
         shortMemory.lead();
         deletedGroup(shortMemory, "g");
         shortMemory.leader().leaderLost();
@@ -61,8 +62,8 @@ final class GroupRemnantsTest {
 
     @Test
     void historyOfAGroupThatCameBack_isKept() {
-        ShardFixture shortMemory = new ShardFixture(CoordinatorConfig.defaults("test")
-                .withRetention(CoordinatorConfig.Retention.DEFAULT.withHistoryMillis(60_000)));
+        ShardFixture shortMemory =
+                new ShardFixture(ChangedConfigs.withHistoryMillis(CoordinatorConfig.defaults("test"), 60_000));
         shortMemory.lead();
         deletedGroup(shortMemory, "g");
         shortMemory.joined("g", "m");

@@ -123,7 +123,8 @@ final class HeartbeatPacerTest {
                 on.onlyConsumer(),
                 on.maxWaitMillis(),
                 on.largeTargetSize(),
-                false));
+                false,
+                on.loadBalancing()));
         off.lead();
 
         Response answer = off.ask(delivered(join("g", "m"), false, JAVA));

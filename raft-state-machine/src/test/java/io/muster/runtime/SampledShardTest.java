@@ -391,12 +391,12 @@ class SampledShardTest {
         public CompletableFuture<GroupIds> list() {
             listings++;
             if (classicMembers == null) {
-                return completedFuture(new GroupIds(foreign, abandoned));
+                return completedFuture(new GroupIds(foreign, abandoned, List.of()));
             }
             return completedFuture(
                     classicMembers.isEmpty()
-                            ? new GroupIds(List.of(), List.of("classic"))
-                            : new GroupIds(List.of("classic"), List.of()));
+                            ? new GroupIds(List.of(), List.of("classic"), List.of())
+                            : new GroupIds(List.of("classic"), List.of(), List.of()));
         }
 
         @Override

@@ -2,6 +2,7 @@ package io.muster.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.value.ChangedConfigs;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
@@ -15,8 +16,9 @@ import org.junit.jupiter.api.Test;
 final class ShardCountsTest {
     private static final ClaimCounts NO_CLAIMS = new ClaimCounts(0, 0, 0);
 
-    private final ShardFixture shard = new ShardFixture(CoordinatorConfig.defaults("test")
-            .withRetention(new CoordinatorConfig.Retention(1_800_000, 60_000, 600_000, 600_000)));
+    private final ShardFixture shard = new ShardFixture(ChangedConfigs.withRetention(
+            CoordinatorConfig.defaults("test"),
+            new CoordinatorConfig.Retention(1_800_000, 60_000, 60_000, 600_000, 600_000)));
     private final ShardLeader leader = shard.leader();
 
     @BeforeEach

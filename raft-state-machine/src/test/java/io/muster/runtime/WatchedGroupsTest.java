@@ -365,7 +365,7 @@ class WatchedGroupsTest {
 
         @Override
         public CompletableFuture<GroupIds> listAll() {
-            return completedFuture(new GroupIds(List.copyOf(groups.keySet()), List.of()));
+            return completedFuture(new GroupIds(List.copyOf(groups.keySet()), List.of(), List.of()));
         }
 
         @Override

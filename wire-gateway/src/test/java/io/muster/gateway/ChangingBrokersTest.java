@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
@@ -239,8 +240,12 @@ class ChangingBrokersTest {
     private Gateway gateway(Duration retention, List<String> bootstrap) {
         return new Gateway(
                 GatewayConfig.of("127.0.0.1", "127.0.0.1", basePort),
-                new BrokerClient(new UpstreamConfig(bootstrap, "test", Map.of())
-                        .with(new BrokerWatchConfig(Duration.ofMillis(50), retention, Optional.of(file)))),
+                new BrokerClient(new UpstreamConfig(
+                        bootstrap,
+                        "test",
+                        Map.of(),
+                        Set.of(),
+                        new BrokerWatchConfig(Duration.ofMillis(50), retention, Optional.of(file)))),
                 new NoGroups(),
                 CoordinatorConfig.defaults("test"),
                 Optional.empty());

@@ -124,7 +124,7 @@ final class SimulatedApplication {
 
     private void stop(Instance instance) {
         TaskAssignment held = instance.members.values().stream().reduce(TaskAssignment.EMPTY, TaskAssignment::plus);
-        instance.former = List.of(new FormerTasks(held, ++epoch));
+        instance.former = List.of(new FormerTasks(held, ++epoch, 0));
         instance.members.clear();
     }
 

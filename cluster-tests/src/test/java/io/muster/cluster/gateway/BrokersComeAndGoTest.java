@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -103,8 +104,12 @@ class BrokersComeAndGoTest {
     private Gateway before(KafkaBrokers brokers) {
         return new Gateway(
                 GatewayConfig.of("127.0.0.1", "127.0.0.1", basePort),
-                new BrokerClient(new UpstreamConfig(List.of(brokers.bootstrap().split(",")), "test", Map.of())
-                        .with(new BrokerWatchConfig(Duration.ofMillis(500), Duration.ofSeconds(1), Optional.empty()))),
+                new BrokerClient(new UpstreamConfig(
+                        List.of(brokers.bootstrap().split(",")),
+                        "test",
+                        Map.of(),
+                        Set.of(),
+                        new BrokerWatchConfig(Duration.ofMillis(500), Duration.ofSeconds(1), Optional.empty()))),
                 new ScriptedGroups(),
                 CoordinatorConfig.defaults("test"),
                 Optional.empty());

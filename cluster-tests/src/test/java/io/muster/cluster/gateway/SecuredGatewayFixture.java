@@ -9,6 +9,7 @@ import io.muster.cluster.kafka.RawKafka;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.Gateway;
 import io.muster.gateway.broker.BrokerClient;
+import io.muster.gateway.config.BrokerWatchConfig;
 import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.config.TlsConfig;
 import io.muster.gateway.config.TlsConfig.ClientCertificates;
@@ -92,7 +93,12 @@ abstract class SecuredGatewayFixture {
     }
 
     static UpstreamConfig upstream(Listener listener, SharedRight... shared) throws Exception {
-        return new UpstreamConfig(List.of(kafka.address(listener)), "test", kafka.muster(listener), Set.of(shared));
+        return new UpstreamConfig(
+                List.of(kafka.address(listener)),
+                "test",
+                kafka.muster(listener),
+                Set.of(shared),
+                BrokerWatchConfig.DEFAULT);
     }
 
     RawKafka connect() throws Exception {

@@ -37,7 +37,8 @@ final class SimulatedConfig {
                 defaults.onlyConsumer(),
                 defaults.maxWaitMillis(),
                 defaults.largeTargetSize(),
-                shortHeartbeats);
+                shortHeartbeats,
+                defaults.loadBalancing());
     }
 
     static CoordinatorConfig pick(VirtualTime time) {
@@ -58,6 +59,7 @@ final class SimulatedConfig {
                 defaults.onlyConsumer(),
                 defaults.maxWaitMillis(),
                 aside ? 0 : defaults.largeTargetSize(),
-                time.pick(2) == 0);
+                time.pick(2) == 0,
+                defaults.loadBalancing());
     }
 }

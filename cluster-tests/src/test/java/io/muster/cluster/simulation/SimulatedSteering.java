@@ -17,6 +17,7 @@ import io.muster.core.value.member.MemberSelector;
 import io.muster.core.value.steering.ConstraintRequest;
 import io.muster.core.value.steering.PartitionScope;
 import io.muster.core.value.steering.Seek;
+import io.muster.core.value.steering.SeekGuard;
 import io.muster.core.value.steering.SeekPosition;
 import io.muster.core.value.steering.SeekRequest;
 import io.muster.runtime.log.GroupBatch;
@@ -137,7 +138,16 @@ final class SimulatedSteering {
             default -> new SeekPosition(SeekPosition.Kind.SHIFT, time.pick(41) - 20L);
         };
         return new OperatorCommand.StartSeek(
-                groupId, new SeekRequest(groupId + "-" + seeks, somePartitions(), position, time.chance(30), NAME, ""));
+                groupId,
+                new SeekRequest(
+                        groupId + "-" + seeks,
+                        somePartitions(),
+                        position,
+                        time.chance(30),
+                        NAME,
+                        "",
+                        SeekGuard.NONE,
+                        0));
     }
 
     private String seekId() {

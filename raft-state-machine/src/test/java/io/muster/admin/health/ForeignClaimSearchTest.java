@@ -193,7 +193,7 @@ class ForeignClaimSearchTest {
     private final class Brokers implements CoordinatedGroups {
         @Override
         public CompletableFuture<GroupIds> list() {
-            return completedFuture(new GroupIds(List.copyOf(live.keySet()), List.of("empty")));
+            return completedFuture(new GroupIds(List.copyOf(live.keySet()), List.of("empty"), List.of()));
         }
 
         @Override

@@ -20,6 +20,7 @@ import io.muster.core.state.GroupDraft;
 import io.muster.core.state.KnownConnections;
 import io.muster.core.state.LeaderMemory;
 import io.muster.core.state.NoGroup;
+import io.muster.core.value.ChangedConfigs;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.claim.Claim;
@@ -74,7 +75,8 @@ final class ClaimStory {
 
     /** As if the configuration file set {@code emptyGroupRelease}. */
     ClaimStory releasingAfter(long millis) {
-        config = config.withRetention(new CoordinatorConfig.Retention(SESSION_MILLIS, millis, 600_000, 600_000));
+        config = ChangedConfigs.withRetention(
+                config, new CoordinatorConfig.Retention(SESSION_MILLIS, millis, millis, 600_000, 600_000));
         return this;
     }
 

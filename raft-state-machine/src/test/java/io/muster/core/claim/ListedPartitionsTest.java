@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ListedPartitionsTest {
     private static final ClaimIdentity FIRST = new ClaimIdentity("first", 1);
     private static final ClaimIdentity SECOND = new ClaimIdentity("second", 2);
-    private static final BrokerOutcome REASSIGNED = new BrokerOutcome.Fenced(SECOND, true, 1, true);
+    private static final BrokerOutcome REASSIGNED =
+            new BrokerOutcome.Fenced(SECOND, true, 1, true, ClaimSubscription.Coverage.UNKNOWN);
     private static final TimerChange SOON =
             new TimerChange.Arm(new TimerKey(TimerKey.Kind.CLAIM_HEARTBEAT, ""), ListedPartitions.DELAY_MILLIS, 0);
 
@@ -104,7 +105,7 @@ class ListedPartitionsTest {
         ClaimIdentity replaced = new ClaimIdentity("second", 1);
         updating(Map.of("t", 3));
 
-        assertThat(story.report(new BrokerOutcome.Fenced(replaced, true, 0, false))
+        assertThat(story.report(new BrokerOutcome.Fenced(replaced, true, 0, false, ClaimSubscription.Coverage.UNKNOWN))
                         .timers())
                 .doesNotContain(SOON);
 
@@ -145,7 +146,8 @@ class ListedPartitionsTest {
     void generations_thatTheClaimDidNotBegin_meanALoss(boolean inPlace, int generation, int own, boolean lost) {
         updating(Map.of("t", 3));
 
-        story.report(new BrokerOutcome.Fenced(new ClaimIdentity("next", generation), inPlace, own, true));
+        story.report(new BrokerOutcome.Fenced(
+                new ClaimIdentity("next", generation), inPlace, own, true, ClaimSubscription.Coverage.UNKNOWN));
 
         assertThat(story.openedUp()).isEqualTo(lost);
     }

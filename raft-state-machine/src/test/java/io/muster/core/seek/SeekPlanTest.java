@@ -7,6 +7,7 @@ import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.steering.OffsetMove;
 import io.muster.core.value.steering.PartitionOffsets;
 import io.muster.core.value.steering.PrecedingRecords;
+import io.muster.core.value.steering.SeekGuard;
 import io.muster.core.value.steering.SeekPosition;
 import io.muster.core.value.steering.SeekRequest;
 import java.util.List;
@@ -50,9 +51,10 @@ class SeekPlanTest {
 
     private static SeekPlan skip(long committed, long offset, PrecedingRecords preceding) {
         SeekPosition position = new SeekPosition(SeekPosition.Kind.SKIP, offset);
-        PartitionOffsets log = new PartitionOffsets("t", 0, committed, 5, 100, PartitionOffsets.NONE);
+        PartitionOffsets log =
+                new PartitionOffsets("t", 0, committed, 5, 100, PartitionOffsets.NONE, PartitionOffsets.NONE);
         return SeekPlan.of(
-                new SeekRequest("s", Partitions.of("t", 0), position, false, "ops", ""),
+                new SeekRequest("s", Partitions.of("t", 0), position, false, "ops", "", SeekGuard.NONE, 0),
                 new BrokerOutcome.OffsetsRead(List.of(log), Optional.of(preceding)));
     }
 }

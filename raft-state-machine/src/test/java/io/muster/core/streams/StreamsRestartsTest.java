@@ -118,7 +118,7 @@ final class StreamsRestartsTest {
         // Given
         startAll(setup);
         for (int old = 0; old < ClientLimit.FORMER_PROCESSES.max(); old++) {
-            group.load(new FormerProcessSet("old" + old, List.of(new FormerTasks(active(1), -old)), false));
+            group.load(new FormerProcessSet("old" + old, List.of(new FormerTasks(active(1), -old, 0)), false));
         }
 
         // When
@@ -136,8 +136,8 @@ final class StreamsRestartsTest {
         // Given
         startAll(setup);
         TaskAssignment half = active(ClientLimit.FORMER_TASKS.max() / 2);
-        group.load(new FormerProcessSet("first", List.of(new FormerTasks(half, 1)), false));
-        group.load(new FormerProcessSet("second", List.of(new FormerTasks(half, 2)), false));
+        group.load(new FormerProcessSet("first", List.of(new FormerTasks(half, 1, 0)), false));
+        group.load(new FormerProcessSet("second", List.of(new FormerTasks(half, 2, 0)), false));
 
         // When
         leave(membersOf("a").get(0));
@@ -151,7 +151,7 @@ final class StreamsRestartsTest {
         // Given
         startAll(setup);
         List<FormerTasks> members =
-                Collections.nCopies(ClientLimit.FORMER_MEMBERS.max(), new FormerTasks(active(1), 1));
+                Collections.nCopies(ClientLimit.FORMER_MEMBERS.max(), new FormerTasks(active(1), 1, 0));
         group.load(new FormerProcessSet("a", members, false));
 
         // When
@@ -171,7 +171,7 @@ final class StreamsRestartsTest {
         List<String> old = IntStream.range(0, ClientLimit.FORMER_PROCESSES.max())
                 .mapToObj(number -> "old" + number)
                 .toList();
-        old.forEach(id -> group.load(new FormerProcessSet(id, List.of(new FormerTasks(active(10), 1)), false)));
+        old.forEach(id -> group.load(new FormerProcessSet(id, List.of(new FormerTasks(active(10), 1, 0)), false)));
         group.takeCosts();
 
         // When

@@ -101,11 +101,6 @@ public final class LoopClock {
         return completePollNanos;
     }
 
-    /** The time of the latest check. */
-    public long checkedNanos() {
-        return checkedNanos;
-    }
-
     /** Whether this time was more than the bound ago, at the latest check. */
     public boolean isStale(long nanos) {
         return checkedNanos - nanos > boundNanos;

@@ -34,18 +34,9 @@ public record UpstreamConfig(
         INTERNAL_TOPICS
     }
 
-    /** Follows the brokers in the default way. */
-    public UpstreamConfig(
-            List<String> bootstrapServers,
-            String clusterName,
-            Map<String, String> clientProperties,
-            Set<SharedRight> shared) {
-        this(bootstrapServers, clusterName, clientProperties, shared, BrokerWatchConfig.DEFAULT);
-    }
-
-    /** Shares none of Muster's rights. */
+    /** Shares none of Muster's rights, and follows the brokers in the default way. */
     public UpstreamConfig(List<String> bootstrapServers, String clusterName, Map<String, String> clientProperties) {
-        this(bootstrapServers, clusterName, clientProperties, Set.of());
+        this(bootstrapServers, clusterName, clientProperties, Set.of(), BrokerWatchConfig.DEFAULT);
     }
 
     public UpstreamConfig {
@@ -58,11 +49,6 @@ public record UpstreamConfig(
         if (clusterName.isBlank()) {
             throw new IllegalArgumentException("the cluster name is blank");
         }
-    }
-
-    /** A copy that follows the brokers in another way. */
-    public UpstreamConfig with(BrokerWatchConfig other) {
-        return new UpstreamConfig(bootstrapServers, clusterName, clientProperties, shared, other);
     }
 
     /** Whether the brokers require SASL authentication. */

@@ -44,14 +44,6 @@ public final class BrokerHealthProbe {
     private final LongSupplier nanoClock;
     private final Map<Integer, Health> healthByBroker = new ConcurrentHashMap<>();
 
-    /** For a gateway that need not hear of refusals. */
-    public BrokerHealthProbe(
-            Supplier<BrokerConnector> connectors,
-            IntFunction<Optional<BrokerAddress>> addresses,
-            LongSupplier nanoClock) {
-        this(connectors, addresses, nanoClock, () -> {});
-    }
-
     /**
      * @param connectors supplies the connection settings and event loop for each probe
      * @param onRefusal runs when a broker begins to refuse connections; must not block

@@ -85,8 +85,12 @@ class KnownBrokersTest {
 
     KnownBrokersTest(@TempDir Path directory) throws IOException {
         file = directory.resolve("brokers");
-        config = new UpstreamConfig(List.of("127.0.0.1:" + first.port()), "test", Map.of())
-                .with(new BrokerWatchConfig(Duration.ofMillis(50), Duration.ofHours(1), Optional.of(file)));
+        config = new UpstreamConfig(
+                List.of("127.0.0.1:" + first.port()),
+                "test",
+                Map.of(),
+                Set.of(),
+                new BrokerWatchConfig(Duration.ofMillis(50), Duration.ofHours(1), Optional.of(file)));
         client = new BrokerClient(config);
         known = client.brokers();
         for (StandInBroker broker : List.of(first, second)) {

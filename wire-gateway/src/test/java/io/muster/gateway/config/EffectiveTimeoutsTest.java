@@ -57,7 +57,8 @@ class EffectiveTimeoutsTest {
                 kafka.onlyConsumer(),
                 kafka.maxWaitMillis(),
                 kafka.largeTargetSize(),
-                kafka.shortHeartbeats());
+                kafka.shortHeartbeats(),
+                kafka.loadBalancing());
     }
 
     private static TypeDefaults withMinSession(int millis) {

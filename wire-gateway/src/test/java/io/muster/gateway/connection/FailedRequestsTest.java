@@ -227,7 +227,8 @@ class FailedRequestsTest {
                     throw new AssertionError("no broker is asked");
                 },
                 brokers::upstreamOf,
-                System::nanoTime);
+                System::nanoTime,
+                () -> {});
         ApiDispatcher apis = new ApiDispatcher();
         apis.register(ApiKeys.PRODUCE, api);
         return new GatewayServices(

@@ -105,6 +105,7 @@ class BrokerHealthProbeTest {
                         Optional.empty(),
                         socket -> new LengthFieldBasedFrameDecoder(1_024, 0, Integer.BYTES)),
                 id -> Optional.of(new BrokerAddress("127.0.0.1", port)),
-                nowNanos::incrementAndGet);
+                nowNanos::incrementAndGet,
+                () -> {});
     }
 }

@@ -81,11 +81,6 @@ public enum ClientLimit {
         this.max = max;
     }
 
-    /** What is counted, as a plural that follows a number: "topics in a subscription". */
-    public String what() {
-        return what;
-    }
-
     /** The highest count that is accepted. */
     public int max() {
         return max;

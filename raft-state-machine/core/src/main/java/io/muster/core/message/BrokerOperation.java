@@ -167,10 +167,6 @@ public sealed interface BrokerOperation {
      * @param findsUsers whether the outcome shall have what shows who uses the group
      */
     record CheckExistence(long askedAtMillis, boolean findsUsers) implements BrokerOperation {
-        public CheckExistence(long askedAtMillis) {
-            this(askedAtMillis, false);
-        }
-
         @Override
         public int featureLevel() {
             return findsUsers ? FeatureLevel.EARLY_RELEASES : FeatureLevel.FIRST;

@@ -137,14 +137,9 @@ public sealed interface BrokerOutcome {
             boolean assigned,
             ClaimSubscription.Coverage coverage)
             implements BrokerOutcome {
-        /** Says nothing of the subscription. */
-        public Fenced(ClaimIdentity identity, boolean inPlace, int ownRebalances, boolean assigned) {
-            this(identity, inPlace, ownRebalances, assigned, ClaimSubscription.Coverage.UNKNOWN);
-        }
-
-        /** The fence needed no rebalance. */
+        /** The fence needed no rebalance. Says nothing of the subscription. */
         public Fenced(ClaimIdentity identity, boolean inPlace) {
-            this(identity, inPlace, 0, true);
+            this(identity, inPlace, 0, true, ClaimSubscription.Coverage.UNKNOWN);
         }
 
         /** Our member was replaced. */

@@ -29,30 +29,6 @@ public record CoordinatorConfig(
         LoadBalancing loadBalancing) {
     public static final int DEFAULT_LARGE_TARGET_SIZE = 5_000_000;
 
-    /** Assigns no group by load unless its own config says so. */
-    public CoordinatorConfig(
-            String clusterName,
-            TypeDefaults consumer,
-            TypeDefaults streams,
-            StreamsDefaults onlyStreams,
-            Retention retention,
-            ConsumerDefaults onlyConsumer,
-            long maxWaitMillis,
-            long largeTargetSize,
-            boolean shortHeartbeats) {
-        this(
-                clusterName,
-                consumer,
-                streams,
-                onlyStreams,
-                retention,
-                onlyConsumer,
-                maxWaitMillis,
-                largeTargetSize,
-                shortHeartbeats,
-                new LoadBalancing(false, false, true));
-    }
-
     /**
      * Which types of groups are assigned by load unless their own config says otherwise (ADR 31).
      *
@@ -88,10 +64,6 @@ public record CoordinatorConfig(
             List<Assignor> assignors) {
         public static final ConsumerDefaults DEFAULT =
                 new ConsumerDefaults(10_000, MigrationPolicy.BIDIRECTIONAL, StartPolicy.CLIENT, List.of());
-
-        ConsumerDefaults withAssignors(List<Assignor> next) {
-            return new ConsumerDefaults(patternRefreshMillis, migrationPolicy, startPolicy, next);
-        }
     }
 
     /**
@@ -110,17 +82,6 @@ public record CoordinatorConfig(
         /** Kafka 4.4's, except that compatible topologies are accepted. */
         public static final StreamsDefaults KAFKA =
                 new StreamsDefaults(3_000, 0, 2, 60_000, 10_000, TopologyPolicy.COMPATIBLE, List.of());
-
-        StreamsDefaults withAssignors(List<Assignor> next) {
-            return new StreamsDefaults(
-                    initialRebalanceDelayMillis,
-                    numStandbyReplicas,
-                    maxStandbyReplicas,
-                    taskOffsetIntervalMillis,
-                    acceptableRecoveryLag,
-                    topologyPolicy,
-                    next);
-        }
     }
 
     /**
@@ -141,29 +102,6 @@ public record CoordinatorConfig(
             long historyMillis) {
         /** The hold leaves time for an election and for a new leader's visit of all groups, within a minute of a group's stop. */
         public static final Retention DEFAULT = new Retention(1_800_000, 25_000, 600_000, 600_000, 7L * 24 * 3_600_000);
-
-        /** The claim stays for all of {@code emptyGroupReleaseMillis}. */
-        public Retention(
-                int claimSessionTimeoutMillis,
-                long emptyGroupReleaseMillis,
-                long emptyGroupCheckIntervalMillis,
-                long historyMillis) {
-            this(
-                    claimSessionTimeoutMillis,
-                    emptyGroupReleaseMillis,
-                    emptyGroupReleaseMillis,
-                    emptyGroupCheckIntervalMillis,
-                    historyMillis);
-        }
-
-        public Retention withHistoryMillis(long next) {
-            return new Retention(
-                    claimSessionTimeoutMillis,
-                    emptyGroupHoldMillis,
-                    emptyGroupReleaseMillis,
-                    emptyGroupCheckIntervalMillis,
-                    next);
-        }
     }
 
     /** The defaults and bounds of a group type. */
@@ -172,20 +110,6 @@ public record CoordinatorConfig(
             case CONSUMER -> consumer;
             case STREAMS -> streams;
         };
-    }
-
-    public CoordinatorConfig withRetention(Retention next) {
-        return new CoordinatorConfig(
-                clusterName,
-                consumer,
-                streams,
-                onlyStreams,
-                next,
-                onlyConsumer,
-                maxWaitMillis,
-                largeTargetSize,
-                shortHeartbeats,
-                loadBalancing);
     }
 
     public CoordinatorConfig withLargeTargetSize(long next) {
@@ -198,20 +122,6 @@ public record CoordinatorConfig(
                 onlyConsumer,
                 maxWaitMillis,
                 next,
-                shortHeartbeats,
-                loadBalancing);
-    }
-
-    public CoordinatorConfig withAssignors(List<Assignor> ofConsumers, List<Assignor> ofStreams) {
-        return new CoordinatorConfig(
-                clusterName,
-                consumer,
-                streams,
-                onlyStreams.withAssignors(ofStreams),
-                retention,
-                onlyConsumer.withAssignors(ofConsumers),
-                maxWaitMillis,
-                largeTargetSize,
                 shortHeartbeats,
                 loadBalancing);
     }
@@ -240,6 +150,7 @@ public record CoordinatorConfig(
                 ConsumerDefaults.DEFAULT,
                 3_000,
                 DEFAULT_LARGE_TARGET_SIZE,
-                true);
+                true,
+                new LoadBalancing(false, false, true));
     }
 }

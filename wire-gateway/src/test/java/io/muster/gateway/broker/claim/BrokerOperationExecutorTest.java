@@ -222,7 +222,8 @@ class BrokerOperationExecutorTest {
     void descriptions_thatAreDueTogether_shareRequests() {
         try (BrokerOperationExecutor claims = claims(1)) {
             // When
-            IntStream.range(0, 2_000).forEach(i -> start(claims, "g" + i, new BrokerOperation.CheckExistence(0)));
+            IntStream.range(0, 2_000)
+                    .forEach(i -> start(claims, "g" + i, new BrokerOperation.CheckExistence(0, false)));
 
             // Then
             awaitOutcomes(2_000);

@@ -7,11 +7,6 @@ package io.muster.core.value.assignment;
  * @param topologyVersion the version that the member ran; 0 unless Muster has numbered several
  */
 public record FormerTasks(TaskAssignment tasks, int leftAtEpoch, int topologyVersion) {
-    /** The tasks of a member of the first version. */
-    public FormerTasks(TaskAssignment tasks, int leftAtEpoch) {
-        this(tasks, leftAtEpoch, 0);
-    }
-
     public FormerTasks withTasks(TaskAssignment next) {
         return new FormerTasks(next, leftAtEpoch, topologyVersion);
     }

@@ -81,12 +81,6 @@ public final class MemberNames {
                 .orElse(member.memberId());
     }
 
-    /** The error message for a name that finds nobody. */
-    public static String unknown(String groupId, String name) {
-        return "Group " + groupId + " has no member with the member id, instance id, process id or client id '" + name
-                + "'.";
-    }
-
     /** The error message for a name that finds too many. */
     public static String ambiguous(String name, List<MemberOrigin> found) {
         String some = found.stream()

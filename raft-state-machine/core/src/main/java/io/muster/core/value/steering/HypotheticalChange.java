@@ -16,10 +16,6 @@ import java.util.Set;
  */
 public record HypotheticalChange(
         List<List<String>> added, Set<String> removed, String assignor, Optional<LoadPlan> plan) {
-    public HypotheticalChange(List<List<String>> added, Set<String> removed, String assignor) {
-        this(added, removed, assignor, Optional.empty());
-    }
-
     public HypotheticalChange {
         added = added.stream().map(List::copyOf).toList();
         removed = SafeCopies.setOf(removed);

@@ -12,10 +12,6 @@ public record PartitionOffsets(
         String topic, int partition, long committed, long earliest, long end, long atTime, long lastStable) {
     public static final long NONE = -1;
 
-    public PartitionOffsets(String topic, int partition, long committed, long earliest, long end, long atTime) {
-        this(topic, partition, committed, earliest, end, atTime, NONE);
-    }
-
     /** The first offset that the log still has and the group has not committed. */
     public long firstUncommitted() {
         return Math.max(committed, earliest);

@@ -23,11 +23,6 @@ public record SeekRequest(
     public static final int MAX_ID_LENGTH = 100;
     public static final int MAX_NAME_LENGTH = 200;
 
-    public SeekRequest(
-            String id, Partitions<String> partitions, SeekPosition position, boolean force, String setBy, String note) {
-        this(id, partitions, position, force, setBy, note, SeekGuard.NONE, 0);
-    }
-
     public boolean isSkip() {
         return position.kind() == SeekPosition.Kind.SKIP;
     }
