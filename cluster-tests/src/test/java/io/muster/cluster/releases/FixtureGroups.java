@@ -17,13 +17,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Assignment;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Subscription;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
+import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -44,6 +48,7 @@ import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.utils.Utils;
+import org.awaitility.core.ConditionFactory;
 
 /** Makes a group of every kind that a release can store. A release that stores something new adds it here. */
 final class FixtureGroups {
@@ -169,7 +174,7 @@ final class FixtureGroups {
 
         String mixed = id("mixed");
         configure(mixed, Map.of("consumer.migration.policy", "upgrade"));
-        joinClassic(mixed);
+        joinClassic(mixed, 1);
         join(consumer(mixed, "modern"));
     }
 
@@ -218,7 +223,7 @@ final class FixtureGroups {
         settle(loaded, slow, fast);
         // Without heartbeats, no target makes the moves, and no other plan replaces them.
         try (FixtureTraffic traffic = new FixtureTraffic(brokers, topic)) {
-            traffic.overloadUntil(slow, fast, () -> hasMovedByLoad(loaded));
+            traffic.overloadUntil(slow, fast, () -> history(loaded).contains("LOAD_MOVED"));
         }
     }
 
@@ -248,6 +253,59 @@ final class FixtureGroups {
                 """);
         commands.require("groups", "topology", "approve", described, description.toString());
         Files.delete(description);
+    }
+
+    /** Adopted groups, groups that have and had start offsets, and histories with a reset of offsets and a deleted changelog. */
+    void addGroupsOfLevel11() {
+        adopt(id("adopted-empty"));
+        String adopted = id("adopted");
+        joinClassic(adopted, TOPICS.get("orders"));
+        adopt(adopted);
+
+        // One record has the last epoch of a, and does not apply to the classic member.
+        String mixed = id("adopted-mixed");
+        joinClassic(mixed, TOPICS.get("orders"));
+        adopt(mixed);
+        OfConsumerGroup first = join(consumer(mixed, "a").setSubscribedTopicNames(List.of("logs-a")));
+        settle(mixed, first);
+        settle(mixed, join(consumer(mixed, "b").setSubscribedTopicNames(List.of("logs-b"))), first);
+
+        String started = id("start-offsets");
+        configure(started, Map.of("consumer.start.offset", "latest", "consumer.load.target.percent", "60"));
+        OfConsumerGroup matching = join(consumer(started, "a").setSubscribedTopicRegex("logs-.*"));
+        heartbeatUntil(started, "\"Stable\".*logs-b\" : \\[ \\d", matching);
+
+        String ended = id("start-offsets-ended");
+        configure(ended, Map.of("consumer.start.offset", "earliest"));
+        settle(ended, join(consumer(ended, "a")));
+        commands.require("groups", "config", ended, "--delete=consumer.start.offset");
+
+        String reset = leaveEmpty(id("offsets-reset"));
+        new OfConsumerGroup(gateway, consumer(reset, "").setMemberEpoch(-1)).commit("orders", 0, 3);
+        awaitHistory(reset, "OFFSETS_RESET");
+
+        String restoring = id("changelog-deleted");
+        configure(restoring, Map.of("streams.load.target.percent", "60"));
+        OfStreamsGroup instance = join(instance(restoring, "a", "east", 8083));
+        settle(restoring, instance);
+        deleteTopic(restoring + "-changelog");
+        awaitHistory(restoring, "CHANGELOG_DELETED", instance);
+        settle(restoring, instance);
+    }
+
+    /** A group that Muster has deleted because the brokers have dropped it. The nodes must release and check empty groups soon. */
+    void addExpiredGroup(Admin brokers) {
+        String expired = leaveEmpty(id("offsets-expired"));
+        repeat(expired)
+                .ignoreExceptions()
+                .untilAsserted(() ->
+                        brokers.deleteConsumerGroups(List.of(expired)).all().get());
+        awaitHistory(expired, "keep no offsets");
+    }
+
+    private void adopt(String groupId) {
+        configure(groupId, Map.of("consumer.adopt.classic.enable", "true"));
+        awaitHistory(groupId, "UPGRADED");
     }
 
     /** Returns the member that has to give up the partition. */
@@ -281,8 +339,8 @@ final class FixtureGroups {
         return prefix + name;
     }
 
-    private boolean hasMovedByLoad(String groupId) {
-        return commands.require("groups", "history", groupId, "-o=json").contains("LOAD_MOVED");
+    private String history(String groupId) {
+        return commands.require("groups", "history", groupId, "-o=json");
     }
 
     private String leaveEmpty(String groupId) {
@@ -311,15 +369,22 @@ final class FixtureGroups {
     }
 
     private void heartbeatUntil(String groupId, String described, FixtureMember... members) {
-        await(groupId)
-                .pollInSameThread()
-                .pollDelay(Duration.ZERO)
-                .atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> {
-                    List.of(members).forEach(FixtureMember::heartbeat);
-                    assertThat(commands.require("groups", "describe", groupId, "-o=json"))
-                            .containsPattern("(?s)" + described);
-                });
+        repeat(groupId).untilAsserted(() -> {
+            List.of(members).forEach(FixtureMember::heartbeat);
+            assertThat(commands.require("groups", "describe", groupId, "-o=json"))
+                    .containsPattern("(?s)" + described);
+        });
+    }
+
+    private void awaitHistory(String groupId, String text, FixtureMember... members) {
+        repeat(groupId).untilAsserted(() -> {
+            List.of(members).forEach(FixtureMember::heartbeat);
+            assertThat(history(groupId)).contains(text);
+        });
+    }
+
+    private static ConditionFactory repeat(String groupId) {
+        return await(groupId).pollInSameThread().pollDelay(Duration.ZERO).atMost(Duration.ofMinutes(1));
     }
 
     private static ConsumerGroupHeartbeatRequestData consumer(String groupId, String memberId) {
@@ -414,8 +479,22 @@ final class FixtureGroups {
                         .errorCode());
     }
 
-    /** A static classic member joins alone, and takes partition 0. */
-    private void joinClassic(String groupId) {
+    private void deleteTopic(String topic) {
+        DeleteTopicsRequestData delete =
+                new DeleteTopicsRequestData().setTopicNames(List.of(topic)).setTimeoutMs(TIMEOUT_MILLIS);
+        untilAccepted(
+                delete,
+                () -> gateway.call(ApiKeys.DELETE_TOPICS, 5, delete, DeleteTopicsResponseData.class)
+                        .responses()
+                        .find(topic)
+                        .errorCode());
+    }
+
+    /** A static classic member joins alone, and takes so many partitions. */
+    private void joinClassic(String groupId, int partitions) {
+        Assignment assignment = new Assignment(IntStream.range(0, partitions)
+                .mapToObj(number -> new TopicPartition("orders", number))
+                .toList());
         JoinGroupRequestData join = new JoinGroupRequestData()
                 .setGroupId(groupId)
                 .setGroupInstanceId("classic")
@@ -435,8 +514,7 @@ final class FixtureGroups {
                 .setGenerationId(joined.generationId())
                 .setAssignments(List.of(new SyncGroupRequestData.SyncGroupRequestAssignment()
                         .setMemberId(joined.memberId())
-                        .setAssignment(Utils.toArray(ConsumerProtocol.serializeAssignment(
-                                new Assignment(List.of(new TopicPartition("orders", 0))))))));
+                        .setAssignment(Utils.toArray(ConsumerProtocol.serializeAssignment(assignment)))));
         untilAccepted(
                 joined,
                 () -> gateway.call(ApiKeys.SYNC_GROUP, 3, sync, SyncGroupResponseData.class)

@@ -88,7 +88,11 @@ class RecordFixturesTest {
 
     /** The claims of empty groups are given up here, and held in the second run. */
     private void recordOrderlyStop(Path cluster) throws IOException {
-        start(cluster, "emptyGroupRelease: 1s");
+        // Every release takes the second key by this name.
+        start(cluster, "emptyGroupRelease: 1s\n  emptyGroupLook: 1s");
+        if (supportsLevel(11)) {
+            addExpiredGroup();
+        }
         if (supportsLevel(10)) {
             // Only without that key do claims leave early, after 25 s. The load plan takes longer than that.
             stopNodes();
@@ -129,7 +133,19 @@ class RecordFixturesTest {
         FixtureArchive.pack(cluster, fixtures.resolve("killed" + FixtureArchive.SUFFIX));
     }
 
+    private void addExpiredGroup() {
+        try (RawKafka gateway = RawKafka.reconnecting(gatewayPort).waitAtMost(TIMEOUT);
+                Admin brokers = Admin.create(Map.of("bootstrap.servers", kafka.bootstrap()))) {
+            FixtureGroups groups = new FixtureGroups(gateway, commands, "first-");
+            groups.addExpiredGroup(brokers);
+            groupIds.addAll(groups.ids());
+        }
+    }
+
     private void addOtherGroups(FixtureGroups groups) throws IOException {
+        if (supportsLevel(11)) {
+            groups.addGroupsOfLevel11();
+        }
         // These take a minute, so they come before the groups whose state expires.
         if (supportsLevel(10)) {
             groups.addGroupsOfLevel10(kafka.bootstrap());
@@ -176,7 +192,7 @@ class RecordFixturesTest {
         }
     }
 
-    private void start(Path cluster, String coordinatorKey) throws IOException {
+    private void start(Path cluster, String coordinatorKeys) throws IOException {
         Path logs = Files.createTempDirectory(
                 Files.createDirectories(Path.of("target", "muster").toAbsolutePath()), "fixtures-");
         nodes.clear();
@@ -185,7 +201,7 @@ class RecordFixturesTest {
                       %s
                     gateway: {listenHost: 127.0.0.1, basePort: %d}
                     upstream: {bootstrapServers: ['%s']}
-                    """.formatted(coordinatorKey, gatewayPort + nodes.size(), kafka.bootstrap());
+                    """.formatted(coordinatorKeys, gatewayPort + nodes.size(), kafka.bootstrap());
             Path config = node.writeConfig(
                     logs.resolve(node.id() + ".yaml"), cluster, FixtureNode.ALL, "[coordinator, gateway]", more);
             nodes.add(ChildProcess.start(
