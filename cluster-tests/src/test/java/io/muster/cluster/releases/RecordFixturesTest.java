@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
@@ -219,11 +218,13 @@ class RecordFixturesTest {
                         commands.run(FixtureNode.ALL.get(0), "groups", "list").exit() == 0);
     }
 
+    /** Each node stops without a quorum. A successor would fence the claims, which would then differ from the print. */
     private void stopNodes() {
-        nodes.stream()
-                .map(node -> CompletableFuture.runAsync(node::stop, task -> new Thread(task).start()))
-                .toList()
-                .forEach(CompletableFuture::join);
+        nodes.forEach(ChildProcess::pause);
+        for (ChildProcess node : nodes) {
+            node.resume();
+            node.stop();
+        }
     }
 
     /** Writes what the release says about each group, once that has stopped changing. */
