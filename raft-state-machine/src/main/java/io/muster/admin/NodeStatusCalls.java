@@ -18,6 +18,7 @@ import io.muster.wire.DiskCodec;
 import io.muster.wire.LimitsCodec;
 import io.muster.wire.ListenersCodec;
 import io.muster.wire.ShardHealthCodec;
+import io.muster.wire.WarningCodec;
 import java.io.IOException;
 import java.net.NoRouteToHostException;
 import java.util.HashSet;
@@ -232,11 +233,11 @@ final class NodeStatusCalls {
                 .map(DiskCodec::encode)
                 .ifPresent(disk -> state.setDisk(disk.toBuilder().setHung(node.isDiskHung())));
         gateways.limits().forEach((id, limits) -> state.putGatewayLimits(id, LimitsCodec.describe(limits)));
+        gateways.warnings().forEach(warning -> WarningCodec.describe(warning, state));
         return state.setNodeId(self.nodeId())
                 .setReachable(true)
                 .addAllLiveFollowers(node.liveFollowers())
                 .setGateways(gateways.count())
-                .addAllGatewayTroubles(gateways.warnings())
                 .addAllGatewayListeners(ListenersCodec.encode(gateways.presences()))
                 .putAllGatewayFeatureLevels(gateways.featureLevels())
                 .setVersion(MusterVersion.current())

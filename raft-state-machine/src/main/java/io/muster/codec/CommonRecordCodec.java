@@ -18,6 +18,9 @@ import java.util.TreeMap;
 
 /** Translates the records that groups of every type share. */
 public record CommonRecordCodec(StoreBatch writes) implements RecordWriter, CommonRecord.Handler<StoreBatch> {
+    /** Every release marks a stored suspension only by this detail, so it must never change. */
+    private static final String STORED_SUSPENSION = "stepped aside while offsets are deleted";
+
     @Override
     public StoreBatch on(CommonRecord.GroupDeleted deleted) {
         return writes.deletePrefix(Section.deletedWithGroup());
@@ -219,8 +222,9 @@ public record CommonRecordCodec(StoreBatch writes) implements RecordWriter, Comm
                     .setIdentity(ValueCodec.encode(held.identity()))
                     .setSessionTimeoutMillis(held.sessionTimeoutMillis()));
         } else if (claim instanceof Claim.Lost lost) {
-            message.setLost(
-                    Records.ClaimLost.newBuilder().setDetail(lost.detail()).setOpen(lost.open()));
+            message.setLost(Records.ClaimLost.newBuilder()
+                    .setDetail(lost.kind() == Claim.Lost.Kind.SUSPENDED ? STORED_SUSPENSION : lost.detail())
+                    .setOpen(lost.open()));
         } else if (claim instanceof Claim.None none) {
             message.setNone(Records.NotClaimed.newBuilder()
                     .setRestartAtMillis(none.restartAtMillis())
@@ -251,7 +255,7 @@ public record CommonRecordCodec(StoreBatch writes) implements RecordWriter, Comm
 
     /** The claim that a stored loss stands for, in any data format. */
     public static Claim lostClaim(String detail, boolean open) {
-        boolean suspended = !open && detail.equals(Claim.Lost.SUSPENDED.detail());
+        boolean suspended = !open && detail.equals(STORED_SUSPENSION);
         return suspended ? Claim.Lost.SUSPENDED : new Claim.Lost(detail, open);
     }
 

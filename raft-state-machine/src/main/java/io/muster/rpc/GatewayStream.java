@@ -8,6 +8,7 @@ import io.muster.cluster.NodeDirectory;
 import io.muster.codec.ValueCodec;
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.limit.MessageSizeLimits;
+import io.muster.core.limit.RefusalReason;
 import io.muster.core.limit.ServiceLimit;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
@@ -39,6 +40,7 @@ import io.muster.wire.PresenceCodec;
 import io.muster.wire.ReachCodec;
 import io.muster.wire.RefusalCodec;
 import io.muster.wire.ResponseCodec;
+import io.muster.wire.WarningCodec;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -336,7 +338,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
                 opened.topicsChanged(
                         SafeCopies.setOf(touched.getNamesList()), SafeCopies.setOf(touched.getDeletedList()));
             }
-            case TROUBLES -> opened.setWarnings(frame.getTroubles().getTroublesList());
+            case TROUBLES -> opened.setWarnings(WarningCodec.decode(frame.getTroubles()));
             case PRESENCE -> opened.presence(PresenceCodec.decode(frame.getPresence()));
             case HELLO, FRAME_NOT_SET -> unknownMessages.add(gatewayId, "unknown kind of frame");
         }
@@ -491,11 +493,11 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
         if (bytes <= MAX_REPLY_BYTES) {
             return reply;
         }
-        String message = ServiceLimit.REQUEST_BYTES.refusal(
+        RefusalReason reason = ServiceLimit.REQUEST_BYTES.refusal(
                 "The answer has " + bytes + " bytes, and the most is " + MAX_REPLY_BYTES);
         return Wire.Reply.newBuilder()
                 .setCorrelationId(pending.correlationId())
-                .setResponse(ResponseCodec.encode(new Response.Refused(GroupError.INVALID_REQUEST, message)))
+                .setResponse(ResponseCodec.encode(new Response.Refused(GroupError.INVALID_REQUEST, reason)))
                 .build();
     }
 

@@ -1,5 +1,6 @@
 package io.muster.runtime;
 
+import io.muster.core.limit.RefusalReason;
 import io.muster.core.limit.ServiceLimit;
 import io.muster.core.message.BrokerOutcome.Unavailable;
 import io.muster.core.message.InternalCommand;
@@ -128,7 +129,7 @@ final class DecisionOutcomes {
         });
     }
 
-    private static String tooLarge(TooLarge outcome) {
+    private static RefusalReason tooLarge(TooLarge outcome) {
         return ServiceLimit.GROUP_CHANGE_BYTES.refusal("The request changes the group by " + outcome.bytes()
                 + " bytes at once, and the most is " + outcome.limitBytes());
     }

@@ -6,6 +6,7 @@ import io.muster.runtime.port.ShardAnnouncements;
 import io.muster.runtime.port.TopicWatch;
 import io.muster.support.Timers;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,20 +20,6 @@ import org.slf4j.LoggerFactory;
 
 /** The gateways connected to this node. Sends them leaderships and owned groups, and delegates upstream work to them. */
 public final class ConnectedGateways implements ShardAnnouncements {
-    /** The problem that a gateway reports while no broker answers it. Part of the protocol: {@code doctor} looks for it. */
-    public static final String UPSTREAM_UNREACHABLE = "upstream cannot be reached";
-
-    /** Begins the problem of a gateway that leaves its clients to others. Part of the protocol: {@code doctor} looks for it. */
-    public static final String STEPS_ASIDE = "steps aside";
-
-    /** Begins the problem of a gateway that may be cut off from clients. Part of the protocol: {@code doctor} looks for it. */
-    public static final String SILENT_CLIENTS = "client addresses are silent here, but reach other gateways";
-
-    /** Begins a fault of the brokers' layout (ADR 32). Part of the protocol: {@code doctor} looks for it. */
-    public static final String WRONG_LAYOUT = "the layout for direct records is wrong";
-
-    /** Begins the reason why that layout may have more faults. Part of the protocol too. */
-    public static final String UNCHECKED_LAYOUT = "the layout for direct records is not fully checked";
 
     /** How long it takes to notice a silent gateway. */
     private static final Duration SILENCE_NOTICED_AFTER =
@@ -41,7 +28,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectedGateways.class);
 
     private final List<ConnectedGateway> connected = new CopyOnWriteArrayList<>();
-    private final Map<ConnectedGateway, List<String>> warnings = new ConcurrentHashMap<>();
+    private final Map<ConnectedGateway, List<GatewayWarning>> warnings = new ConcurrentHashMap<>();
     private final Map<ConnectedGateway, List<LimitUse>> limits = new ConcurrentHashMap<>();
     /** The latest time at which each shard's leader here recorded a connection. */
     private final Map<Integer, ShardTime> recorded = new ConcurrentHashMap<>();
@@ -136,11 +123,11 @@ public final class ConnectedGateways implements ShardAnnouncements {
     }
 
     /** The problems reported by connected gateways, each with the gateway's id. */
-    public List<String> warnings() {
+    public List<GatewayWarning.Reported> warnings() {
         return connected.stream()
                 .flatMap(gateway -> warnings.getOrDefault(gateway, List.of()).stream()
-                        .map(warning -> gateway.gatewayId() + ": " + warning))
-                .sorted()
+                        .map(warning -> new GatewayWarning.Reported(gateway.gatewayId(), warning)))
+                .sorted(Comparator.comparing(GatewayWarning.Reported::line))
                 .toList();
     }
 
@@ -151,7 +138,8 @@ public final class ConnectedGateways implements ShardAnnouncements {
     }
 
     private boolean missesAllBrokers(ConnectedGateway gateway) {
-        return warnings.getOrDefault(gateway, List.of()).contains(UPSTREAM_UNREACHABLE);
+        return warnings.getOrDefault(gateway, List.of()).stream()
+                .anyMatch(warning -> warning.kind() == GatewayWarning.Kind.UPSTREAM_UNREACHABLE);
     }
 
     private boolean missesBrokers(ConnectedGateway gateway) {
@@ -230,9 +218,9 @@ public final class ConnectedGateways implements ShardAnnouncements {
         return topics;
     }
 
-    void warnings(ConnectedGateway gateway, List<String> lines) {
+    void warnings(ConnectedGateway gateway, List<GatewayWarning> current) {
         if (connected.contains(gateway)) {
-            warnings.put(gateway, List.copyOf(lines));
+            warnings.put(gateway, List.copyOf(current));
             topics.leaseAll();
             holdSessions();
         }
@@ -240,14 +228,12 @@ public final class ConnectedGateways implements ShardAnnouncements {
 
     /** Calls are serialized, so the last one is current. */
     private synchronized void holdSessions() {
-        List<String> lines = connected.stream()
+        List<GatewayWarning.LeaderlessOffsets> reports = connected.stream()
                 .flatMap(gateway -> warnings.getOrDefault(gateway, List.of()).stream())
+                .flatMap(warning -> warning.leaderless().stream())
                 .distinct()
                 .toList();
         boolean all = allMissUpstream(1);
-        List<LeaderlessOffsets> reports = lines.stream()
-                .flatMap(line -> LeaderlessOffsets.in(line).stream())
-                .toList();
         shards.holdSessions(groupId -> all || reports.stream().anyMatch(report -> report.includes(groupId)));
     }
 

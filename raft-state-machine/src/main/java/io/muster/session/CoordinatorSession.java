@@ -101,8 +101,8 @@ public final class CoordinatorSession implements GatewayReports, AutoCloseable {
     }
 
     @Override
-    public void setWarnings(List<String> lines) {
-        gateways.warnings(gateway, lines);
+    public void setWarnings(List<GatewayWarning> warnings) {
+        gateways.warnings(gateway, warnings);
     }
 
     @Override

@@ -18,7 +18,7 @@ public interface GatewayReports {
     void topicsChanged(Set<String> names, Set<String> deleted);
 
     /** Replaces the gateway's warnings for operators. */
-    void setWarnings(List<String> lines);
+    void setWarnings(List<GatewayWarning> warnings);
 
     /** The gateway's latest counts of some refusals. */
     void refusals(List<RefusalTally> tallies);

@@ -2,6 +2,7 @@ package io.muster.session;
 
 import static io.muster.core.limit.ClientText.truncate;
 
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.value.member.ClientInfo;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -71,7 +72,7 @@ public record RefusalTally(
     }
 
     /** A client and the last refusal that it got. The member id and the message may be empty. */
-    public record RefusedClient(ClientInfo client, String memberId, String message, long atMillis) {
+    public record RefusedClient(ClientInfo client, String memberId, RefusalCause cause, String message, long atMillis) {
         public RefusedClient {
             client = new ClientInfo(
                     truncate(client.clientId(), MAX_ID_LENGTH), truncate(client.clientHost(), MAX_ID_LENGTH));

@@ -45,7 +45,7 @@ public final class AdminGroupCodec {
                 .setAssignmentEpoch(group.assignmentEpoch())
                 .setObservedAtMillis(observation.atMillis())
                 .setClaim(claim(observation.claim()).setDetail(inspection.claim()))
-                .addAllWaiting(inspection.waiting())
+                .addAllWaiting(inspection.waitingTexts())
                 .addAllConstraints(ConstraintCodec.encode(inspection))
                 .addAllHistory(encode(inspection.history()));
     }

@@ -92,11 +92,7 @@ public final class CommandCodec {
                         groupId,
                         message.getAdmitDelete().getAdmissionId(),
                         new TreeSet<>(message.getAdmitDelete().getTopicsList()));
-            case INTERNAL_TOPICS_REPORTED ->
-                new StreamsCommand.InternalTopicsReported(
-                        groupId,
-                        ValueCodec.decodeEntries(
-                                message.getInternalTopicsReported().getFailuresList()));
+            case INTERNAL_TOPICS_REPORTED -> decode(groupId, message.getInternalTopicsReported());
             case PATTERNS_RESOLVED ->
                 new ConsumerCommand.PatternsResolved(groupId, decode(message.getPatternsResolved()));
             case SOURCE_PATTERNS_RESOLVED ->
@@ -198,5 +194,13 @@ public final class CommandCodec {
                         .map(end ->
                                 new StreamsCommand.PartitionEnd(end.getTopic(), end.getPartition(), end.getOffset()))
                         .toList());
+    }
+
+    private static Command decode(String groupId, Wire.InternalTopicsReported message) {
+        SortedMap<String, String> failures = new TreeMap<>(ValueCodec.decodeEntries(message.getFailuresList()));
+        SortedSet<String> denied = new TreeSet<>(message.getDeniedList());
+        denied.addAll(OlderPeers.deniedAmong(failures));
+        failures.keySet().removeAll(denied);
+        return new StreamsCommand.InternalTopicsReported(groupId, failures, denied);
     }
 }

@@ -106,8 +106,11 @@ record CommandEncoder(Wire.Command.Builder message)
 
     @Override
     public Wire.Command.Builder on(StreamsCommand.InternalTopicsReported command) {
-        return message.setInternalTopicsReported(
-                Wire.InternalTopicsReported.newBuilder().addAllFailures(ValueCodec.encodeEntries(command.failures())));
+        SortedMap<String, String> failures = new TreeMap<>(command.failures());
+        command.denied().forEach(topic -> failures.put(topic, OlderPeers.UNAUTHORIZED_TOPIC));
+        return message.setInternalTopicsReported(Wire.InternalTopicsReported.newBuilder()
+                .addAllFailures(ValueCodec.encodeEntries(failures))
+                .addAllDenied(command.denied()));
     }
 
     @Override

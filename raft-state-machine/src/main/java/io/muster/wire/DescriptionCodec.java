@@ -158,7 +158,7 @@ final class DescriptionCodec {
     /** The first step of {@link InspectionCodec}. */
     static Wire.InspectedGroup encode(GroupInspection inspection) {
         Wire.InspectedGroup.Builder message =
-                Wire.InspectedGroup.newBuilder().setClaim(inspection.claim()).addAllWaiting(inspection.waiting());
+                Wire.InspectedGroup.newBuilder().setClaim(inspection.claim()).addAllWaiting(inspection.waitingTexts());
         inspection
                 .description()
                 .match(

@@ -1,5 +1,6 @@
 package io.muster.wire;
 
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
@@ -31,6 +32,11 @@ final class NameCodec {
     /** Decodes an error by name. An unknown error from a newer node becomes the retriable COORDINATOR_NOT_AVAILABLE. */
     static GroupError decodeError(String name) {
         return constant(GroupError.class, name).orElse(GroupError.COORDINATOR_NOT_AVAILABLE);
+    }
+
+    /** @param name empty from an older peer, whose error and message then tell the cause */
+    static RefusalCause decodeCause(String name, String error, String message) {
+        return name.isEmpty() ? OlderPeers.causeOf(error, message) : RefusalCause.named(name);
     }
 
     static GroupState decodeState(String name) {

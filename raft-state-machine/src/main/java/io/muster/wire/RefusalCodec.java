@@ -26,6 +26,7 @@ public final class RefusalCodec {
                 .forEach(each -> message.addClientsBuilder()
                         .setClient(ValueCodec.encode(each.client()))
                         .setMemberId(each.memberId())
+                        .setCause(each.cause().name())
                         .setMessage(each.message())
                         .setAtMillis(each.atMillis()));
         return message.build();
@@ -44,6 +45,7 @@ public final class RefusalCodec {
                         .map(each -> new RefusedClient(
                                 ValueCodec.decode(each.getClient()),
                                 each.getMemberId(),
+                                NameCodec.decodeCause(each.getCause(), message.getError(), each.getMessage()),
                                 each.getMessage(),
                                 each.getAtMillis()))
                         .toList());
@@ -62,6 +64,7 @@ public final class RefusalCodec {
                         .setClientId(each.client().clientId())
                         .setClientHost(each.client().clientHost())
                         .setMemberId(each.memberId())
+                        .setCause(each.cause().name())
                         .setMessage(each.message())
                         .setAtMillis(each.atMillis()));
         return message.build();

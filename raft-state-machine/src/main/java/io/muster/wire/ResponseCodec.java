@@ -218,8 +218,10 @@ public final class ResponseCodec {
     }
 
     private static Wire.Refused.Builder encode(Response.Refused refused) {
-        Wire.Refused.Builder message =
-                Wire.Refused.newBuilder().setError(refused.error().name()).setMessage(refused.message());
+        Wire.Refused.Builder message = Wire.Refused.newBuilder()
+                .setError(refused.error().name())
+                .setMessage(refused.message())
+                .setCause(refused.cause().name());
         refused.redaction()
                 .ifPresent(redaction -> message.getRedactionBuilder()
                         .addAllTopics(redaction.topics())
@@ -232,6 +234,7 @@ public final class ResponseCodec {
         return new Response.Refused(
                 NameCodec.decodeError(message.getError()),
                 message.getMessage(),
+                NameCodec.decodeCause(message.getCause(), message.getError(), message.getMessage()),
                 message.hasRedaction()
                         ? Optional.of(new Response.Redaction(
                                 new TreeSet<>(redaction.getTopicsList()), redaction.getMessage()))

@@ -2,6 +2,7 @@ package io.muster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.value.member.ClientInfo;
 import io.muster.session.RefusalTable;
 import io.muster.session.RefusalTally;
@@ -25,7 +26,8 @@ final class RefusalFileTest {
             before.add(RefusalTally.of(
                     new RefusalTally.Key(group, "JoinGroup", "INCONSISTENT_GROUP_PROTOCOL", "gateway"),
                     RefusalTally.Pool.OWNED,
-                    new RefusalTally.RefusedClient(new ClientInfo("c", "/h"), "m", "why", nowMillis)));
+                    new RefusalTally.RefusedClient(
+                            new ClientInfo("c", "/h"), "m", RefusalCause.Other.NONE, "why", nowMillis)));
         }
         file.close();
         Files.write(directory.resolve("refusals"), new byte[] {100, 1}, StandardOpenOption.APPEND);

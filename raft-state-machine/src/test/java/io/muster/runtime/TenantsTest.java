@@ -3,6 +3,7 @@ package io.muster.runtime;
 import static io.muster.runtime.SampleHeartbeats.beat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.limit.ServiceLimit;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.FeatureLevel;
@@ -84,6 +85,7 @@ final class TenantsTest {
         // Then
         assertThat(refusal.error()).isEqualTo(GroupError.COORDINATOR_NOT_AVAILABLE);
         assertThat(refusal.message()).contains("no memory", "(SHARD_STATE_BYTES)", "tenant User:job holds");
+        assertThat(refusal.cause()).isEqualTo(ServiceLimit.SHARD_STATE_BYTES);
         start(TEAM, "new", 1);
         start(TEAM, "nightly", 20);
         start(TEAM, "running", 30);
@@ -409,6 +411,7 @@ final class TenantsTest {
     private void assertLimited(Command command) {
         assertThat(shard.ask(command)).isInstanceOfSatisfying(Response.Refused.class, refused -> {
             assertThat(refused.message()).contains("(TENANT_LIMIT)", JOB);
+            assertThat(refused.cause()).isEqualTo(ServiceLimit.TENANT_LIMIT);
             assertThat(refused.error()).isEqualTo(GroupError.GROUP_MAX_SIZE_REACHED);
         });
     }

@@ -68,13 +68,13 @@ class GatewayDirectoryTest {
     void outage_needsEnoughGateways_andAllOfThemWithoutBrokers() {
         ConnectedGateways gateways = new ConnectedGateways(new OneShard(), timer);
         gateways.add(a);
-        gateways.warnings(a, List.of(ConnectedGateways.UPSTREAM_UNREACHABLE));
+        gateways.warnings(a, List.of(new GatewayWarning(GatewayWarning.Kind.UPSTREAM_UNREACHABLE, "any words")));
         assertThat(gateways.allMissUpstream(2)).isFalse();
 
         gateways.add(b);
         assertThat(gateways.allMissUpstream(2)).isFalse();
 
-        gateways.warnings(b, List.of(ConnectedGateways.UPSTREAM_UNREACHABLE));
+        gateways.warnings(b, List.of(new GatewayWarning(GatewayWarning.Kind.UPSTREAM_UNREACHABLE, "any words")));
         assertThat(gateways.allMissUpstream(2)).isTrue();
     }
 
@@ -92,13 +92,18 @@ class GatewayDirectoryTest {
         gateways.add(a);
         gateways.add(b);
 
-        gateways.warnings(a, List.of(new LeaderlessOffsets(List.of(31, 47), 50).warning()));
+        gateways.warnings(
+                a, List.of(new GatewayWarning(new GatewayWarning.LeaderlessOffsets(List.of(31, 47), 50), "any words")));
         assertThat(held).containsExactly("a", "orders");
 
-        gateways.warnings(a, List.of(LeaderlessOffsets.UNKNOWN, ConnectedGateways.UPSTREAM_UNREACHABLE));
+        gateways.warnings(
+                a,
+                List.of(
+                        new GatewayWarning(GatewayWarning.Kind.UNCHECKED_LAYOUT, "any words"),
+                        new GatewayWarning(GatewayWarning.Kind.UPSTREAM_UNREACHABLE, "any words")));
         assertThat(held).isEmpty();
 
-        gateways.warnings(b, List.of(ConnectedGateways.UPSTREAM_UNREACHABLE));
+        gateways.warnings(b, List.of(new GatewayWarning(GatewayWarning.Kind.UPSTREAM_UNREACHABLE, "any words")));
         assertThat(held).hasSize(3);
 
         gateways.remove(a);

@@ -2,6 +2,7 @@ package io.muster.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.value.member.ClientInfo;
 import io.muster.session.RefusalTally.Pool;
 import java.util.List;
@@ -72,6 +73,7 @@ final class RefusalTableTest {
         return RefusalTally.of(
                 new RefusalTally.Key(group, "OffsetCommit", "UNKNOWN_MEMBER_ID", gateway),
                 pool,
-                new RefusalTally.RefusedClient(new ClientInfo(client, "/h"), "m", "", atMillis));
+                new RefusalTally.RefusedClient(
+                        new ClientInfo(client, "/h"), "m", RefusalCause.Other.NONE, "", atMillis));
     }
 }

@@ -4,7 +4,8 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.gateway.broker.metadata.BrokerWatch;
 import io.muster.gateway.serving.Shortfall;
 import io.muster.gateway.upstream.BrokerAddress;
-import io.muster.session.ConnectedGateways;
+import io.muster.session.GatewayWarning;
+import io.muster.session.GatewayWarning.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,10 +14,10 @@ import java.util.function.Consumer;
 
 /** Collects a gateway's problems and reports all of them whenever one changes. Thread-safe. */
 final class GatewayWarnings implements BrokerWatch.Listener {
-    private final Consumer<List<String>> report;
+    private final Consumer<List<GatewayWarning>> report;
 
     @GuardedBy("this")
-    private List<String> leftOut = List.of();
+    private List<GatewayWarning> leftOut = List.of();
 
     @GuardedBy("this")
     private Map<Integer, BrokerAddress> unreachable = Map.of();
@@ -25,21 +26,22 @@ final class GatewayWarnings implements BrokerWatch.Listener {
     private Shortfall shortfall = Shortfall.NONE;
 
     @GuardedBy("this")
-    private List<String> layout = List.of();
+    private List<GatewayWarning> layout = List.of();
 
     private volatile List<String> silentClients = List.of();
     private volatile boolean upstreamReachable;
 
     /** The brokers count as unreachable until one has answered. */
-    GatewayWarnings(Consumer<List<String>> report) {
+    GatewayWarnings(Consumer<List<GatewayWarning>> report) {
         this.report = report;
-        report.accept(List.of(ConnectedGateways.UPSTREAM_UNREACHABLE));
+        report.accept(List.of(GatewayWarning.UPSTREAM_UNREACHABLE));
     }
 
     /** @param reasons by broker id: why clients cannot reach it through this gateway */
     synchronized void onBrokersLeftOut(Map<Integer, String> reasons) {
         leftOut = reasons.entrySet().stream()
-                .map(reason -> "broker " + reason.getKey() + " is left out: " + reason.getValue())
+                .map(reason -> new GatewayWarning(
+                        Kind.OTHER, "broker " + reason.getKey() + " is left out: " + reason.getValue()))
                 .toList();
         reportAll();
     }
@@ -70,8 +72,8 @@ final class GatewayWarnings implements BrokerWatch.Listener {
         reportAll();
     }
 
-    synchronized void onLayout(List<String> lines) {
-        layout = lines;
+    synchronized void onLayout(List<GatewayWarning> warnings) {
+        layout = warnings;
         reportAll();
     }
 
@@ -85,20 +87,26 @@ final class GatewayWarnings implements BrokerWatch.Listener {
 
     @GuardedBy("this")
     private void reportAll() {
-        List<String> lines = new ArrayList<>(leftOut);
+        List<GatewayWarning> lines = new ArrayList<>(leftOut);
         lines.addAll(layout);
         unreachable.forEach((id, address) -> {
             if (!shortfall.brokerIds().contains(id)) {
-                lines.add("broker %s does not answer at %s:%s, so the groups that it coordinates cannot start"
-                        .formatted(id, address.host(), address.port()));
+                lines.add(new GatewayWarning(
+                        Kind.OTHER,
+                        "broker %s does not answer at %s:%s, so the groups that it coordinates cannot start"
+                                .formatted(id, address.host(), address.port())));
             }
         });
-        shortfall.reasons().forEach(reason -> lines.add(ConnectedGateways.STEPS_ASIDE + ": " + reason));
+        shortfall
+                .reasons()
+                .forEach(reason -> lines.add(new GatewayWarning(Kind.STEPS_ASIDE, "steps aside: " + reason)));
         if (hasSilentClients()) {
-            lines.add(ConnectedGateways.SILENT_CLIENTS + ": " + String.join(", ", silentClients));
+            lines.add(new GatewayWarning(
+                    Kind.SILENT_CLIENTS,
+                    "client addresses are silent here, but reach other gateways: " + String.join(", ", silentClients)));
         }
         if (!upstreamReachable) {
-            lines.add(ConnectedGateways.UPSTREAM_UNREACHABLE);
+            lines.add(GatewayWarning.UPSTREAM_UNREACHABLE);
         }
         report.accept(lines);
     }

@@ -1,10 +1,12 @@
 package io.muster.gateway;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.limit.ServiceLimit;
 import io.muster.gateway.channel.CloseReason;
 import io.muster.gateway.coordinator.LimitReports;
 import io.muster.gateway.coordinator.LimitReports.Level;
+import io.muster.gateway.message.MalformedRequestException;
 import io.muster.support.Scheduler;
 import io.netty.channel.socket.SocketChannel;
 import java.lang.management.ManagementFactory;
@@ -47,20 +49,24 @@ final class LimitWatch implements AutoCloseable {
         InetSocketAddress address = client.remoteAddress();
         var unused = client.closeFuture().addListener(closed -> {
             CloseReason.Noted noted = CloseReason.of(client);
-            limitOf(noted)
-                    .ifPresent(limit -> reports.add(
-                            limit, "a client at " + address.getAddress().getHostAddress(), messageOf(noted)));
+            RefusalCause cause = causeOf(noted);
+            if (cause.isLimit()) {
+                reports.add(cause, "a client at " + address.getAddress().getHostAddress(), messageOf(noted));
+            }
         });
     }
 
-    private static Optional<String> limitOf(CloseReason.Noted noted) {
+    private static RefusalCause causeOf(CloseReason.Noted noted) {
         return switch (noted.reason()) {
-            case MAX_CONNECTIONS -> Optional.of(ServiceLimit.MAX_CONNECTIONS.name());
-            case MAX_CONNECTIONS_PER_ADDRESS -> Optional.of(ServiceLimit.MAX_CONNECTIONS_PER_ADDRESS.name());
-            case REQUEST_MEMORY_FULL -> Optional.of(ServiceLimit.REQUEST_MEMORY.name());
-            case REPLY_MEMORY_FULL -> Optional.of(ServiceLimit.REPLY_MEMORY.name());
-            case INVALID_FRAME_SIZE -> Optional.of(ServiceLimit.REQUEST_BYTES.name());
-            case INVALID_REQUEST -> ServiceLimit.namedIn(messageOf(noted));
+            case MAX_CONNECTIONS -> ServiceLimit.MAX_CONNECTIONS;
+            case MAX_CONNECTIONS_PER_ADDRESS -> ServiceLimit.MAX_CONNECTIONS_PER_ADDRESS;
+            case REQUEST_MEMORY_FULL -> ServiceLimit.REQUEST_MEMORY;
+            case REPLY_MEMORY_FULL -> ServiceLimit.REPLY_MEMORY;
+            case INVALID_FRAME_SIZE -> ServiceLimit.REQUEST_BYTES;
+            case INVALID_REQUEST ->
+                noted.cause() instanceof MalformedRequestException refused
+                        ? refused.refusalCause()
+                        : RefusalCause.Other.NONE;
             case CLIENT_CLOSED,
                     NETWORK_ERROR,
                     TLS_HANDSHAKE_FAILED,
@@ -76,7 +82,7 @@ final class LimitWatch implements AutoCloseable {
                     GATEWAY_PAUSED,
                     GATEWAY_STOPPING,
                     STEPPED_ASIDE,
-                    INTERNAL_ERROR -> Optional.empty();
+                    INTERNAL_ERROR -> RefusalCause.Other.NONE;
         };
     }
 

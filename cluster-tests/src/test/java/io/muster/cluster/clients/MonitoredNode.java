@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.muster.cluster.nodes.MusterNode;
 import io.muster.rpc.proto.AdminWire;
-import io.muster.session.ConnectedGateways;
 import io.muster.testing.TestPorts;
 import java.io.IOException;
 import java.net.URI;
@@ -35,8 +34,8 @@ final class MonitoredNode {
             assertThat(ready.statusCode()).isEqualTo(reachable ? 200 : 503);
             assertThat(node.admin()
                             .nodeStatus(AdminWire.NodeStatusRequest.getDefaultInstance())
-                            .getGatewayTroublesList())
-                    .filteredOn(warning -> warning.endsWith(ConnectedGateways.UPSTREAM_UNREACHABLE))
+                            .getGatewayWarningsList())
+                    .filteredOn(warning -> warning.getKind().equals("UPSTREAM_UNREACHABLE"))
                     .hasSize(reachable ? 0 : 1);
         });
     }

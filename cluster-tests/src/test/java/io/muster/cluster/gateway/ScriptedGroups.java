@@ -1,5 +1,6 @@
 package io.muster.cluster.gateway;
 
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.message.BrokerQuestion;
 import io.muster.core.message.Command;
 import io.muster.core.message.ConsumerHeartbeat;
@@ -18,6 +19,7 @@ import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.coordinator.LimitReports;
 import io.muster.gateway.coordinator.ObservedGroups;
 import io.muster.runtime.query.GroupSummary;
+import io.muster.session.GatewayWarning;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -44,7 +46,9 @@ final class ScriptedGroups implements Coordinator {
         Response response = command instanceof ConsumerHeartbeat heartbeat
                         && heartbeat.groupId().equals(OWNED)
                 ? new Response.ConsumerHeartbeatResponse(heartbeat.memberId(), 1, 5_000, null, List.of())
-                : new Response.Refused(GroupError.GROUP_ID_NOT_FOUND, "Group not found.");
+                : new Response.Refused(
+                        GroupError.GROUP_ID_NOT_FOUND,
+                        RefusalCause.Other.NO_SUCH_GROUP.withMessage("Group not found."));
         return CompletableFuture.completedFuture(response);
     }
 
@@ -96,7 +100,7 @@ final class ScriptedGroups implements Coordinator {
     }
 
     @Override
-    public void setWarnings(List<String> lines) {}
+    public void setWarnings(List<GatewayWarning> warnings) {}
 
     @Override
     public void recordRefusal(ClientRefusal refusal) {}

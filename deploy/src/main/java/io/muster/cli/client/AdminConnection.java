@@ -18,6 +18,7 @@ import io.muster.rpc.transport.ErrorDetails;
 import io.muster.security.ClusterCredentials;
 import io.muster.security.ClusterTls;
 import io.muster.server.config.MusterConfig.Address;
+import io.muster.wire.OlderPeers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -35,8 +36,6 @@ import org.jspecify.annotations.Nullable;
 final class AdminConnection implements ClientInterceptor, AutoCloseable {
     private static final Set<String> NOTHING_DONE = Set.of(ErrorDetails.NO_LEADER, ErrorDetails.NODE_STARTING);
     private static final String GIVE_RPC_ADDRESS = "give --admin a node's rpc address";
-    /** How releases 0.2 to 0.4.0 refuse a role that they do not know. Later ones use other words. */
-    private static final String UNKNOWN_ROLE = "the certificate is not valid for any role of this cluster";
 
     private final HandshakeTracker handshake = new HandshakeTracker();
     private final AtomicInteger changesSent = new AtomicInteger();
@@ -121,7 +120,7 @@ final class AdminConnection implements ClientInterceptor, AutoCloseable {
         if (isMissingMethod(status) && !isRpcPort()) {
             return new Failure(address + " is not an rpc port, and may be a raft port; " + GIVE_RPC_ADDRESS, true);
         }
-        if (settings.isLimitedToGroups() && UNKNOWN_ROLE.equals(status.getDescription())) {
+        if (settings.isLimitedToGroups() && OlderPeers.UNKNOWN_ROLE.equals(status.getDescription())) {
             return new Failure(
                     address + " runs a version that refuses certificates limited to groups; finish the upgrade", true);
         }

@@ -10,7 +10,8 @@ import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.ClusterStatusResponse;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.rpc.proto.AdminWire.ShardState;
-import io.muster.session.ConnectedGateways;
+import io.muster.session.GatewayWarning;
+import io.muster.wire.WarningCodec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -198,9 +199,9 @@ public final class ClusterCommand {
     }
 
     private static int gatewaysWithoutUpstream(ClusterStatusResponse status) {
-        return (int) status.getNodesList().stream()
-                .flatMap(node -> node.getGatewayTroublesList().stream())
-                .filter(warning -> warning.endsWith(ConnectedGateways.UPSTREAM_UNREACHABLE))
+        return (int) WarningCodec.in(status.getNodesList()).stream()
+                .filter(each -> each.warning().kind() == GatewayWarning.Kind.UPSTREAM_UNREACHABLE)
+                .map(GatewayWarning.Reported::gatewayId)
                 .distinct()
                 .count();
     }
@@ -218,13 +219,9 @@ public final class ClusterCommand {
         return System.lineSeparator().repeat(2) + table + System.lineSeparator();
     }
 
-    /** One line per problem, although a gateway reports it to every node. */
     private static String gatewayWarnings(ClusterStatusResponse status) {
-        return status.getNodesList().stream()
-                .flatMap(node -> node.getGatewayTroublesList().stream())
-                .distinct()
-                .sorted()
-                .map(warning -> System.lineSeparator() + "Gateway " + warning)
+        return WarningCodec.in(status.getNodesList()).stream()
+                .map(each -> System.lineSeparator() + "Gateway " + each.line())
                 .collect(Collectors.joining());
     }
 

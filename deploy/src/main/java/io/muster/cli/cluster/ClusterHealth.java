@@ -2,7 +2,6 @@ package io.muster.cli.cluster;
 
 import io.muster.admin.doctor.ClusterReport;
 import io.muster.admin.doctor.Diagnosis;
-import io.muster.admin.doctor.OlderDiagnoses;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire.CheckResult;
 import io.muster.rpc.proto.AdminWire.CheckResult.Severity;
@@ -10,6 +9,7 @@ import io.muster.rpc.proto.AdminWire.ClusterStatusResponse;
 import io.muster.rpc.proto.AdminWire.DiagnoseResponse;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.support.Printable;
+import io.muster.wire.OlderPeers;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -26,7 +26,7 @@ record ClusterHealth(ClusterStatusResponse status) {
     static ClusterStatusResponse diagnosed(ClusterStatusResponse status, AdminServiceBlockingStub stub) {
         if (status.hasDiagnosis()) {
             return status.toBuilder()
-                    .setDiagnosis(OlderDiagnoses.revise(status.getDiagnosis()))
+                    .setDiagnosis(OlderPeers.revise(status.getDiagnosis()))
                     .build();
         }
         DiagnoseResponse diagnosis =

@@ -4,7 +4,6 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.muster.admin.doctor.ClusterReport;
 import io.muster.admin.doctor.Diagnosis;
-import io.muster.admin.doctor.OlderDiagnoses;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Table;
@@ -15,6 +14,7 @@ import io.muster.rpc.proto.AdminWire.ClusterStatusRequest;
 import io.muster.rpc.proto.AdminWire.DiagnoseRequest;
 import io.muster.rpc.proto.AdminWire.DiagnoseResponse;
 import io.muster.support.Printable;
+import io.muster.wire.OlderPeers;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -89,7 +89,7 @@ public final class DoctorCommand implements Callable<Integer> {
     /** Before an upgrade, the nodes may be older than this call. Their status serves most checks. */
     static DiagnoseResponse diagnose(AdminServiceBlockingStub stub) {
         try {
-            return OlderDiagnoses.revise(stub.diagnose(DiagnoseRequest.getDefaultInstance()));
+            return OlderPeers.revise(stub.diagnose(DiagnoseRequest.getDefaultInstance()));
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
                 throw e;

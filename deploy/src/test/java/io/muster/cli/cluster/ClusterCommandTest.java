@@ -6,13 +6,13 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.muster.admin.doctor.ClusterReport;
 import io.muster.admin.doctor.ClusterReport.Sample;
 import io.muster.admin.doctor.Diagnosis;
-import io.muster.admin.doctor.OlderDiagnoses;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
-import io.muster.session.ConnectedGateways;
+import io.muster.session.GatewayWarning;
 import io.muster.session.LimitUse;
 import io.muster.wire.LimitsCodec;
+import io.muster.wire.OlderPeers;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -125,7 +125,7 @@ class ClusterCommandTest {
     void status_withOneGatewayCutOffFromUpstream_isUnhealthy() {
         var status = healthy();
         status.getNodesBuilderList()
-                .forEach(node -> node.addGatewayTroubles("a-1: " + ConnectedGateways.UPSTREAM_UNREACHABLE));
+                .forEach(node -> node.addGatewayTroubles("a-1: " + GatewayWarning.UPSTREAM_UNREACHABLE.text()));
 
         assertUnhealthy(status, "gateway a-1: upstream cannot be reached");
         assertThat(show(status).text()).contains("Upstream: reached by 1 of 2 gateway(s)");
@@ -160,7 +160,7 @@ class ClusterCommandTest {
         var shown = ClusterCommand.show(status.setDiagnosis(diagnosis).build());
         diagnosis.getResultsBuilderList().forEach(AdminWire.CheckResult.Builder::clearTolerated);
         var ofOlderNode = ClusterCommand.show(
-                status.setDiagnosis(OlderDiagnoses.revise(diagnosis.build())).build());
+                status.setDiagnosis(OlderPeers.revise(diagnosis.build())).build());
 
         assertThat(List.of(shown, ofOlderNode)).allSatisfy(each -> {
             assertThat(each.exitCode()).isZero();

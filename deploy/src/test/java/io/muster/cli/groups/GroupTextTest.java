@@ -43,7 +43,7 @@ class GroupTextTest {
                             false)),
                     new TreeMap<>(Map.of(TOPIC, "t"))),
             "held as muster-1, generation 4",
-            List.of("t-1: a fence"),
+            List.of(GroupInspection.Wait.of("t-1: a fence")),
             List.of(
                     new HistoryEntry(1, 0, 2, Reason.JOINED, "m1", ""),
                     new HistoryEntry(2, 1_000, 3, Reason.SESSION_EXPIRED, "m2", "after 45 s")));

@@ -186,7 +186,9 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
                     .or(() -> Adoption.validate(draft.group(), alter.changes()))
                     .or(() -> LoadPlans.validate(draft, types.consumer(), alter.changes()));
             if (error.isPresent()) {
-                return reply(new Refused(GroupError.INVALID_CONFIG, error.get()));
+                return reply(new Refused(
+                        GroupError.INVALID_CONFIG,
+                        GroupConfigs.limitExceededBy(alter.changes()).withMessage(error.get())));
             }
             SortedMap<String, String> next = GroupConfigs.changed(draft.group(), alter.changes());
             reply(new Response.Done());

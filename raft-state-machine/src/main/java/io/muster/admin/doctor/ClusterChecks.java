@@ -4,11 +4,11 @@ import io.muster.rpc.proto.AdminWire.ClaimCounts;
 import io.muster.rpc.proto.AdminWire.DiskStatus;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.rpc.proto.AdminWire.ShardState;
-import io.muster.session.ConnectedGateways;
+import io.muster.session.GatewayWarning;
+import io.muster.wire.WarningCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** Whether the cluster serves its groups, and could lose a node. */
@@ -172,22 +172,24 @@ final class ClusterChecks {
     }
 
     static void upstream(ClusterReport report, CheckResults results) {
-        TreeSet<String> warnings = new TreeSet<>();
-        report.reachable().forEach(node -> warnings.addAll(node.getGatewayTroublesList()));
-        for (String warning : warnings) {
-            if (warning.endsWith(ConnectedGateways.UPSTREAM_UNREACHABLE)) {
-                results.problem("gateway " + warning, "Run muster check-config on its machine, which says why.");
-            } else if (warning.contains(ConnectedGateways.STEPS_ASIDE)) {
-                results.warning(
-                        "gateway " + warning,
-                        "Other gateways serve in its place. Check the network of its machine, and stop no other node until it is back.");
-            } else if (warning.contains(ConnectedGateways.SILENT_CLIENTS)) {
-                results.warning(
-                        "gateway " + warning,
-                        "Clients are still sent to it. If those clients stall, repair the network or stop that gateway."
-                                + " Behind NAT, this may only be a host that was switched off.");
-            } else if (!LayoutChecks.covers(warning)) {
-                results.warning("gateway " + warning, "See that gateway's log. It tries again every 10 seconds.");
+        List<GatewayWarning.Reported> warnings = WarningCodec.in(report.reachable());
+        for (GatewayWarning.Reported each : warnings) {
+            String summary = "gateway " + each.line();
+            switch (each.warning().kind()) {
+                case UPSTREAM_UNREACHABLE ->
+                    results.problem(summary, "Run muster check-config on its machine, which says why.");
+                case STEPS_ASIDE ->
+                    results.warning(
+                            summary,
+                            "Other gateways serve in its place. Check the network of its machine, and stop no other node until it is back.");
+                case SILENT_CLIENTS ->
+                    results.warning(
+                            summary,
+                            "Clients are still sent to it. If those clients stall, repair the network or stop that gateway."
+                                    + " Behind NAT, this may only be a host that was switched off.");
+                case LEADERLESS_OFFSETS, OTHER ->
+                    results.warning(summary, "See that gateway's log. It tries again every 10 seconds.");
+                case WRONG_LAYOUT, UNCHECKED_LAYOUT -> {}
             }
         }
         LayoutChecks.addTo(results, warnings);

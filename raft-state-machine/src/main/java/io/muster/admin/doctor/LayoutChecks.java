@@ -1,7 +1,8 @@
 package io.muster.admin.doctor;
 
-import io.muster.session.ConnectedGateways;
+import io.muster.session.GatewayWarning;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -9,28 +10,20 @@ import java.util.TreeMap;
 final class LayoutChecks {
     private LayoutChecks() {}
 
-    static boolean covers(String warning) {
-        return warning.contains(ConnectedGateways.WRONG_LAYOUT) || warning.contains(ConnectedGateways.UNCHECKED_LAYOUT);
-    }
-
-    /** @param warnings each begins with its gateway's id */
-    static void addTo(CheckResults results, Collection<String> warnings) {
-        Map<String, String> gateways = new TreeMap<>();
-        warnings.stream()
-                .filter(LayoutChecks::covers)
-                .map(warning -> warning.split(": ", 2))
-                .forEach(parts -> gateways.merge(parts[1], parts[0], (some, next) -> some + ", " + next));
+    static void addTo(CheckResults results, Collection<GatewayWarning.Reported> warnings) {
+        Map<GatewayWarning, String> gateways = new TreeMap<>(Comparator.comparing(GatewayWarning::text));
+        warnings.forEach(each -> gateways.merge(each.warning(), each.gatewayId(), (some, next) -> some + ", " + next));
         gateways.forEach((finding, ids) -> {
             String seen = " Seen by gateway " + ids + ".";
-            if (finding.startsWith(ConnectedGateways.WRONG_LAYOUT)) {
+            if (finding.kind() == GatewayWarning.Kind.WRONG_LAYOUT) {
                 results.problem(
-                        finding,
+                        finding.text(),
                         "Run muster check-broker with the node's file on its machine, which prints any settings and reassignment."
                                 + " A gateway closes the port of a broker that it does not reach; then check the firewall."
                                 + seen);
-            } else {
+            } else if (finding.kind() == GatewayWarning.Kind.UNCHECKED_LAYOUT) {
                 results.warning(
-                        finding,
+                        finding.text(),
                         "A misplaced replica may go unnoticed, and an unknown coordinator broker has no port." + seen);
             }
         });

@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 
 /** Finds members that fall behind, or are further behind than the others. Those that have stopped are left to {@link StallFindings}. */
 final class LagFindings {
-    static final String NOBODY_STANDS_OUT = ", and no member stands out.";
 
     private static final long NOTABLE_RECORDS = 1_000;
     private static final int TIMES_THE_MEDIAN = 5;
@@ -106,7 +105,9 @@ final class LagFindings {
         String excuse = members.isEmpty() ? "" : "A busy group is always behind by what it reads between two commits. ";
         return List.of(FindingKind.GROUP_LAG
                 .info("The group's commits are " + count(lag.getTotalLag(), "record") + " behind"
-                        + (members.size() > 1 ? NOBODY_STANDS_OUT : "."))
+                        + (members.size() > 1 && !LoadFindings.knowsBetter(lag.getLoad())
+                                ? ", and no member stands out."
+                                : "."))
                 .setAdvice(excuse + "To see whether the lag grows: muster groups lag " + ClientText.shellWord(groupId)
                         + " --watch"));
     }

@@ -21,17 +21,22 @@ final class LoadFindings {
                 .info(load.getText())
                 .setAdvice(load.getAdvice())
                 .addAllMemberIds(FindingKind.limited(overloaded));
-        boolean knowsBetter = !overloaded.isEmpty() && load.getVerdict() != GroupLoad.Verdict.VERDICT_STUCK;
-        return Stream.concat(Stream.of(finding), knowsBetter ? withoutGuesses(ofLag) : ofLag.stream())
+
+        return Stream.concat(Stream.of(finding), knowsBetter(load) ? withoutGuesses(ofLag) : ofLag.stream())
                 .toList();
     }
 
-    /** Lag alone suggests more members where they would not help, and may say that no member stands out. */
+    /** Whether the load names overloaded members, so that guesses from the lag would mislead. */
+    static boolean knowsBetter(GroupLoad load) {
+        return !load.getAdvice().isEmpty()
+                && load.getVerdict() != GroupLoad.Verdict.VERDICT_STUCK
+                && load.getMembersList().stream()
+                        .anyMatch(member -> member.getState() == GroupLoad.Member.State.STATE_OVERLOADED);
+    }
+
+    /** Lag alone suggests more members where they would not help. */
     private static Stream<Finding.Builder> withoutGuesses(List<Finding.Builder> ofLag) {
         return ofLag.stream()
-                .map(finding -> FindingKind.GROUP_LAG.is(finding)
-                        ? finding.setText(finding.getText().replace(LagFindings.NOBODY_STANDS_OUT, "."))
-                        : finding)
                 .map(finding -> FindingKind.FALLING_BEHIND.is(finding) || FindingKind.GROUP_LAG.is(finding)
                         ? finding.setAdvice("The finding on the members' load says what would help.")
                         : finding);

@@ -2,9 +2,10 @@ package io.muster.admin.explain;
 
 import static java.util.Map.entry;
 
+import io.muster.core.limit.RefusalCause;
+import io.muster.core.limit.ServiceLimit;
 import io.muster.core.value.Durations;
 import io.muster.core.value.GroupState;
-import io.muster.core.value.claim.ClaimMarks;
 import io.muster.core.value.history.HistoryEntry.Reason;
 import io.muster.core.value.member.MemberNames;
 import io.muster.rpc.proto.AdminWire;
@@ -15,7 +16,6 @@ import io.muster.rpc.proto.AdminWire.Refusal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -69,21 +69,21 @@ final class RefusalFindings {
                     "UNSTABLE_OFFSET_COMMIT",
                     "A transaction with offsets of this group is open. If this lasts, look for a producer that hangs."));
 
-    private static final String FULL_SHARD = "(SHARD_STATE_BYTES)";
-
-    /** Advice by the limit or the cause that a refusal's message names. It replaces that of the error. */
-    private static final List<Map.Entry<String, String>> LIMITS = List.of(
+    /** Advice by the limit or other cause of a refusal. It replaces that of the error. */
+    private static final Map<RefusalCause, String> CAUSES = Map.ofEntries(
             entry(
-                    FULL_SHARD,
+                    ServiceLimit.SHARD_STATE_BYTES,
                     "The shard is out of memory, and clients retry. muster tenants list shows who holds it. Delete or limit that tenant's groups, or raise MUSTER_HEAP on all nodes."),
             entry(
-                    "(GROUP_STATE_BYTES)",
+                    ServiceLimit.GROUP_STATE_BYTES,
                     "The group needs more memory than one group may have. Raise MUSTER_HEAP on all nodes."),
             entry(
-                    "(QUEUED_REQUEST_BYTES)",
+                    ServiceLimit.QUEUED_REQUEST_BYTES,
                     "Clients retry these. The requests that wait for the coordinator have filled their share of its memory."),
-            entry(ClaimMarks.WAITING, "Clients retry these until that claim ends or is taken over."),
-            entry("(TENANT_LIMIT)", "muster tenants list shows the limit, and muster tenants unlimit lifts it."));
+            entry(RefusalCause.Other.FOREIGN_CLAIM, "Clients retry these until that claim ends or is taken over."),
+            entry(
+                    ServiceLimit.TENANT_LIMIT,
+                    "muster tenants list shows the limit, and muster tenants unlimit lifts it."));
 
     private static final String SAME_INSTANCE =
             "Two processes use the same group.instance.id, or one vanished without closing its connection and its session has not ended yet. Give each its own id.";
@@ -148,15 +148,11 @@ final class RefusalFindings {
         if (refusal.getRequest().equals("JoinGroup") && refusal.getError().equals("UNKNOWN_MEMBER_ID")) {
             return true; // each member gets it when its group returns to the brokers
         }
-        return ROUTINE.containsKey(refusal.getError())
-                && !refusal.getClients(0).getMessage().contains(FULL_SHARD);
+        return ROUTINE.containsKey(refusal.getError()) && causeOf(refusal) != ServiceLimit.SHARD_STATE_BYTES;
     }
 
-    private static Optional<String> adviceOnLimit(Refusal refusal) {
-        return LIMITS.stream()
-                .filter(limit -> refusal.getClients(0).getMessage().contains(limit.getKey()))
-                .map(Map.Entry::getValue)
-                .findFirst();
+    private static RefusalCause causeOf(Refusal refusal) {
+        return RefusalCause.named(refusal.getClients(0).getCause());
     }
 
     static boolean hasNoMembers(GroupExplanation explanation) {
@@ -191,11 +187,11 @@ final class RefusalFindings {
                                 && !entry.getMemberId().isEmpty());
     }
 
-    /** A tally keeps only the start of a message, so a list of a topology's differences would break off. */
+    /** A tally keeps only the start of a long message. The sentence in which it breaks off is left out. */
     private static String reason(Refusal.Client client) {
-        int differences = client.getMessage().indexOf(" What differs");
-        return Phrases.sentence(
-                differences < 0 ? client.getMessage() : client.getMessage().substring(0, differences));
+        String message = client.getMessage();
+        int end = message.endsWith("...") ? message.lastIndexOf(". ") : -1;
+        return Phrases.sentence(end < 0 ? message : message.substring(0, end));
     }
 
     private static Finding.Builder finding(Refusal refusal, GroupExplanation explanation) {
@@ -213,8 +209,8 @@ final class RefusalFindings {
         boolean routine = isRoutine(refusal);
         Finding.Builder finding =
                 routine ? FindingKind.REFUSED.info(start + text) : FindingKind.REFUSED.warning(start + text);
-        finding.setAdvice(
-                adviceOnLimit(refusal).orElse((routine ? ROUTINE : ADVICE).getOrDefault(refusal.getError(), "")));
+        finding.setAdvice(CAUSES.getOrDefault(
+                causeOf(refusal), (routine ? ROUTINE : ADVICE).getOrDefault(refusal.getError(), "")));
         if (hasStoppedClient(refusal, explanation)) {
             finding.setSeverity(Finding.Severity.SEVERITY_PROBLEM)
                     .setText(finding.getText() + " A client stops on this error, and no member has joined since.");

@@ -7,10 +7,9 @@ import io.muster.admin.explain.GroupFacts.MemberFacts;
 import io.muster.core.collection.Partitions;
 import io.muster.core.group.Disconnects;
 import io.muster.core.group.HoldUps;
-import io.muster.core.limit.ClientLimit;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.GroupDescription.DescribedStreamsMember;
-import io.muster.core.message.Response;
+import io.muster.core.message.GroupInspection.Wait;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupMember;
 import io.muster.core.state.LargeTarget;
@@ -42,7 +41,8 @@ record WaitFindings(GroupFacts facts) {
     List<Finding.Builder> all() {
         if (facts.typed().migration().isUnderWay()) {
             return Stream.concat(
-                            facts.inspection().waiting().stream().map(FindingKind.MIGRATION::info), claim().stream())
+                            facts.inspection().waitingTexts().stream().map(FindingKind.MIGRATION::info),
+                            claim().stream())
                     .toList();
         }
         if (facts.members().isEmpty()) {
@@ -81,8 +81,8 @@ record WaitFindings(GroupFacts facts) {
     }
 
     private Stream<Finding.Builder> topology() {
-        List<String> sentences = facts.inspection().waiting();
-        if (sentences.isEmpty() && facts.state() == GroupState.NOT_READY) {
+        List<Wait> waits = facts.inspection().waiting();
+        if (waits.isEmpty() && facts.state() == GroupState.NOT_READY) {
             return Stream.of(
                     FindingKind.TOPOLOGY
                             .info(
@@ -90,32 +90,26 @@ record WaitFindings(GroupFacts facts) {
                             .setAdvice(
                                     "If this lasts, check that the brokers can be reached and that Muster's principal may DESCRIBE the topics."));
         }
-        return sentences.stream().map(text -> topology(text).setAdvice(topologyAdvice(text)));
+        return waits.stream().map(wait -> topology(wait).setAdvice(topologyAdvice(wait.kind())));
     }
 
     /** Every application starts without its internal topics. That is a problem only once their creation has failed. */
-    private static Finding.Builder topology(String text) {
-        String sentence = Phrases.sentence(text.replaceFirst(": [A-Z_]+, ", " is not ready. "));
-        boolean beingCreated = text.contains(Response.StreamsStatus.Code.MISSING_INTERNAL_TOPICS.name())
-                && !text.contains("Creation failed");
+    private static Finding.Builder topology(Wait wait) {
+        String sentence = Phrases.sentence(wait.sentence());
+        boolean beingCreated = wait.kind() == Wait.Kind.MISSING_INTERNAL_TOPICS;
         return beingCreated ? FindingKind.TOPOLOGY.info(sentence) : FindingKind.TOPOLOGY.problem(sentence);
     }
 
-    private static String topologyAdvice(String text) {
-        if (text.contains(Response.StreamsStatus.Code.MISSING_SOURCE_TOPICS.name())) {
-            return "Create the source topics, or correct their names in the application.";
-        }
-        if (text.contains(Response.StreamsStatus.Code.MISSING_INTERNAL_TOPICS.name())) {
-            return "Muster creates internal topics with the application's credentials. If this lasts, let the application CREATE them, and check that there are enough brokers for its replication.factor.";
-        }
-        if (Stream.of(ClientLimit.TASKS, ClientLimit.TASK_PARTITIONS)
-                .anyMatch(limit -> text.contains("(" + limit.name() + ")"))) {
-            return "Split the application, or give it topics with fewer partitions.";
-        }
-        if (text.contains(Response.StreamsStatus.Code.INCORRECTLY_PARTITIONED_TOPICS.name())) {
-            return "Give joined topics the same number of partitions. If a source topic has grown, reset the application so that its internal topics are created anew.";
-        }
-        return "Finish the rollout of the new topology, or start an instance of the one that is in force.";
+    private static String topologyAdvice(Wait.Kind kind) {
+        return switch (kind) {
+            case MISSING_SOURCE_TOPICS -> "Create the source topics, or correct their names in the application.";
+            case MISSING_INTERNAL_TOPICS, CREATION_FAILED ->
+                "Muster creates internal topics with the application's credentials. If this lasts, let the application CREATE them, and check that there are enough brokers for its replication.factor.";
+            case TOO_MANY_TASKS -> "Split the application, or give it topics with fewer partitions.";
+            case WRONG_PARTITION_COUNTS ->
+                "Give joined topics the same number of partitions. If a source topic has grown, reset the application so that its internal topics are created anew.";
+            case OTHER -> "Finish the rollout of the new topology, or start an instance of the one that is in force.";
+        };
     }
 
     private Optional<Finding.Builder> newcomerDelay() {

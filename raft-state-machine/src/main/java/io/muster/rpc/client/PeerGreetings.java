@@ -40,13 +40,12 @@ public final class PeerGreetings {
          */
         record SameCluster(String nodeId, ClusterIdentity cluster, boolean empty) implements Answer {}
 
-        /** Nobody answered there, or nobody with the cluster's credentials. */
-        record NoAnswer(String nodeId, String reason) implements Answer {
-            /** Whether a server runs there that does not have the call. */
-            public boolean isUnimplemented() {
-                return reason.startsWith(Status.Code.UNIMPLEMENTED.name());
-            }
-        }
+        /**
+         * Nobody answered there, or nobody with the cluster's credentials.
+         *
+         * @param isUnimplemented whether a server runs there that does not have the call
+         */
+        record NoAnswer(String nodeId, String reason, boolean isUnimplemented) implements Answer {}
 
         /** The peer is not the expected node of this cluster, or it rejects our identity. */
         record Mismatch(String nodeId, String reason) implements Answer {}
@@ -71,7 +70,8 @@ public final class PeerGreetings {
                     ? new Answer.Mismatch(peer.nodeId(), String.valueOf(status.getDescription()))
                     : new Answer.NoAnswer(
                             peer.nodeId(),
-                            status.getCode() + (status.getDescription() == null ? "" : ": " + status.getDescription()));
+                            status.getCode() + (status.getDescription() == null ? "" : ": " + status.getDescription()),
+                            status.getCode() == Status.Code.UNIMPLEMENTED);
         } finally {
             channel.shutdownNow();
         }

@@ -1,6 +1,7 @@
 package io.muster.runtime.budget;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.muster.core.limit.ServiceLimit;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
@@ -68,8 +69,9 @@ public final class QueuedCommands {
         if (!part.take(groupId, bytes)) {
             pending.refuse(
                     GroupError.COORDINATOR_LOAD_IN_PROGRESS,
-                    "Too many such requests wait for the coordinator. The limit is " + ByteSizes.text(part.limitBytes)
-                            + ", and half of that for one group (QUEUED_REQUEST_BYTES).");
+                    ServiceLimit.QUEUED_REQUEST_BYTES.refusal(
+                            "Too many such requests wait for the coordinator. The limit is "
+                                    + ByteSizes.text(part.limitBytes) + ", and half of that for one group"));
             return true;
         }
         var unused = pending.answer().whenComplete((response, failure) -> part.add(groupId, -bytes));

@@ -1,5 +1,7 @@
 package io.muster.runtime.budget;
 
+import io.muster.core.limit.RefusalCause;
+import io.muster.core.limit.ServiceLimit;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
@@ -351,7 +353,18 @@ public final class StateBudget {
     /** @param alone whether no other request shares the blame; otherwise the client may succeed if it retries */
     private void refuse(PendingCommand pending, Verdict verdict, String message, boolean alone) {
         report(pending.command().groupId(), message);
-        pending.refuse(alone ? error(pending.command(), verdict) : GroupError.COORDINATOR_LOAD_IN_PROGRESS, message);
+        pending.refuse(
+                alone ? error(pending.command(), verdict) : GroupError.COORDINATOR_LOAD_IN_PROGRESS,
+                causeOf(verdict).withMessage(message));
+    }
+
+    private static RefusalCause causeOf(Verdict verdict) {
+        return switch (verdict) {
+            case TENANT_FULL -> ServiceLimit.TENANT_LIMIT;
+            case GROUP_FULL -> ServiceLimit.GROUP_STATE_BYTES;
+            case SHARD_FULL -> ServiceLimit.SHARD_STATE_BYTES;
+            case FITS, FITS_RESERVE, LOADING -> RefusalCause.Other.NONE;
+        };
     }
 
     /** A full group or tenant fails its client, as with Kafka's maximum size. A full shard is not this client's fault, so it retries. */

@@ -1,5 +1,6 @@
 package io.muster.runtime.mailbox;
 
+import io.muster.core.limit.RefusalReason;
 import io.muster.core.limit.ServiceLimit;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.ClassicCommand;
@@ -110,6 +111,10 @@ public record PendingCommand(
     }
 
     public void refuse(GroupError error, String message) {
-        answer.complete(new Response.Refused(error, message));
+        refuse(error, RefusalReason.of(message));
+    }
+
+    public void refuse(GroupError error, RefusalReason reason) {
+        answer.complete(new Response.Refused(error, reason));
     }
 }

@@ -23,10 +23,12 @@ import io.muster.runtime.query.ShardHealth;
 import io.muster.runtime.query.ShardHealth.FailingGroup;
 import io.muster.runtime.query.ShardHealth.OverdueTopics;
 import io.muster.runtime.query.ShardHealth.StuckThread;
-import io.muster.session.ConnectedGateways;
+import io.muster.session.GatewayWarning;
 import io.muster.session.LimitUse;
 import io.muster.wire.LimitsCodec;
+import io.muster.wire.OlderPeers;
 import io.muster.wire.ShardHealthCodec;
+import io.muster.wire.WarningCodec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -216,12 +218,12 @@ class DiagnosisTest {
         facts.get("a").setGroups(groups("stuck", "STUCK", Finding.Severity.SEVERITY_PROBLEM));
         DiagnoseResponse.Builder answer = DiagnoseResponse.newBuilder().addAllResults(results());
         answer.getResultsBuilderList().forEach(CheckResult.Builder::clearTolerated);
-        assertThat(OlderDiagnoses.revise(answer.build()).getResultsList())
+        assertThat(OlderPeers.revise(answer.build()).getResultsList())
                 .anyMatch(each -> each.getSeverity() == Severity.SEVERITY_WARNING);
 
         answer.addResultsBuilder().setCheck("versions").setSeverity(Severity.SEVERITY_NOTE);
         answer.addResultsBuilder().setCheck("disk").setSeverity(Severity.SEVERITY_WARNING);
-        assertThat(OlderDiagnoses.revise(answer.build()).getResultsList())
+        assertThat(OlderPeers.revise(answer.build()).getResultsList())
                 .filteredOn(each -> each.getSeverity() == Severity.SEVERITY_WARNING)
                 .map(CheckResult::getCheck)
                 .containsExactly("disk");
@@ -309,13 +311,27 @@ class DiagnosisTest {
 
     @Test
     void upstreamAway_isNamedOncePerGateway() {
-        nodes.values().forEach(node -> node.addGatewayTroubles("b-1: " + ConnectedGateways.UPSTREAM_UNREACHABLE));
+        nodes.values().forEach(node -> node.addGatewayTroubles("b-1: upstream cannot be reached"));
         shard("a").getClaimsBuilder().setInTrouble(2);
 
         assertThat(remarks())
                 .containsExactly(
                         "WARNING claims: 2 claim(s) are in trouble, which can hold up commits and hand-overs",
                         "PROBLEM upstream: gateway b-1: upstream cannot be reached");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "UPSTREAM_UNREACHABLE, PROBLEM upstream: gateway b-1: steps aside",
+        "WRONG_LAYOUT, PROBLEM upstream: steps aside",
+        "UNCHECKED_LAYOUT, WARNING upstream: steps aside",
+        "OTHER, WARNING upstream: gateway b-1: steps aside"
+    })
+    void gatewayWarning_isJudgedByItsKind_whateverItsWords(GatewayWarning.Kind kind, String remark) {
+        var warning = new GatewayWarning.Reported("b-1", new GatewayWarning(kind, "steps aside"));
+        nodes.values().forEach(node -> WarningCodec.describe(warning, node));
+
+        assertThat(remarks()).containsExactly(remark);
     }
 
     @Test

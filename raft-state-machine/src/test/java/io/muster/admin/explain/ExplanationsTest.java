@@ -181,15 +181,15 @@ final class ExplanationsTest {
 
     @Test
     void refusal_forMemoryOrATenantsLimit_isReportedAtOnce_andDoesNotBlameTheBrokers() {
-        Map.of("COORDINATOR_NOT_AVAILABLE", "(SHARD_STATE_BYTES)", "GROUP_MAX_SIZE_REACHED", "(TENANT_LIMIT)")
+        Map.of("COORDINATOR_NOT_AVAILABLE", "SHARD_STATE_BYTES", "GROUP_MAX_SIZE_REACHED", "TENANT_LIMIT")
                 .forEach((error, limit) -> {
                     AdminWire.Refusal.Builder refusal = refusal(error, 2_000).toBuilder();
-                    refusal.getClientsBuilder(0).setMessage("No room " + limit + ".");
+                    refusal.getClientsBuilder(0).setCause(limit).setMessage("No room.");
 
                     GroupExplanation explanation = Explanations.withRefusals(PLAIN, List.of(refusal.build()));
 
                     assertThat(kinds(explanation)).containsExactly("REFUSED SEVERITY_WARNING");
-                    assertThat(explanation.getFindings(0).getText()).contains(limit);
+                    assertThat(explanation.getFindings(0).getText()).contains("No room.");
                     assertThat(explanation.getFindings(0).getAdvice())
                             .contains("muster tenants list")
                             .doesNotContain("brokers");

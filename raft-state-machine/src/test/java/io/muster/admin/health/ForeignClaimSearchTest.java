@@ -3,6 +3,7 @@ package io.muster.admin.health;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.value.claim.ClaimMarks;
 import io.muster.core.value.member.ClientInfo;
 import io.muster.rpc.proto.AdminWire.ForeignClaims;
@@ -73,7 +74,8 @@ class ForeignClaimSearchTest {
         refusals.put(RefusalTally.of(
                 new RefusalTally.Key(refusedGroup, "JoinGroup", "COORDINATOR_LOAD_IN_PROGRESS", "gateway"),
                 RefusalTally.Pool.TRANSIENT,
-                new RefusalTally.RefusedClient(new ClientInfo("app", "/10.0.0.1"), "", "", nowMillis)));
+                new RefusalTally.RefusedClient(
+                        new ClientInfo("app", "/10.0.0.1"), "", RefusalCause.Other.NONE, "", nowMillis)));
         assertThat(facts().getForeignClaimsDelayClients()).isEqualTo(delays);
 
         nowMillis += 120_000;

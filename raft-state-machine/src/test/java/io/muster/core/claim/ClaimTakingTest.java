@@ -5,6 +5,7 @@ import static io.muster.core.claim.ClaimStory.SESSION_MILLIS;
 import static io.muster.core.claim.ClaimStory.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommitCommand;
@@ -18,7 +19,6 @@ import io.muster.core.value.TimerChange;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.claim.Claim;
 import io.muster.core.value.claim.ClaimIdentity;
-import io.muster.core.value.claim.ClaimMarks;
 import io.muster.core.value.member.ClientInfo;
 import java.util.HashSet;
 import java.util.Set;
@@ -126,7 +126,9 @@ class ClaimTakingTest {
         // Then
         assertThat(story.last().replies().get(0).response())
                 .isEqualTo(new Response.Refused(
-                        GroupError.COORDINATOR_LOAD_IN_PROGRESS, ClaimMarks.WAITING + ": the reason"));
+                        GroupError.COORDINATOR_LOAD_IN_PROGRESS,
+                        RefusalCause.Other.FOREIGN_CLAIM.withMessage(
+                                "The group waits for the end of another cluster's claim: the reason")));
         assertThat(story.join(true)).isFalse();
         assertThat(story.asked()).hasSize(1);
     }

@@ -40,7 +40,9 @@ class TopicPatternTest {
         for (int round = 0; round < Integer.getInteger("fuzz.patterns", 20_000); round++) {
             String text = tokens(random, 1 + random.nextInt(9));
             TopicPattern pattern = TopicPattern.of(text);
-            if (pattern.refusal().filter(why -> why.contains("U+00FF")).isPresent()) {
+            if (pattern.refusal()
+                    .filter(why -> why.message().contains("U+00FF"))
+                    .isPresent()) {
                 continue;
             }
             try {
@@ -56,7 +58,7 @@ class TopicPatternTest {
                         .isEqualTo(NAMES.stream().filter(expected::matches).toList());
                 valid++;
             } catch (PatternSyntaxException e) {
-                assertThat(pattern.refusal())
+                assertThat(pattern.refusal().map(RefusalReason::message))
                         .as("seed %d", SEED)
                         .contains("SubscribedTopicRegex `" + text + "` is not a valid regular expression: "
                                 + e.getDescription() + ".");
@@ -95,7 +97,7 @@ class TopicPatternTest {
                 "((){1000}){1000}"
             })
     void repeats_pastTheSize_areRefused(String text) {
-        assertThat(TopicPattern.of(text).refusal().orElseThrow()).contains("PATTERN_SIZE");
+        assertThat(TopicPattern.of(text).refusal().orElseThrow().message()).contains("PATTERN_SIZE");
     }
 
     @Test
@@ -103,8 +105,10 @@ class TopicPatternTest {
         String atLimit = "a{999}".repeat(25) + "a".repeat(24);
 
         assertThat(TopicPattern.of(atLimit).size()).isEqualTo(ClientLimit.PATTERN_SIZE.max());
-        assertThat(TopicPattern.of(atLimit + "a").refusal().orElseThrow()).contains("PATTERN_SIZE");
-        assertThat(TopicPattern.of("\\pL".repeat(250)).refusal().orElseThrow()).contains("PATTERN_SIZE");
+        assertThat(TopicPattern.of(atLimit + "a").refusal().orElseThrow().message())
+                .contains("PATTERN_SIZE");
+        assertThat(TopicPattern.of("\\pL".repeat(250)).refusal().orElseThrow().message())
+                .contains("PATTERN_SIZE");
     }
 
     @Test
@@ -112,8 +116,10 @@ class TopicPatternTest {
         int max = ClientLimit.PATTERN_DEPTH.max();
 
         assertThat(TopicPattern.of(nested(max)).refusal()).isEmpty();
-        assertThat(TopicPattern.of(nested(max + 1)).refusal().orElseThrow()).contains("PATTERN_DEPTH");
-        assertThat(TopicPattern.of(nested(5_000)).refusal().orElseThrow()).contains("PATTERN_DEPTH");
+        assertThat(TopicPattern.of(nested(max + 1)).refusal().orElseThrow().message())
+                .contains("PATTERN_DEPTH");
+        assertThat(TopicPattern.of(nested(5_000)).refusal().orElseThrow().message())
+                .contains("PATTERN_DEPTH");
     }
 
     @Test
@@ -121,7 +127,8 @@ class TopicPatternTest {
         assertThat(TopicPattern.of("a".repeat(MAX_LENGTH)).refusal()).isEmpty();
         assertThat(TopicPattern.of("\uFFFD".repeat(MAX_LENGTH / 3 + 1))
                         .refusal()
-                        .orElseThrow())
+                        .orElseThrow()
+                        .message())
                 .contains("STRING_BYTES")
                 .hasSizeLessThan(2_000);
     }
@@ -129,7 +136,7 @@ class TopicPatternTest {
     @ParameterizedTest
     @ValueSource(strings = {"(?i)\u1C80", "(?i)\\x{1C80}", "(?i:[a-\\x{2000}])", "(?si)\\Q\u1C80\\E"})
     void folding_thatRe2jNeverEnds_isRefused(String text) {
-        assertThat(TopicPattern.of(text).refusal().orElseThrow()).contains("ignores case");
+        assertThat(TopicPattern.of(text).refusal().orElseThrow().message()).contains("ignores case");
     }
 
     @Test

@@ -248,7 +248,8 @@ final class SimulatedLoad {
                                 idOf(each), List.of(idOf(each)), owners[each], now >= logs[each].readFrom))
                         .toList(),
                 fit,
-                now < warmAt ? Layout.WARM_UPS : "");
+                now < warmAt ? "warming up" : "",
+                now < warmAt);
     }
 
     private void sample() {

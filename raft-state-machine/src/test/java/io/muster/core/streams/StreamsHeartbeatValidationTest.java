@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.GroupEngine;
 import io.muster.core.collection.Partitions;
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.ConsumerGroupRecord;
+import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat.Sender;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.message.StreamsHeartbeat;
@@ -16,6 +18,7 @@ import io.muster.core.state.LeaderMemory;
 import io.muster.core.topology.Topologies;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
+import io.muster.core.value.GroupType;
 import io.muster.core.value.member.ClientInfo;
 import io.muster.core.value.topic.TopicCatalogue;
 import io.muster.core.value.topology.Topology;
@@ -115,6 +118,20 @@ class StreamsHeartbeatValidationTest {
                 .isEqualTo(new Refused(GroupError.GROUP_ID_NOT_FOUND, "Group g is not a streams group."));
         assertThat(decision.records()).isEmpty();
         assertThat(decision.effects()).isEmpty();
+    }
+
+    /** A gateway of 0.5.0 needs the end of the message. */
+    @Test
+    void describe_ofAnAbsentGroup_saysSoInItsCauseAndItsMessage() {
+        DecisionContext context =
+                new DecisionContext(1, TopicCatalogue.EMPTY, CoordinatorConfig.defaults("blue"), LeaderMemory.UNKNOWN);
+        Arrival describe = new Arrival(new GroupCommand.Describe("g", GroupType.STREAMS), 1, "fresh", true);
+
+        var decision = GroupEngine.create().decide(Group.absent("g"), List.of(describe), context);
+
+        Refused refused = (Refused) decision.replies().get(0).response();
+        assertThat(refused.cause()).isEqualTo(RefusalCause.Other.NO_SUCH_GROUP);
+        assertThat(refused.message()).endsWith(" not found.");
     }
 
     private static Optional<GroupError> refusal(Topology topology) {

@@ -12,6 +12,8 @@ import io.muster.core.collection.Partitions;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.message.BrokerQuestion;
 import io.muster.core.message.CommonRecord;
+import io.muster.core.message.GroupInspection;
+import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.message.Response.StreamsHeartbeatResponse;
@@ -105,6 +107,9 @@ class StreamsLimitsTest {
         group.topics(Map.of("in", 251));
 
         assertThat(application.round().get(0).status()).containsExactly(tooLarge(ClientLimit.TASK_PARTITIONS, 251_000));
+        assertThat(((GroupInspection) group.decide(new OperatorCommand.Inspect(MeteredGroup.GROUP))).waiting())
+                .extracting(GroupInspection.Wait::kind)
+                .containsExactly(GroupInspection.Wait.Kind.TOO_MANY_TASKS);
     }
 
     @Test

@@ -63,7 +63,9 @@ final class StreamsStoryFormat implements StoryText.TypeFormat {
             return Optional.of(description(description));
         } else if (response instanceof GroupInspection inspection) {
             return Optional.of(
-                    inspection.waiting().isEmpty() ? "waits for nothing" : String.join("; ", inspection.waiting()));
+                    inspection.waiting().isEmpty()
+                            ? "waits for nothing"
+                            : String.join("; ", inspection.waitingTexts()));
         }
         return Optional.empty();
     }

@@ -100,6 +100,10 @@ final class OwnResponses {
                 refusal.error().name(),
                 TRANSIENT.contains(refusal.error()),
                 new RefusalTally.RefusedClient(
-                        client, refusal.memberId(), refusal.message(), System.currentTimeMillis())));
+                        client,
+                        refusal.memberId(),
+                        request.causeOfRefusal(refusal.groupId()),
+                        refusal.message(),
+                        System.currentTimeMillis())));
     }
 }

@@ -24,6 +24,7 @@ import io.muster.session.ConnectedGateway.RequestedOperation;
 import io.muster.session.ConnectedGateway.TopicRefresh;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.GatewayPresence;
+import io.muster.session.GatewayWarning;
 import io.muster.session.LocalCoordinator;
 import io.muster.session.Reach;
 import io.muster.session.ShardLeadership;
@@ -64,7 +65,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     private final RefusalReports refusals;
     private final LimitReports limits;
     private final HeartbeatLeases leases;
-    private volatile List<String> warnings = List.of();
+    private volatile List<GatewayWarning> warnings = List.of();
 
     /**
      * Begins to connect to all nodes and returns at once.
@@ -177,10 +178,10 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
                 && refused.error() == GroupError.GROUP_ID_NOT_FOUND) {
             owned.notFound(routing.shardOf(command.groupId()), command.groupId());
         }
-        // Kafka's responses to these have no message, so recordRefusal cannot tell the limit. Commits are left out,
-        // because the gateway repeats them.
+        // The classic APIs keep no cause with their request, so recordRefusal cannot tell the limit.
+        // Commits are left out, because the gateway repeats them.
         if (response instanceof Response.Refused refused && command instanceof ClassicCommand) {
-            limits.onError(command.groupId(), refused.error().name(), refused.message());
+            limits.onError(command.groupId(), refused.cause(), refused.message());
         }
         leases.onResponse(routing.shardOf(command.groupId()), command, response);
         decided.complete(response);
@@ -256,15 +257,16 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
     }
 
     @Override
-    public void setWarnings(List<String> lines) {
-        warnings = List.copyOf(lines);
-        transport.sessions().forEach(session -> session.reports().setWarnings(lines));
+    public void setWarnings(List<GatewayWarning> current) {
+        warnings = List.copyOf(current);
+        transport.sessions().forEach(session -> session.reports().setWarnings(current));
     }
 
     @Override
     public void recordRefusal(ClientRefusal refusal) {
         refusals.add(refusal, owns(refusal.groupId()));
-        limits.onError(refusal.groupId(), refusal.error(), refusal.client().message());
+        limits.onError(
+                refusal.groupId(), refusal.client().cause(), refusal.client().message());
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.member.ShardTime;
 import io.muster.runtime.query.GroupSummary;
+import io.muster.session.GatewayWarning;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -64,8 +65,8 @@ public interface Coordinator {
      */
     void topicsChanged(Set<String> names, Set<String> deleted);
 
-    /** Replaces this gateway's warnings for operators on all nodes, one line each. */
-    void setWarnings(List<String> lines);
+    /** Replaces this gateway's warnings for operators on all nodes. */
+    void setWarnings(List<GatewayWarning> warnings);
 
     /** Lets operators find a refusal that a client got. Returns at once. */
     void recordRefusal(ClientRefusal refusal);

@@ -2,8 +2,8 @@ package io.muster.gateway.coordinator;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.core.limit.ClientText;
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.limit.ServiceLimit;
-import io.muster.core.value.GroupError;
 import io.muster.session.LimitUse;
 import java.time.Duration;
 import java.util.HashMap;
@@ -49,28 +49,21 @@ public final class LimitReports {
     /**
      * Counts a refusal.
      *
-     * @param limit the name of a {@code ServiceLimit} or a {@code ClientLimit}
      * @param message may be empty
      */
-    public synchronized void add(String limit, String who, String message) {
+    public synchronized void add(RefusalCause limit, String who, String message) {
+
         long now = nanoClock.getAsLong();
         String text = ClientText.truncate(who, MAX_WHO_LENGTH)
                 + (message.isEmpty() ? "" : ": " + ClientText.truncate(message, MAX_MESSAGE_LENGTH));
-        runs.merge(limit, new Run(1, now, now, text), Run::followedBy);
+        runs.merge(limit.name(), new Run(1, now, now, text), Run::followedBy);
     }
 
     /** Counts an error about a group, if a limit caused it. */
-    void onError(String groupId, String error, String message) {
-        ServiceLimit.namedIn(message)
-                .or(() -> isGroupFull(error, message)
-                        ? Optional.of(ServiceLimit.GROUP_MAX_SIZE.name())
-                        : Optional.empty())
-                .ifPresent(limit -> add(limit, "group " + groupId, message));
-    }
-
-    /** This refusal has Kafka's words, which name no limit. One without a message is a broker's, or was counted when the leader sent it. */
-    private static boolean isGroupFull(String error, String message) {
-        return error.equals(GroupError.GROUP_MAX_SIZE_REACHED.name()) && !message.isEmpty();
+    void onError(String groupId, RefusalCause cause, String message) {
+        if (cause.isLimit()) {
+            add(cause, "group " + groupId, message);
+        }
     }
 
     void onOpened(NodeSession session) {

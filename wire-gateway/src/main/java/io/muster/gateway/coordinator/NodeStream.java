@@ -15,6 +15,7 @@ import io.muster.runtime.port.TopicReport;
 import io.muster.security.RefusedPeerLog;
 import io.muster.session.GatewayPresence;
 import io.muster.session.GatewayReports;
+import io.muster.session.GatewayWarning;
 import io.muster.session.LimitUse;
 import io.muster.session.ReachReport;
 import io.muster.session.RefusalTally;
@@ -26,6 +27,7 @@ import io.muster.wire.OperationCodec;
 import io.muster.wire.PresenceCodec;
 import io.muster.wire.ReachCodec;
 import io.muster.wire.RefusalCodec;
+import io.muster.wire.WarningCodec;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -173,9 +175,8 @@ final class NodeStream
     }
 
     @Override
-    public void setWarnings(List<String> lines) {
-        send(Wire.GatewayFrame.newBuilder()
-                .setTroubles(Wire.Troubles.newBuilder().addAllTroubles(lines)));
+    public void setWarnings(List<GatewayWarning> warnings) {
+        send(Wire.GatewayFrame.newBuilder().setTroubles(WarningCodec.encode(warnings)));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.muster.gateway.coordinator;
 
+import io.muster.core.limit.RefusalReason;
 import io.muster.core.message.Command;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.message.Response;
@@ -32,9 +33,13 @@ record PendingRequest(
     }
 
     /** Answers that the request was not carried out. Like {@link #abandon}, never called under a lock. */
-    void refuse(String message) {
+    void refuse(RefusalReason reason) {
         answer.accept(
-                new CoordinatorAnswer.Decided(new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, message)));
+                new CoordinatorAnswer.Decided(new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, reason)));
+    }
+
+    void refuse(String message) {
+        refuse(RefusalReason.of(message));
     }
 
     /** A request that was sent but not answered has an unknown outcome. */

@@ -5,8 +5,8 @@ import io.muster.gateway.metrics.Meters;
 import io.muster.gateway.upstream.BrokerAddress;
 import io.muster.gateway.upstream.UpstreamException;
 import io.muster.gateway.upstream.VirtualBrokers;
-import io.muster.session.ConnectedGateways;
-import io.muster.session.LeaderlessOffsets;
+import io.muster.session.GatewayWarning;
+import io.muster.session.GatewayWarning.Kind;
 import io.muster.support.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,13 +27,13 @@ public final class LayoutWatch implements AutoCloseable {
 
     private final LayoutReader reader;
     private final VirtualBrokers coordinators;
-    private final Consumer<List<String>> report;
+    private final Consumer<List<GatewayWarning>> report;
     private final Map<Integer, Integer> ports = new ConcurrentHashMap<>();
     private final Scheduler thread = new Scheduler("layout-watch");
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private Optional<LayoutMeters> meters = Optional.empty();
     private long rounds;
-    private List<String> reported = List.of();
+    private List<GatewayWarning> reported = List.of();
 
     /** The gateway's sockets, as in {@link VirtualBrokers.Listeners}. */
     public interface CoordinatorPorts {
@@ -44,7 +44,10 @@ public final class LayoutWatch implements AutoCloseable {
 
     /** @param report receives all warnings whenever they change */
     public LayoutWatch(
-            LayoutReader reader, DirectListener listener, CoordinatorPorts sockets, Consumer<List<String>> report) {
+            LayoutReader reader,
+            DirectListener listener,
+            CoordinatorPorts sockets,
+            Consumer<List<GatewayWarning>> report) {
         this.reader = reader;
         this.report = report;
         VirtualBrokers.Listeners listeners = new VirtualBrokers.Listeners() {
@@ -96,7 +99,7 @@ public final class LayoutWatch implements AutoCloseable {
             onLayout(layout);
         } catch (UpstreamException e) {
             LOG.debug("the layout cannot be read", e);
-            report(List.of(LeaderlessOffsets.UNKNOWN));
+            report(List.of(unchecked("no broker answers")));
             reader.markStale();
         } finally {
             started.complete(null);
@@ -127,19 +130,32 @@ public final class LayoutWatch implements AutoCloseable {
                 layout.misplaced(),
                 faults.size() + layout.unchecked().size()));
         faults.addAll(layout.placementFaults());
-        List<String> lines = new ArrayList<>();
-        faults.forEach(fault -> lines.add(ConnectedGateways.WRONG_LAYOUT + ": " + fault));
-        layout.unchecked().forEach(reason -> lines.add(ConnectedGateways.UNCHECKED_LAYOUT + ": " + reason));
+        List<GatewayWarning> lines = new ArrayList<>();
+        faults.forEach(fault ->
+                lines.add(new GatewayWarning(Kind.WRONG_LAYOUT, "the layout for direct records is wrong: " + fault)));
+        layout.unchecked().forEach(reason -> lines.add(unchecked(reason)));
         List<Integer> leaderless = layout.ledBy(leader -> leader < 0);
         if (!leaderless.isEmpty()) {
-            lines.add(new LeaderlessOffsets(leaderless, layout.offsets().size()).warning());
+            int total = layout.offsets().size();
+            lines.add(new GatewayWarning(
+                    new GatewayWarning.LeaderlessOffsets(leaderless, total),
+                    "clients on the direct listener find no coordinator for these partitions of __consumer_offsets: "
+                            + leaderless + " of " + total));
         }
         report(lines);
     }
 
-    private void report(List<String> lines) {
+    private static GatewayWarning unchecked(String reason) {
+        return new GatewayWarning(
+                Kind.UNCHECKED_LAYOUT, "the layout for direct records is not fully checked: " + reason);
+    }
+
+    private void report(List<GatewayWarning> lines) {
         if (!lines.equals(reported) && !thread.isShutdown()) {
-            lines.stream().filter(line -> !reported.contains(line)).forEach(LOG::warn);
+            lines.stream()
+                    .filter(line -> !reported.contains(line))
+                    .map(GatewayWarning::text)
+                    .forEach(LOG::warn);
             reported = lines;
             report.accept(lines);
         }

@@ -66,6 +66,8 @@ public interface ClientSession {
      * themselves.
      */
     default CompletableFuture<Response> ask(Command command, KafkaRequest request) {
-        return offsets().ask(command, request.deadlineNanos());
+        return offsets()
+                .ask(command, request.deadlineNanos())
+                .thenApply(answer -> request.onAnswer(command.groupId(), answer));
     }
 }

@@ -1,6 +1,7 @@
 package io.muster.gateway.message;
 
 import io.muster.core.limit.ClientLimit;
+import io.muster.core.limit.RefusalReason;
 import java.util.Optional;
 
 /** What it would cost to decode a message, as {@link MessageLayout} adds it up. */
@@ -15,12 +16,12 @@ final class DecodeCost {
     }
 
     /** The refusal, if there are too many elements in all lists together. */
-    Optional<String> tooManyElements() {
-        return ClientLimit.REQUEST_ELEMENTS.refusal(elements);
+    Optional<RefusalReason> tooManyElements() {
+        return ClientLimit.REQUEST_ELEMENTS.check(elements);
     }
 
     /** The refusal, if the keyed lists together take too long to fill. */
-    Optional<String> tooManyKeys() {
+    Optional<RefusalReason> tooManyKeys() {
         return HashCollisions.refusal(keySteps);
     }
 

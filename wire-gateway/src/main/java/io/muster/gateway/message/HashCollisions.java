@@ -1,6 +1,7 @@
 package io.muster.gateway.message;
 
 import io.muster.core.limit.ClientLimit;
+import io.muster.core.limit.RefusalReason;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.MessageUtil;
@@ -20,12 +21,12 @@ public final class HashCollisions {
     private HashCollisions() {}
 
     /** The refusal, if a list of these generated elements would take too long to fill. */
-    public static Optional<String> refusal(Stream<?> elements) {
+    public static Optional<RefusalReason> refusal(Stream<?> elements) {
         return refusal(steps(elements.mapToInt(Object::hashCode).toArray()));
     }
 
     /** Like {@link #refusal(Stream)}, for a list that is created with {@link #roomFor} all elements. That takes quadratic time at worst. */
-    public static Optional<String> refusalIfSized(Stream<?> elements) {
+    public static Optional<RefusalReason> refusalIfSized(Stream<?> elements) {
         int[] hashes = elements.mapToInt(Object::hashCode).toArray();
         boolean[] taken = new boolean[2 * roomFor(hashes.length) + 1];
         long steps = 0;
@@ -44,8 +45,8 @@ public final class HashCollisions {
         return elements + 1;
     }
 
-    static Optional<String> refusal(long steps) {
-        return ClientLimit.KEYED_ELEMENTS.refusal((long) Math.ceil(Math.sqrt((double) steps)));
+    static Optional<RefusalReason> refusal(long steps) {
+        return ClientLimit.KEYED_ELEMENTS.check((long) Math.ceil(Math.sqrt((double) steps)));
     }
 
     /** The most work in any table. A list starts empty, with room for all elements, or with the most that Kafka's readers reserve. */

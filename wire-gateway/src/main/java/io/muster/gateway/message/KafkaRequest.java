@@ -1,8 +1,13 @@
 package io.muster.gateway.message;
 
 import io.muster.core.limit.ClientLimit;
+import io.muster.core.limit.RefusalCause;
+import io.muster.core.limit.RefusalReason;
+import io.muster.core.message.Response;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,6 +44,7 @@ public final class KafkaRequest {
     private boolean refusedEarly;
     private @Nullable ApiMessage decoded;
     private @Nullable ApiMessage head;
+    private @Nullable Map<String, RefusalCause> causes;
 
     private KafkaRequest(
             ApiKeys api,
@@ -194,7 +200,7 @@ public final class KafkaRequest {
      */
     public Stream<Struct> elementsOf(String list) throws MalformedRequestException {
         requireSupportedVersion();
-        refuseIf(ClientLimit.DECODED_REQUEST_BYTES.refusal(bytes.size()));
+        refuseIf(ClientLimit.DECODED_REQUEST_BYTES.check(bytes.size()));
         try {
             ByteBuffer whole = bytes.whole().get().position(headerSize);
             MessageLayout layout = MessageLayout.of(api.messageType.newRequest().getClass(), version);
@@ -212,22 +218,23 @@ public final class KafkaRequest {
      *
      * @throws MalformedRequestException also for a request that no application sends, so that it does not cost the broker either
      */
-    private Optional<String> decode(DecodeAllowance.Need need) throws MalformedRequestException {
+    private Optional<RefusalReason> decode(DecodeAllowance.Need need) throws MalformedRequestException {
         requireSupportedVersion();
         boolean isLarge = bytes.size() > bytes.maxGroupRequestSize();
         if (isLarge && (api == ApiKeys.JOIN_GROUP || api == ApiKeys.SYNC_GROUP)) {
             // The size of other group requests is checked when their first bytes arrive.
-            return Optional.of("It has " + bytes.size() + " bytes, and the limit is " + bytes.maxGroupRequestSize()
-                    + " (gateway.maxGroupRequestBytes).");
+            return Optional.of(RefusalReason.of("It has " + bytes.size() + " bytes, and the limit is "
+                    + bytes.maxGroupRequestSize() + " (gateway.maxGroupRequestBytes)."));
         }
-        refuseIf(ClientLimit.DECODED_REQUEST_BYTES.refusal(bytes.size()));
+        refuseIf(ClientLimit.DECODED_REQUEST_BYTES.check(bytes.size()));
         try {
             ApiMessage message = api.messageType.newRequest();
             ByteBuffer whole = bytes.whole().get().position(headerSize);
             whole = isOldCommit ? OldCommits.asVersion2(whole) : whole;
             DecodeCost cost = MessageLayout.of(message.getClass(), version).measure(whole);
             refuseIf(cost.tooManyElements());
-            Optional<String> refusal = cost.tooManyKeys().or(() -> reserve(bytes.size(), cost.objectBytes(), need));
+            Optional<RefusalReason> refusal =
+                    cost.tooManyKeys().or(() -> reserve(bytes.size(), cost.objectBytes(), need));
             if (refusal.isEmpty()) {
                 message.read(new ByteBufferAccessor(whole), version);
                 decoded = message;
@@ -239,20 +246,42 @@ public final class KafkaRequest {
     }
 
     /** Returns the refusal if there is no memory. */
-    private Optional<String> reserve(int size, long objectBytes, DecodeAllowance.Need need) {
+    private Optional<RefusalReason> reserve(int size, long objectBytes, DecodeAllowance.Need need) {
         long heapBytes = (long) HEAP_BYTES_PER_BYTE * size + COPIES * objectBytes;
         if (!memory.take(heapBytes, need)) {
-            return Optional.of("The gateway has no memory to decode it.");
+            return Optional.of(RefusalReason.of("The gateway has no memory to decode it."));
         }
         decodedBytes += heapBytes;
         return Optional.empty();
     }
 
     /** Ends the connection if the request exceeds a limit; the reason is logged. */
-    public void refuseIf(Optional<String> refusal) throws MalformedRequestException {
+    public void refuseIf(Optional<RefusalReason> refusal) throws MalformedRequestException {
         if (refusal.isPresent()) {
-            throw new MalformedRequestException(api.name + " is refused. " + refusal.get());
+            throw new MalformedRequestException(refusal.get()
+                    .cause()
+                    .withMessage(api.name + " is refused. " + refusal.get().message()));
         }
+    }
+
+    /** Keeps the cause of a refusal for the gateway's reports, because Kafka's responses have no field for it. Any thread may call it. */
+    public synchronized void onRefused(String groupId, RefusalCause cause) {
+        if (causes == null) {
+            causes = new HashMap<>();
+        }
+        causes.put(groupId, cause);
+    }
+
+    public synchronized RefusalCause causeOfRefusal(String groupId) {
+        return causes == null ? RefusalCause.Other.NONE : causes.getOrDefault(groupId, RefusalCause.Other.NONE);
+    }
+
+    /** Calls {@link #onRefused} if the answer about the group is a refusal, and returns the answer. */
+    public Response onAnswer(String groupId, Response answer) {
+        if (answer instanceof Response.Refused refused) {
+            onRefused(groupId, refused.cause());
+        }
+        return answer;
     }
 
     private void requireSupportedVersion() throws MalformedRequestException {

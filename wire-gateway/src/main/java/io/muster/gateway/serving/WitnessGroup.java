@@ -5,6 +5,7 @@ import io.muster.gateway.broker.ConnectionPool;
 import io.muster.gateway.broker.CoordinatorLookup;
 import io.muster.gateway.broker.KnownBrokers;
 import io.muster.gateway.upstream.UpstreamException;
+import io.muster.support.Futures;
 import io.muster.support.RepeatFilter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
@@ -157,7 +159,7 @@ public final class WitnessGroup implements ServingCheck.Witness {
                             ((DescribeGroupsResponse) response).data().groups().get(0);
                     Errors error = Errors.forCode(group.errorCode());
                     if (error != Errors.NONE && error != Errors.GROUP_ID_NOT_FOUND) {
-                        return CompletableFuture.failedFuture(new UpstreamException(error.message()));
+                        return CompletableFuture.failedFuture(UpstreamException.answered(error));
                     }
                     return CompletableFuture.completedFuture(group.members().stream()
                             .map(DescribedGroupMember::groupInstanceId)
@@ -210,9 +212,8 @@ public final class WitnessGroup implements ServingCheck.Witness {
             LOG.debug("the witness group cannot be used now", failure);
             coordinators.forget(groupId);
             dueNanos = network.nanoTime() + RETRY_NANOS;
-            String denial = Errors.GROUP_AUTHORIZATION_FAILED.message();
-            if (String.valueOf(failure.getMessage()).endsWith(denial)) {
-                warn(denial);
+            if (Futures.unwrap(failure).getCause() instanceof GroupAuthorizationException) {
+                warn(Errors.GROUP_AUTHORIZATION_FAILED.message());
                 dueNanos += Duration.ofMinutes(1).toNanos(); // the broker logs each denial
             }
         }

@@ -18,6 +18,7 @@ import io.muster.core.value.member.ShardTime;
 import io.muster.core.value.topic.TopicInfo;
 import io.muster.gateway.coordinator.CoordinatorClientConfig.NodeAddress;
 import io.muster.runtime.port.TopicReport;
+import io.muster.session.GatewayWarning;
 import io.muster.session.LocalCoordinator;
 import io.muster.session.ShardLeadership;
 import io.muster.support.Scheduler;
@@ -140,15 +141,19 @@ abstract class ClusterCoordinatorContract {
     @Test
     void warnings_areTheNodes_whileTheGatewayIsConnected() {
         // When
-        coordinator.setWarnings(List.of("no port for broker 3"));
+        coordinator.setWarnings(List.of(new GatewayWarning(GatewayWarning.Kind.STEPS_ASIDE, "no port for broker 3")));
 
         // Then
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () -> assertThat(one.gateways.warnings()).isEqualTo(List.of("gateway: no port for broker 3")));
+                .untilAsserted(() -> assertThat(one.gateways.warnings())
+                        .isEqualTo(List.of(new GatewayWarning.Reported(
+                                "gateway",
+                                new GatewayWarning(GatewayWarning.Kind.STEPS_ASIDE, "no port for broker 3")))));
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () -> assertThat(two.gateways.warnings()).isEqualTo(List.of("gateway: no port for broker 3")));
+                .untilAsserted(() -> assertThat(two.gateways.warnings())
+                        .isEqualTo(List.of(new GatewayWarning.Reported(
+                                "gateway",
+                                new GatewayWarning(GatewayWarning.Kind.STEPS_ASIDE, "no port for broker 3")))));
         coordinator.close();
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(one.gateways.warnings()).isEmpty());

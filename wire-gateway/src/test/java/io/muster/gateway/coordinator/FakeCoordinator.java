@@ -4,6 +4,7 @@ import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.member.ShardTime;
+import io.muster.session.GatewayWarning;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -43,7 +44,7 @@ public abstract class FakeCoordinator implements Coordinator {
     }
 
     @Override
-    public void setWarnings(List<String> lines) {}
+    public void setWarnings(List<GatewayWarning> warnings) {}
 
     @Override
     public void recordRefusal(ClientRefusal refusal) {}

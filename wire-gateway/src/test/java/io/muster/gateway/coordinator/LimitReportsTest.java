@@ -3,6 +3,7 @@ package io.muster.gateway.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.limit.ClientLimit;
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.limit.ServiceLimit;
 import io.muster.gateway.coordinator.LimitReports.Level;
 import io.muster.session.LimitUse;
@@ -27,12 +28,12 @@ class LimitReportsTest {
     void refusals_areCountedInRuns_andForgottenAfterTenMinutes() {
         for (int i = 0; i < 3; i++) {
             pass(50);
-            reports.add("OVERLOAD", "group g" + i, "");
+            reports.add(ServiceLimit.OVERLOAD, "group g" + i, "");
         }
         assertThat(reported()).containsExactly(new LimitUse("OVERLOAD", 0, 0, 3, 1, 0, "group g2"));
 
         pass(60);
-        reports.add("OVERLOAD", "group late", "why");
+        reports.add(ServiceLimit.OVERLOAD, "group late", "why");
         pass(599);
         assertThat(reported()).containsExactly(new LimitUse("OVERLOAD", 0, 0, 1, 9, 9, "group late: why"));
 
@@ -57,22 +58,19 @@ class LimitReportsTest {
     @ParameterizedTest
     @EnumSource
     void everyClientLimit_isCounted(ClientLimit limit) {
-        reports.onError("g", "INVALID_REQUEST", limit.refusal(Long.MAX_VALUE).orElseThrow());
+        reports.onError("g", limit.check(Long.MAX_VALUE).orElseThrow().cause(), "any words");
 
-        assertThat(reported())
-                .extracting(LimitUse::limit)
-                .containsExactly(limit == ClientLimit.TOPICS_ADDED_TO_FULL_WATCH ? "WATCHED_TOPICS" : limit.name());
+        assertThat(reported()).extracting(LimitUse::limit).containsExactly(limit.name());
     }
 
     @Test
     void errors_countOnlyIfALimitOfMustersCausedThem() {
-        reports.onError("g", "NOT_COORDINATOR", "There is no leader (MADE_UP).");
-        reports.onError("g", "UNSUPPORTED_ASSIGNOR", "ServerAssignor (OPEN_FILES) is not supported.");
-        reports.onError("at-the-brokers", "GROUP_MAX_SIZE_REACHED", "");
+        reports.onError("g", RefusalCause.Other.NONE, "ServerAssignor (OVERLOAD) is not supported.");
+        reports.onError("g", RefusalCause.Other.NO_SUCH_GROUP, "");
         assertThat(reported()).isEmpty();
 
-        reports.onError("g", "GROUP_MAX_SIZE_REACHED", "The consumer group has reached its maximum capacity.");
-        reports.onError("g", "GROUP_MAX_SIZE_REACHED", ServiceLimit.TENANT_LIMIT.refusal("No more"));
+        reports.onError("g", ServiceLimit.GROUP_MAX_SIZE, "");
+        reports.onError("g", ServiceLimit.TENANT_LIMIT, "any words");
         assertThat(reported()).extracting(LimitUse::limit).containsExactly("GROUP_MAX_SIZE", "TENANT_LIMIT");
     }
 

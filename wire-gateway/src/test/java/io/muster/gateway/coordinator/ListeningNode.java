@@ -5,6 +5,7 @@ import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.port.TopicReport;
 import io.muster.session.GatewayPresence;
 import io.muster.session.GatewayReports;
+import io.muster.session.GatewayWarning;
 import io.muster.session.LimitUse;
 import io.muster.session.ReachReport;
 import io.muster.session.RefusalTally;
@@ -80,7 +81,7 @@ final class ListeningNode implements NodeSession, GatewayReports {
     }
 
     @Override
-    public void setWarnings(List<String> lines) {}
+    public void setWarnings(List<GatewayWarning> warnings) {}
 
     @Override
     public GatewayReports reports() {

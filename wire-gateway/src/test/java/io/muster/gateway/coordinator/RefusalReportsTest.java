@@ -2,6 +2,7 @@ package io.muster.gateway.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.value.member.ClientInfo;
 import io.muster.session.RefusalTally;
 import java.util.ArrayDeque;
@@ -45,7 +46,7 @@ final class RefusalReportsTest {
                         "OffsetCommit",
                         "NOT_COORDINATOR",
                         true,
-                        new RefusalTally.RefusedClient(new ClientInfo("c", "/h"), "m", "", 1)),
+                        new RefusalTally.RefusedClient(new ClientInfo("c", "/h"), "m", RefusalCause.Other.NONE, "", 1)),
                 true);
     }
 

@@ -12,7 +12,6 @@ import io.muster.core.state.GroupDraft;
 import io.muster.core.state.LeaderMemory;
 import io.muster.core.value.claim.Claim;
 import io.muster.core.value.claim.ClaimIdentity;
-import io.muster.core.value.claim.ClaimMarks;
 
 /** Describes the claim for clients and operators. */
 final class ClaimMessages {
@@ -33,7 +32,7 @@ final class ClaimMessages {
         return switch (occupants) {
             case CONSUMERS ->
                 "Group " + id + " is in use on the brokers and cannot be coordinated here: " + failures.detail();
-            case OTHER_CLUSTER -> ClaimMarks.WAITING + ": " + failures.detail();
+            case OTHER_CLUSTER -> "The group waits for the end of another cluster's claim: " + failures.detail();
             case CLASSIC_CONSUMERS -> cannotUpgrade(id, whyNotTried(draft));
             case UNCONVERTIBLE_CONSUMERS -> cannotUpgrade(id, failures.detail());
             case CLASSIC_STREAMS ->

@@ -9,6 +9,7 @@ import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.GroupDescription;
+import io.muster.core.message.GroupInspection.Wait;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.message.InternalCommand.TargetComputed;
 import io.muster.core.migration.Downgrade;
@@ -91,18 +92,18 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
     }
 
     @Override
-    public List<String> describeWaits(Group group, DecisionContext context) {
+    public List<Wait> describeWaits(Group group, DecisionContext context) {
         ConsumerGroup consumers = ConsumerGroup.of(group);
         return switch (consumers.migration().stage()) {
             case NONE -> List.of();
             case INTERCEPTING ->
-                List.of("The upgrade waits for the gateways and the broker to name the classic members.");
-            case TAKING_OVER -> List.of("The upgrade waits for the claim on the brokers, and so do commits.");
+                List.of(Wait.of("The upgrade waits for the gateways and the broker to name the classic members."));
+            case TAKING_OVER -> List.of(Wait.of("The upgrade waits for the claim on the brokers, and so do commits."));
             case HANDING_BACK ->
-                List.of("The downgrade waits for "
+                List.of(Wait.of("The downgrade waits for "
                         + (consumers.isEmpty()
                                 ? "the claim to leave."
-                                : HistoryMessages.ofClassicMembers(consumers.classicMembers()) + " to rejoin."));
+                                : HistoryMessages.ofClassicMembers(consumers.classicMembers()) + " to rejoin.")));
         };
     }
 

@@ -65,8 +65,8 @@ final class MemberLimits {
                 .isPresent();
         return TopicPattern.of(pattern)
                 .refusal()
-                .or(() -> freesOne ? Optional.empty() : ClientLimit.GROUP_PATTERNS.refusal(users.size() + 1L))
-                .map(message -> new Refused(GroupError.INVALID_REGULAR_EXPRESSION, message));
+                .or(() -> freesOne ? Optional.empty() : ClientLimit.GROUP_PATTERNS.check(users.size() + 1L))
+                .map(reason -> new Refused(GroupError.INVALID_REGULAR_EXPRESSION, reason));
     }
 
     /** The profile that the heartbeat replaces: its sender's, or that of the static member whose place it takes. */

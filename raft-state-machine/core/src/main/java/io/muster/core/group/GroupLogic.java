@@ -5,6 +5,7 @@ import io.muster.core.message.Arrival;
 import io.muster.core.message.Command;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.GroupDescription;
+import io.muster.core.message.GroupInspection.Wait;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.state.DecisionContext;
@@ -97,7 +98,7 @@ public interface GroupLogic<C extends Command, R extends GroupRecord> {
     GroupDescription describe(Group group, DecisionContext context);
 
     /** What the group waits for, one sentence each for an operator; empty if nothing. */
-    default List<String> describeWaits(Group group, DecisionContext context) {
+    default List<Wait> describeWaits(Group group, DecisionContext context) {
         return List.of();
     }
 }

@@ -1,6 +1,9 @@
 package io.muster.core.group;
 
+import static io.muster.core.limit.RefusalCause.Other.NO_SUCH_GROUP;
+
 import io.muster.core.limit.ClientLimit;
+import io.muster.core.limit.ServiceLimit;
 import io.muster.core.message.CurrentAssignment;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response.Refused;
@@ -53,18 +56,14 @@ public final class GroupValidation {
         String kind = Character.toUpperCase(type.kafkaName().charAt(0))
                 + type.kafkaName().substring(1);
         return new Refused(
-                GroupError.GROUP_ID_NOT_FOUND, kind + " group " + draft.group().id() + " not found.");
+                GroupError.GROUP_ID_NOT_FOUND,
+                NO_SUCH_GROUP.withMessage(kind + " group " + draft.group().id() + " not found."));
     }
 
     public static Refused notFound(GroupDraft draft) {
         return new Refused(
-                GroupError.GROUP_ID_NOT_FOUND, "Group " + draft.group().id() + " not found.");
-    }
-
-    /** Whether the group does not exist. One of another type gets the same error. */
-    public static boolean isAbsent(Refused refused) {
-        return refused.error() == GroupError.GROUP_ID_NOT_FOUND
-                && refused.message().endsWith(" not found.");
+                GroupError.GROUP_ID_NOT_FOUND,
+                NO_SUCH_GROUP.withMessage("Group " + draft.group().id() + " not found."));
     }
 
     /** The refusal for a group that is of another type, or does not exist. */
@@ -98,9 +97,10 @@ public final class GroupValidation {
         if (isKnown || group.members().size() < limit) {
             return Optional.empty();
         }
-        return Refused.because(
+        return Optional.of(new Refused(
                 GroupError.GROUP_MAX_SIZE_REACHED,
-                "The " + type.kafkaName() + " group has reached its maximum capacity of " + limit + " members.");
+                ServiceLimit.GROUP_MAX_SIZE.withMessage("The " + type.kafkaName()
+                        + " group has reached its maximum capacity of " + limit + " members.")));
     }
 
     /**
@@ -115,7 +115,8 @@ public final class GroupValidation {
                 .refusal(topics.get().stream()
                         .filter(KnownTopics.of(draft)::isUnknown)
                         .count())
-                .map(message -> new Refused(GroupError.COORDINATOR_NOT_AVAILABLE, message));
+                .map(message -> new Refused(
+                        GroupError.COORDINATOR_NOT_AVAILABLE, ServiceLimit.WATCHED_TOPICS.withMessage(message)));
     }
 
     /** Refuses a sender that is not a member, or no longer the one with its instance id. */

@@ -48,7 +48,7 @@ public final class HeartbeatValidation {
 
     /** Refuses with INVALID_REQUEST if the count is past the limit. */
     public static Optional<Refused> past(ClientLimit limit, long count) {
-        return limit.refusal(count).map(message -> new Refused(GroupError.INVALID_REQUEST, message));
+        return limit.check(count).map(reason -> new Refused(GroupError.INVALID_REQUEST, reason));
     }
 
     /**

@@ -6,7 +6,7 @@ import java.util.Optional;
  * The table of limits on what one client may send. One thread serves all groups of a shard, so input is measured before it is
  * compiled, decoded in depth or stored. Each limit is well above what applications need, and has a row in {@code docs/limits.md}.
  */
-public enum ClientLimit {
+public enum ClientLimit implements RefusalCause {
     // Patterns
 
     PATTERN_DEPTH("nested groups in a pattern", 100),
@@ -86,7 +86,12 @@ public enum ClientLimit {
         return max;
     }
 
-    /** The message for the client if the count is above the limit; it names the limit. */
+    /** The reason to refuse a Kafka client, if the count is above the limit. */
+    public Optional<RefusalReason> check(long count) {
+        return refusal(count).map(this::withMessage);
+    }
+
+    /** The message alone, which names the limit: for an operator, a status or the log. Gateways count only what {@link #check} returns. */
     public Optional<String> refusal(long count) {
         return count <= max
                 ? Optional.empty()

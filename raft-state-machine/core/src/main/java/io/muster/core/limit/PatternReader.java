@@ -31,26 +31,26 @@ final class PatternReader {
     static final class Rejection extends Exception {
         private static final long serialVersionUID = 1L;
 
-        private final String reason;
+        private final transient RefusalReason reason;
 
-        private Rejection(String reason) {
-            super(reason, null, false, false);
+        private Rejection(RefusalReason reason) {
+            super(reason.message(), null, false, false);
             this.reason = reason;
         }
 
         static Rejection invalid(String description) {
-            return new Rejection("is not a valid regular expression: " + description + ".");
+            return new Rejection(RefusalReason.of("is not a valid regular expression: " + description + "."));
         }
 
         static void throwIfPast(ClientLimit limit, long count) throws Rejection {
             Optional<String> refusal = limit.refusal(count);
             if (refusal.isPresent()) {
-                throw new Rejection("is too large. " + refusal.get());
+                throw new Rejection(limit.withMessage("is too large. " + refusal.get()));
             }
         }
 
-        /** Continues a sentence whose subject is the pattern. */
-        String reason() {
+        /** Its message continues a sentence whose subject is the pattern. */
+        RefusalReason reason() {
             return reason;
         }
     }
@@ -228,7 +228,8 @@ final class PatternReader {
 
     private int foldable(int character) throws Rejection {
         if (mayFold && character > MAX_FOLDED) {
-            throw new Rejection("ignores case and has a character above U+00FF, which no topic name has.");
+            throw new Rejection(
+                    RefusalReason.of("ignores case and has a character above U+00FF, which no topic name has."));
         }
         return character;
     }

@@ -15,10 +15,10 @@ public final class TopicPattern {
     private static final int MAX_QUOTED_LENGTH = 1_000;
 
     private final String text;
-    private final Optional<String> error;
+    private final Optional<RefusalReason> error;
     private final PatternScan.Result scanned;
 
-    private TopicPattern(String text, Optional<String> error, PatternScan.Result scanned) {
+    private TopicPattern(String text, Optional<RefusalReason> error, PatternScan.Result scanned) {
         this.text = text;
         this.error = error;
         this.scanned = scanned;
@@ -38,13 +38,13 @@ public final class TopicPattern {
     }
 
     /** The message for the client if the pattern is invalid or past a limit. */
-    public Optional<String> refusal() {
+    public Optional<RefusalReason> refusal() {
         return refusal("SubscribedTopicRegex");
     }
 
     /** @param field the name of the request's field that holds the pattern */
-    public Optional<String> refusal(String field) {
-        return error.map(why -> field + " `" + quoted() + "` " + why);
+    public Optional<RefusalReason> refusal(String field) {
+        return error.map(why -> why.cause().withMessage(field + " `" + quoted() + "` " + why.message()));
     }
 
     /** The text, cut to a length that suits a message. */
@@ -64,7 +64,7 @@ public final class TopicPattern {
      */
     public Predicate<String> compile() {
         if (error.isPresent()) {
-            throw new IllegalStateException(refusal().orElseThrow());
+            throw new IllegalStateException(refusal().orElseThrow().message());
         }
         return Pattern.compile(scanned.withoutCaptures())::matches;
     }

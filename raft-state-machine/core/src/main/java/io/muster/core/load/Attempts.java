@@ -67,7 +67,7 @@ final class Attempts {
 
     /** Some member must be overloaded. */
     Outcome next(double now, Measures measures) {
-        lastRoundAt = measures.layout().obstacle().equals(Layout.WARM_UPS) ? now : lastRoundAt;
+        lastRoundAt = measures.layout().awaitsWarmUps() ? now : lastRoundAt;
         Comparison comparison = compare(now, measures);
         if (now - lastRoundAt < (comparison.isMeasured() ? SETTLING : 2 * CATCH_UP)) {
             return Outcome.still(Verdict.MEASURING, measures, NOBODY);

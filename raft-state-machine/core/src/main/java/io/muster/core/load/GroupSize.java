@@ -71,7 +71,7 @@ final class GroupSize {
         }
         boolean isSettled = now - changedAt >= SETTLING;
         settledSize = settledSize == 0 || isSettled ? size : settledSize;
-        if (measures.layout().obstacle().equals(Layout.WARM_UPS) && last != null) {
+        if (measures.layout().awaitsWarmUps() && last != null) {
             // The last step has yet to take effect.
             changedAt = now;
             concludedAt = now;

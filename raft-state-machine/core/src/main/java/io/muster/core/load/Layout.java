@@ -7,15 +7,18 @@ import java.util.List;
  * A group of any type as assignment by load sees it. Members and units are referred to by their index.
  *
  * @param obstacle why nothing may be moved now, as in {@code the group is frozen}; empty if something may
+ * @param awaitsWarmUps whether the obstacle is that moves or new members have yet to take effect
  */
-public record Layout(List<Member> members, List<Unit> units, Fit fit, String obstacle) {
+public record Layout(List<Member> members, List<Unit> units, Fit fit, String obstacle, boolean awaitsWarmUps) {
     public static final int NOBODY = -1;
-    /** The obstacle while moves or new members have yet to take effect. */
-    public static final String WARM_UPS = "tasks are waiting for their warm-ups";
 
     public Layout {
         members = List.copyOf(members);
         units = List.copyOf(units);
+    }
+
+    public Layout(List<Member> members, List<Unit> units, Fit fit, String obstacle) {
+        this(members, units, fit, obstacle, false);
     }
 
     /**

@@ -148,7 +148,8 @@ record Measures(Layout layout, List<OfUnit> units, List<OfMember> members) {
                         ? unit
                         : new Layout.Unit(unit.id(), unit.partitions(), places[unit.owner()], unit.isRead()))
                 .toList();
-        return new Measures(new Layout(order, owned, Layout.Fit.ANY, layout.obstacle()), units, ordered);
+        return new Measures(
+                new Layout(order, owned, Layout.Fit.ANY, layout.obstacle(), layout.awaitsWarmUps()), units, ordered);
     }
 
     private static int[] byStableId(List<Layout.Member> members) {

@@ -13,13 +13,38 @@ import java.util.List;
 public record GroupInspection(
         GroupDescription description,
         String claim,
-        List<String> waiting,
+        List<Wait> waiting,
         List<HistoryEntry> history,
         List<Constraint> constraints)
         implements Response {
+    /**
+     * Something that a group waits for.
+     *
+     * @param text an item of a list
+     * @param sentence the same for an explanation
+     */
+    public record Wait(Kind kind, String text, String sentence) {
+        /** What an operator can do depends on it. */
+        public enum Kind {
+            MISSING_SOURCE_TOPICS,
+            MISSING_INTERNAL_TOPICS,
+            CREATION_FAILED,
+            TOO_MANY_TASKS,
+            WRONG_PARTITION_COUNTS,
+            OTHER
+        }
+
+        public static Wait of(String text) {
+            return new Wait(Kind.OTHER, text, text);
+        }
+    }
+
     /** Of a group without constraints. */
-    public GroupInspection(
-            GroupDescription description, String claim, List<String> waiting, List<HistoryEntry> history) {
+    public GroupInspection(GroupDescription description, String claim, List<Wait> waiting, List<HistoryEntry> history) {
         this(description, claim, waiting, history, List.of());
+    }
+
+    public List<String> waitingTexts() {
+        return waiting.stream().map(Wait::text).toList();
     }
 }

@@ -3,6 +3,8 @@ package io.muster.core.message;
 import io.muster.core.collection.Partitions;
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.limit.ClientText;
+import io.muster.core.limit.RefusalCause;
+import io.muster.core.limit.RefusalReason;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.assignment.TaskAssignment;
@@ -45,9 +47,18 @@ public sealed interface Response
      *
      * @param redaction present if the message can name topics that the client did not send
      */
-    record Refused(GroupError error, String message, Optional<Redaction> redaction) implements Response {
+    record Refused(GroupError error, String message, RefusalCause cause, Optional<Redaction> redaction)
+            implements Response {
         public Refused(GroupError error, String message) {
-            this(error, message, Optional.empty());
+            this(error, RefusalReason.of(message));
+        }
+
+        public Refused(GroupError error, RefusalReason reason) {
+            this(error, reason.message(), reason.cause(), Optional.empty());
+        }
+
+        public Refused withMessage(String other) {
+            return new Refused(error, cause.withMessage(other));
         }
 
         /** The result of a check that has failed. */

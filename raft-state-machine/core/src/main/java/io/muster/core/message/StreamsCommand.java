@@ -2,6 +2,8 @@ package io.muster.core.message;
 
 import io.muster.core.value.Bytes;
 import io.muster.core.value.topology.TopicFacts;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -88,11 +90,18 @@ public sealed interface StreamsCommand extends Command
      * The outcome of creating internal topics.
      *
      * @param failures message by topic name; empty if all were created or existed already
+     * @param denied the topics that the client may not create; nothing was tried then
      */
-    record InternalTopicsReported(String groupId, SortedMap<String, String> failures)
+    record InternalTopicsReported(String groupId, SortedMap<String, String> failures, SortedSet<String> denied)
             implements StreamsCommand, GatewayReport {
-        /** The message for topics that the client may not create; nothing was tried then. */
-        public static final String UNAUTHORIZED = "Unauthorized to CREATE";
+        public InternalTopicsReported(String groupId, SortedMap<String, String> failures) {
+            this(groupId, failures, Collections.emptySortedSet());
+        }
+
+        /** Kafka's sentence in a member's status. */
+        public static String describeDenied(Collection<String> topics) {
+            return "Unauthorized to CREATE on topics " + String.join(", ", topics) + ".";
+        }
 
         @Override
         public <T> T accept(Handler<T> handler) {

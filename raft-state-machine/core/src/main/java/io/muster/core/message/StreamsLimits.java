@@ -1,6 +1,7 @@
 package io.muster.core.message;
 
 import io.muster.core.limit.ClientLimit;
+import io.muster.core.limit.RefusalReason;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.assignment.TaskOffset;
@@ -23,25 +24,25 @@ public final class StreamsLimits {
     public static Optional<Refused> refusal(StreamsHeartbeat heartbeat) {
         return Optional.ofNullable(heartbeat.topology())
                 .flatMap(StreamsLimits::ofTopology)
-                .map(message -> new Refused(GroupError.STREAMS_INVALID_TOPOLOGY, message))
+                .map(reason -> new Refused(GroupError.STREAMS_INVALID_TOPOLOGY, reason))
                 .or(() -> heartbeat.leaves()
                         ? Optional.empty()
                         : ofProcess(heartbeat.process())
                                 .or(() -> ofTasks(heartbeat))
-                                .map(message -> new Refused(GroupError.INVALID_REQUEST, message)));
+                                .map(reason -> new Refused(GroupError.INVALID_REQUEST, reason)));
     }
 
-    private static Optional<String> ofTopology(Topology topology) {
+    private static Optional<RefusalReason> ofTopology(Topology topology) {
         List<Subtopology> all = topology.subtopologies();
         return ClientLimit.SUBTOPOLOGIES
-                .refusal(all.size())
-                .or(() -> ClientLimit.SUBTOPOLOGY_ID_LENGTH.refusal(
+                .check(all.size())
+                .or(() -> ClientLimit.SUBTOPOLOGY_ID_LENGTH.check(
                         longest(all.stream().map(Subtopology::id))))
-                .or(() -> ClientLimit.TOPOLOGY_TOPICS.refusal(topology.topicCount()))
-                .or(() -> ClientLimit.COPARTITION_ENTRIES.refusal(copartitionEntries(all)))
-                .or(() -> ClientLimit.INTERNAL_TOPIC_CONFIGS.refusal(
+                .or(() -> ClientLimit.TOPOLOGY_TOPICS.check(topology.topicCount()))
+                .or(() -> ClientLimit.COPARTITION_ENTRIES.check(copartitionEntries(all)))
+                .or(() -> ClientLimit.INTERNAL_TOPIC_CONFIGS.check(
                         configCounts(all).max().orElse(0)))
-                .or(() -> ClientLimit.TOPOLOGY_CONFIGS.refusal(configCounts(all).sum()));
+                .or(() -> ClientLimit.TOPOLOGY_CONFIGS.check(configCounts(all).sum()));
     }
 
     /** The copartition groups and their topics. */
@@ -62,7 +63,7 @@ public final class StreamsLimits {
                 .mapToLong(topic -> topic.configs().size());
     }
 
-    private static Optional<String> ofProcess(StreamsHeartbeat.ProcessDetails process) {
+    private static Optional<RefusalReason> ofProcess(StreamsHeartbeat.ProcessDetails process) {
         if (process.equals(StreamsHeartbeat.ProcessDetails.UNCHANGED)) {
             return Optional.empty();
         }
@@ -74,26 +75,26 @@ public final class StreamsLimits {
                         tags.values().stream())
                 .flatMap(some -> some);
         return ClientLimit.CLIENT_TAGS
-                .refusal(tags.size())
-                .or(() -> ClientLimit.PROCESS_TEXT_LENGTH.refusal(longest(texts)));
+                .check(tags.size())
+                .or(() -> ClientLimit.PROCESS_TEXT_LENGTH.check(longest(texts)));
     }
 
-    private static Optional<String> ofTasks(StreamsHeartbeat heartbeat) {
+    private static Optional<RefusalReason> ofTasks(StreamsHeartbeat heartbeat) {
         StreamsHeartbeat.OffsetReport report = heartbeat.offsets();
         return heartbeat
                 .tasks()
                 .known()
-                .flatMap(owned -> ClientLimit.OWNED_TASKS.refusal(owned.size()))
+                .flatMap(owned -> ClientLimit.OWNED_TASKS.check(owned.size()))
                 .or(() -> ofOffsets(report.offsets()))
                 .or(() -> ofOffsets(report.endOffsets()));
     }
 
-    private static Optional<String> ofOffsets(@Nullable List<TaskOffset> offsets) {
+    private static Optional<RefusalReason> ofOffsets(@Nullable List<TaskOffset> offsets) {
         return offsets == null
                 ? Optional.empty()
                 : ClientLimit.TASK_OFFSETS
-                        .refusal(offsets.size())
-                        .or(() -> ClientLimit.SUBTOPOLOGY_ID_LENGTH.refusal(
+                        .check(offsets.size())
+                        .or(() -> ClientLimit.SUBTOPOLOGY_ID_LENGTH.check(
                                 longest(offsets.stream().map(TaskOffset::subtopologyId))));
     }
 

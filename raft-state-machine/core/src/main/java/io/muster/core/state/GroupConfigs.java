@@ -3,6 +3,7 @@ package io.muster.core.state;
 import io.muster.core.assignor.task.TaskAssignors;
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.limit.ClientLimit;
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.value.CoordinatorConfig;
@@ -476,6 +477,15 @@ public final class GroupConfigs {
             }
         }
         return Optional.empty();
+    }
+
+    /** The cause of the refusal of invalid changes. */
+    public static RefusalCause limitExceededBy(Map<String, Optional<String>> changes) {
+        String tags =
+                changes.getOrDefault(STREAMS_RACK_AWARE_TAGS, Optional.empty()).orElse("");
+        return tags.split(",", -1).length > ClientLimit.RACK_AWARE_TAGS.max()
+                ? ClientLimit.RACK_AWARE_TAGS
+                : RefusalCause.Other.NONE;
     }
 
     /** Why these changes must wait for the feature level; empty if they need not. */

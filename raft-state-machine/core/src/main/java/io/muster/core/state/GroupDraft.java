@@ -1,5 +1,6 @@
 package io.muster.core.state;
 
+import io.muster.core.limit.RefusalReason;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommonRecord;
@@ -127,7 +128,11 @@ public final class GroupDraft {
     }
 
     public void refuse(int arrival, GroupError error, String message) {
-        reply(arrival, new Response.Refused(error, message));
+        refuse(arrival, error, RefusalReason.of(message));
+    }
+
+    public void refuse(int arrival, GroupError error, RefusalReason reason) {
+        reply(arrival, new Response.Refused(error, reason));
     }
 
     /** Leaves the arrival in the mailbox. No record may have been emitted on its behalf. */

@@ -4,6 +4,7 @@ import io.muster.core.group.PatternLookups;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.limit.TopicPattern;
 import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.GroupInspection.Wait;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.message.StreamsCommand.SourcePatternsResolved;
@@ -60,11 +61,11 @@ final class SourcePatterns {
         SortedSet<String> inUse = known.patterns();
         added.removeAll(inUse);
         return ClientLimit.GROUP_PATTERNS
-                .refusal((long) inUse.size() + added.size())
+                .check((long) inUse.size() + added.size())
                 .or(() -> added.stream()
                         .flatMap(pattern -> TopicPattern.of(pattern).refusal("SourceTopicRegex").stream())
                         .findFirst())
-                .map(TopologyValidation::invalidTopology);
+                .map(reason -> new Refused(GroupError.STREAMS_INVALID_TOPOLOGY, reason));
     }
 
     /** The patterns for the gateway to resolve now. Records the request. */
@@ -129,15 +130,15 @@ final class SourcePatterns {
     }
 
     /** What the group waits for, for operators. */
-    static List<String> describeWaits(StreamsGroup group) {
+    static List<Wait> describeWaits(StreamsGroup group) {
         List<String> pending = group.topologies().patterns().stream()
                 .filter(pattern -> !group.topologies().matches().containsKey(pattern))
                 .map(pattern -> TopicPattern.of(pattern).quoted())
                 .toList();
         return pending.isEmpty()
                 ? List.of()
-                : List.of("a gateway has yet to resolve the source topic patterns "
-                        + HistoryMessages.abbreviated(pending));
+                : List.of(Wait.of("a gateway has yet to resolve the source topic patterns "
+                        + HistoryMessages.abbreviated(pending)));
     }
 
     /** Those matches of patterns in use that differ from the stored ones. */

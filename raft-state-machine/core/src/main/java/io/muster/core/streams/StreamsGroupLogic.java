@@ -6,6 +6,7 @@ import io.muster.core.load.Layout;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.GroupCommand.RemoveMembers;
 import io.muster.core.message.GroupDescription;
+import io.muster.core.message.GroupInspection.Wait;
 import io.muster.core.message.InternalCommand.TargetComputed;
 import io.muster.core.message.InternalCommand.TimerFired;
 import io.muster.core.message.Response;
@@ -87,7 +88,7 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
 
             @Override
             public GroupDraft on(StreamsCommand.InternalTopicsReported report) {
-                InternalTopics.onReport(draft, report.failures());
+                InternalTopics.onReport(draft, report);
                 draft.reply(index, new Response.Done());
                 return draft;
             }
@@ -206,12 +207,12 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
     }
 
     @Override
-    public List<String> describeWaits(Group group, DecisionContext context) {
+    public List<Wait> describeWaits(Group group, DecisionContext context) {
         StreamsGroup streams = StreamsParking.withWholeTargets(group);
         if (streams.isEmpty()) {
             return List.of();
         }
-        List<String> waits = new ArrayList<>(SourcePatterns.describeWaits(streams));
+        List<Wait> waits = new ArrayList<>(SourcePatterns.describeWaits(streams));
         KnownTopics topics = KnownTopics.of(group, context);
         waits.addAll(TopologyReadiness.of(streams, topics).describeWaits(streams, topics, context.memory()));
         return waits;

@@ -12,6 +12,7 @@ import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.KnownTopics;
 import io.muster.core.streams.state.StreamsGroup;
+import io.muster.core.topology.ConfiguredTopology;
 import io.muster.core.topology.TopologyConfiguration;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.assignment.TaskAssignment;
@@ -61,15 +62,17 @@ record WaitingInstances(ClaimRules claims) {
             draft.awaitTopics(index, required);
             return;
         }
-        Optional<StreamsStatus> obstacle = TopologyConfiguration.configure(sent, topics)
-                .problem()
-                .filter(problem -> problem.code() != Code.MISSING_INTERNAL_TOPICS);
+        ConfiguredTopology configured = TopologyConfiguration.configure(sent, topics);
+        Optional<StreamsStatus> obstacle =
+                configured.problem().filter(problem -> problem.code() != Code.MISSING_INTERNAL_TOPICS);
         if (obstacle.isPresent()) {
             draft.refuse(
                     index,
                     GroupError.STREAMS_INVALID_TOPOLOGY,
-                    "The instance could not take over from those with the classic protocol: "
-                            + obstacle.get().detail());
+                    configured
+                            .exceeded()
+                            .withMessage("The instance could not take over from those with the classic protocol: "
+                                    + obstacle.get().detail()));
         } else {
             accept(draft, index, heartbeat);
         }

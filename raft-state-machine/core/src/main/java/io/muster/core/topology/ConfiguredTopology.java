@@ -1,5 +1,7 @@
 package io.muster.core.topology;
 
+import io.muster.core.limit.RefusalCause;
+import io.muster.core.limit.RefusalReason;
 import io.muster.core.message.Response.StreamsStatus;
 import io.muster.core.value.topology.Topology;
 import io.muster.core.value.topology.Topology.InternalTopic;
@@ -16,16 +18,33 @@ import java.util.TreeMap;
  * @param problem why the group is not ready; empty if it is ready or topic metadata is missing
  * @param missing internal topics that are known to be absent, by name, with final partition counts
  * @param structuralError why the topology can never be configured; empty if it can, or if another problem comes first
+ * @param exceeded the limit on tasks that the problem is about, if it is about one
  */
 public record ConfiguredTopology(
         Topology topology,
         SortedMap<String, Integer> taskCounts,
         Optional<StreamsStatus> problem,
         SortedMap<String, InternalTopic> missing,
-        Optional<String> structuralError) {
+        Optional<String> structuralError,
+        RefusalCause exceeded) {
     public ConfiguredTopology {
         taskCounts = Collections.unmodifiableSortedMap(new TreeMap<>(taskCounts));
         missing = Collections.unmodifiableSortedMap(new TreeMap<>(missing));
+    }
+
+    ConfiguredTopology(
+            Topology topology,
+            SortedMap<String, Integer> taskCounts,
+            Optional<StreamsStatus> problem,
+            SortedMap<String, InternalTopic> missing,
+            Optional<String> structuralError) {
+        this(topology, taskCounts, problem, missing, structuralError, RefusalCause.Other.NONE);
+    }
+
+    static ConfiguredTopology tooLarge(Topology topology, RefusalReason excess) {
+        StreamsStatus problem = new StreamsStatus(StreamsStatus.Code.INCORRECTLY_PARTITIONED_TOPICS, excess.message());
+        return new ConfiguredTopology(
+                topology, new TreeMap<>(), Optional.of(problem), new TreeMap<>(), Optional.empty(), excess.cause());
     }
 
     static ConfiguredTopology ready(Topology topology, SortedMap<String, Integer> taskCounts) {

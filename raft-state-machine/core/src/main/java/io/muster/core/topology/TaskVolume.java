@@ -1,6 +1,7 @@
 package io.muster.core.topology;
 
 import io.muster.core.limit.ClientLimit;
+import io.muster.core.limit.RefusalReason;
 import io.muster.core.state.KnownTopics;
 import io.muster.core.value.topology.Topology;
 import io.muster.core.value.topology.Topology.InternalTopic;
@@ -37,8 +38,8 @@ record TaskVolume(long tasks, long partitions) {
     }
 
     /** The message that names the limit, if one is exceeded. */
-    Optional<String> excess() {
-        return ClientLimit.TASKS.refusal(tasks).or(() -> ClientLimit.TASK_PARTITIONS.refusal(partitions));
+    Optional<RefusalReason> excess() {
+        return ClientLimit.TASKS.check(tasks).or(() -> ClientLimit.TASK_PARTITIONS.check(partitions));
     }
 
     boolean isWithin(TaskVolume other) {

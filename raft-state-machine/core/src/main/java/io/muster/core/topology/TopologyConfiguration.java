@@ -1,5 +1,6 @@
 package io.muster.core.topology;
 
+import io.muster.core.limit.RefusalReason;
 import io.muster.core.message.Response.StreamsStatus;
 import io.muster.core.message.Response.StreamsStatus.Code;
 import io.muster.core.state.CachedDerivation;
@@ -88,12 +89,11 @@ public final class TopologyConfiguration {
 
     private static Outcome outcome(Topology topology, KnownTopics topics) {
         Fit now = fit(topology, topics);
-        Optional<String> excess = now.volume().excess();
+        Optional<RefusalReason> excess = now.volume().excess();
         if (excess.isEmpty()) {
             return new Outcome(now.configured(), now.configured());
         }
-        ConfiguredTopology tooLarge =
-                ConfiguredTopology.notReady(topology, Code.INCORRECTLY_PARTITIONED_TOPICS, excess.get());
+        ConfiguredTopology tooLarge = ConfiguredTopology.tooLarge(topology, excess.get());
         Fit before = fit(topology, new KnownTopics(TopicCatalogue.EMPTY, topics.basis(), topics.withRacks()));
         return new Outcome(tooLarge, now.volume().isWithin(before.volume()) ? now.configured() : tooLarge);
     }

@@ -1,6 +1,7 @@
 package io.muster.core.versions;
 
 import io.muster.core.group.MemberRemoval.EpochRaise;
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.Response;
 import io.muster.core.message.StreamsGroupRecord.TopologyVersionSet;
@@ -123,6 +124,11 @@ public final class TopologyProposals {
                 ? Optional.empty()
                 : Optional.of(new Response.Redaction(others, refusal.withoutDetails()));
         draft.reply(
-                index, new Response.Refused(GroupError.STREAMS_INVALID_TOPOLOGY_EPOCH, refusal.message(), redaction));
+                index,
+                new Response.Refused(
+                        GroupError.STREAMS_INVALID_TOPOLOGY_EPOCH,
+                        refusal.message(),
+                        RefusalCause.Other.NONE,
+                        redaction));
     }
 }

@@ -37,9 +37,9 @@ public interface TopologyRules {
                 .flatMap(epoch -> group.topologies().find(epoch).stream())
                 .toList();
         return ClientLimit.TOPOLOGIES_IN_USE
-                .refusal(staying.size() + 1L)
-                .or(() -> ClientLimit.TOPOLOGY_TOPICS_IN_USE.refusal(sent.topicCount()
+                .check(staying.size() + 1L)
+                .or(() -> ClientLimit.TOPOLOGY_TOPICS_IN_USE.check(sent.topicCount()
                         + staying.stream().mapToLong(Topology::topicCount).sum()))
-                .flatMap(message -> Refused.because(GroupError.STREAMS_INVALID_TOPOLOGY_EPOCH, message));
+                .map(reason -> new Refused(GroupError.STREAMS_INVALID_TOPOLOGY_EPOCH, reason));
     }
 }

@@ -1,7 +1,7 @@
 package io.muster.gateway.broker.metadata;
 
 import io.muster.gateway.upstream.UpstreamException;
-import io.muster.session.ConnectedGateways;
+import io.muster.session.GatewayWarning;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +71,6 @@ final class OutageLog {
         LOG.atWarn()
                 .addKeyValue("bootstrapServers", bootstrapServers)
                 .addKeyValue("reason", cause == null ? "another cluster answers" : cause.getMessage())
-                .log(ConnectedGateways.UPSTREAM_UNREACHABLE + "; the gateway keeps trying");
+                .log(GatewayWarning.UPSTREAM_UNREACHABLE.text() + "; the gateway keeps trying");
     }
 }

@@ -91,12 +91,10 @@ public final class StreamsLayout {
                         && !contains(
                                 givenUp.find(members.get(member).id()).orElse(Partitions.none()),
                                 units.get(unit).id()));
-        return new Layout(threads, units, fit, obstacle(draft));
-    }
-
-    private String obstacle(GroupDraft draft) {
         String common = LoadPlans.obstacle(group, StreamsTargetAssignments.assignor(draft));
-        return common.isEmpty() && !PendingMoves.isFinal(draft) ? Layout.WARM_UPS : common;
+        return common.isEmpty() && !PendingMoves.isFinal(draft)
+                ? new Layout(threads, units, fit, "tasks are waiting for their warm-ups", true)
+                : new Layout(threads, units, fit, common);
     }
 
     /** The sources of a subtopology may differ in their numbers of partitions. */

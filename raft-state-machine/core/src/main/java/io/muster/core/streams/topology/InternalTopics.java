@@ -17,7 +17,6 @@ import io.muster.core.value.TimerKey;
 import io.muster.core.value.history.HistoryEntry.Reason;
 import io.muster.core.value.topology.Topology.InternalTopic;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -53,7 +52,9 @@ public final class InternalTopics {
             return List.of();
         }
         int tries = creation.tries() + 1;
-        remember(draft, new TopicCreation(true, creation.failures(), tries, creation.notBeforeMillis()));
+        remember(
+                draft,
+                new TopicCreation(true, creation.failures(), creation.denied(), tries, creation.notBeforeMillis()));
         draft.arm(TIMER, REPORT_TIMEOUT_MILLIS, tries);
         return List.copyOf(configured.missing().values());
     }
@@ -79,44 +80,43 @@ public final class InternalTopics {
     }
 
     /** Takes the outcome of a request. */
-    public static void onReport(GroupDraft draft, SortedMap<String, String> failures) {
+    public static void onReport(GroupDraft draft, InternalTopicsReported report) {
         TreeMap<String, String> kept = new TreeMap<>();
-        failures.entrySet().stream()
+        report.failures().entrySet().stream()
                 .limit(MAX_FAILURES)
                 .forEach(failure ->
                         kept.put(failure.getKey(), ClientText.truncate(failure.getValue(), MAX_FAILURE_LENGTH)));
         draft.cancel(TIMER);
-        backOff(draft, kept);
+        backOff(draft, kept, report.denied().stream().limit(MAX_FAILURES).toList());
     }
 
     /** Abandons a request that timed out. */
     public static void onTimeout(GroupDraft draft, int tries) {
         if (creation(draft).inFlight() && creation(draft).tries() == tries) {
-            backOff(draft, creation(draft).failures());
+            backOff(draft, creation(draft).failures(), creation(draft).denied());
         }
     }
 
     /** Why the last request did not create these topics, as Kafka's message; empty if it did not fail. */
     public static String failures(LeaderMemory memory, ConfiguredTopology configured) {
-        TreeMap<String, String> failures =
-                new TreeMap<>(memory.streams().creation().failures());
-        failures.keySet().removeIf(name -> !configured.missing().containsKey(name));
-        String denied = failures.entrySet().stream()
-                .filter(failure -> failure.getValue().equals(InternalTopicsReported.UNAUTHORIZED))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.joining(", "));
-        String failed = failures.entrySet().stream()
-                .filter(failure -> !failure.getValue().equals(InternalTopicsReported.UNAUTHORIZED))
+        TopicCreation creation = memory.streams().creation();
+        List<String> denied = creation.denied().stream()
+                .filter(configured.missing()::containsKey)
+                .toList();
+        String failed = creation.failures().entrySet().stream()
+                .filter(failure -> configured.missing().containsKey(failure.getKey()))
                 .map(failure -> failure.getKey() + " (" + failure.getValue() + ")")
                 .collect(Collectors.joining(", "));
-        return (denied.isEmpty() ? "" : "; " + InternalTopicsReported.UNAUTHORIZED + " on topics " + denied + ".")
+        return (denied.isEmpty() ? "" : "; " + InternalTopicsReported.describeDenied(denied))
                 + (failed.isEmpty() ? "" : "; Creation failed: " + failed + ".");
     }
 
-    private static void backOff(GroupDraft draft, SortedMap<String, String> failures) {
+    private static void backOff(GroupDraft draft, SortedMap<String, String> failures, List<String> denied) {
         int tries = creation(draft).tries();
         long wait = BACKOFF.delayMillis(tries);
-        remember(draft, new TopicCreation(false, failures, tries, draft.clock().nowMillis() + wait));
+        remember(
+                draft,
+                new TopicCreation(false, failures, denied, tries, draft.clock().nowMillis() + wait));
     }
 
     private static TopicCreation creation(GroupDraft draft) {

@@ -2,6 +2,7 @@ package io.muster.core.streams.topology;
 
 import io.muster.core.group.GroupValidation;
 import io.muster.core.limit.ClientLimit;
+import io.muster.core.limit.RefusalReason;
 import io.muster.core.message.Response;
 import io.muster.core.message.StreamsCommand.UpdateTopologyDescription;
 import io.muster.core.message.StreamsGroupRecord.TopologyDescriptionSet;
@@ -56,7 +57,7 @@ public final class TopologyDescriptions {
             draft.refuse(index, GroupError.INVALID_REQUEST, mismatch(epoch, group, member.get()));
             return;
         }
-        Optional<String> excess = ClientLimit.TOPOLOGY_DESCRIPTION_BYTES.refusal(
+        Optional<RefusalReason> excess = ClientLimit.TOPOLOGY_DESCRIPTION_BYTES.check(
                 update.description().size());
         if (excess.isPresent()) {
             draft.refuse(index, GroupError.STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED, excess.get());

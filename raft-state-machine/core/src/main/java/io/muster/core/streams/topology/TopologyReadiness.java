@@ -1,5 +1,7 @@
 package io.muster.core.streams.topology;
 
+import io.muster.core.message.GroupInspection.Wait;
+import io.muster.core.message.Response.StreamsStatus.Code;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.KnownTopics;
 import io.muster.core.state.LeaderMemory;
@@ -60,25 +62,39 @@ public record TopologyReadiness(ConfiguredTopology current, ConfiguredTopology i
     }
 
     /** What the group waits for, for operators. */
-    public List<String> describeWaits(StreamsGroup group, KnownTopics topics, LeaderMemory memory) {
-        List<String> sentences = new ArrayList<>();
-        addProblem(sentences, current, memory);
+    public List<Wait> describeWaits(StreamsGroup group, KnownTopics topics, LeaderMemory memory) {
+        List<Wait> waits = new ArrayList<>();
+        addProblem(waits, current, memory);
         if (isUpdating()) {
-            addProblem(sentences, inForce, memory);
-            sentences.add("topology epoch " + inForce.topology().epoch()
+            addProblem(waits, inForce, memory);
+            waits.add(Wait.of("topology epoch " + inForce.topology().epoch()
                     + " stays in force until the topics of topology epoch "
-                    + current.topology().epoch() + " are ready");
+                    + current.topology().epoch() + " are ready"));
         }
-        OrphanedTasks.describe(group, inForce, topics).ifPresent(sentences::add);
-        return sentences;
+        OrphanedTasks.describe(group, inForce, topics).map(Wait::of).ifPresent(waits::add);
+        return waits;
     }
 
-    private static void addProblem(List<String> sentences, ConfiguredTopology configured, LeaderMemory memory) {
-        String topology = "topology epoch " + configured.topology().epoch() + ": ";
-        configured
-                .problem()
-                .ifPresent(problem -> sentences.add(topology + problem.code() + ", " + problem.detail()
-                        + InternalTopics.failures(memory, configured)));
-        configured.structuralError().ifPresent(flaw -> sentences.add(topology + flaw));
+    private static void addProblem(List<Wait> waits, ConfiguredTopology configured, LeaderMemory memory) {
+        String topology = "topology epoch " + configured.topology().epoch();
+        configured.problem().ifPresent(problem -> {
+            String detail = problem.detail() + InternalTopics.failures(memory, configured);
+            waits.add(new Wait(
+                    kindOf(problem.code(), configured, memory),
+                    topology + ": " + problem.code() + ", " + detail,
+                    topology + " is not ready. " + detail));
+        });
+        configured.structuralError().ifPresent(flaw -> waits.add(Wait.of(topology + ": " + flaw)));
+    }
+
+    private static Wait.Kind kindOf(Code code, ConfiguredTopology configured, LeaderMemory memory) {
+        if (code == Code.MISSING_SOURCE_TOPICS) {
+            return Wait.Kind.MISSING_SOURCE_TOPICS;
+        } else if (code == Code.MISSING_INTERNAL_TOPICS) {
+            boolean failed = memory.streams().creation().failures().keySet().stream()
+                    .anyMatch(configured.missing()::containsKey);
+            return failed ? Wait.Kind.CREATION_FAILED : Wait.Kind.MISSING_INTERNAL_TOPICS;
+        }
+        return configured.exceeded().isLimit() ? Wait.Kind.TOO_MANY_TASKS : Wait.Kind.WRONG_PARTITION_COUNTS;
     }
 }

@@ -37,7 +37,7 @@ public sealed interface Claim {
      * @param detail for operators; no decision reads it
      */
     record Lost(String detail, Kind kind) implements Claim {
-        /** The log marks a suspension only by this detail, so it must never change. */
+
         public static final Lost SUSPENDED = new Lost("stepped aside while offsets are deleted", Kind.SUSPENDED);
 
         /** What the loss means for the members. */

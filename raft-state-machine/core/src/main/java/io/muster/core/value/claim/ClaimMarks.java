@@ -14,8 +14,6 @@ import java.util.List;
  * @param namesTopics whether the feature level lets a claim carry its mark in a subscription that names topics
  */
 public record ClaimMarks(String current, List<String> known, boolean takesOver, boolean namesTopics) {
-    /** Begins the message of the retriable error with which a join is refused because of a foreign claim. */
-    public static final String WAITING = "The group waits for the end of another cluster's claim";
 
     /** Treats no claim as foreign. */
     public static final ClaimMarks NONE = new ClaimMarks("", List.of(), false, false);

@@ -22,7 +22,7 @@ public final class GroupListLimits {
      */
     public static List<String> toDescribe(KafkaRequest request, List<String> groupIds)
             throws MalformedRequestException {
-        request.refuseIf(ClientLimit.GROUPS_IN_REQUEST.refusal(groupIds.size()));
+        request.refuseIf(ClientLimit.GROUPS_IN_REQUEST.check(groupIds.size()));
         List<String> distinct = groupIds.stream().distinct().toList();
         return groupIds.size() - distinct.size() > ClientLimit.REPEATED_GROUPS.max() ? distinct : groupIds;
     }
@@ -34,9 +34,13 @@ public final class GroupListLimits {
      */
     public static Optional<Route> refusal(KafkaRequest request, ApiMessage asked, List<String> groupIds)
             throws MalformedRequestException {
-        request.refuseIf(ClientLimit.GROUPS_IN_REQUEST.refusal(groupIds.size()));
+        request.refuseIf(ClientLimit.GROUPS_IN_REQUEST.check(groupIds.size()));
         return ClientLimit.REPEATED_GROUPS
-                .refusal(groupIds.size() - new HashSet<>(groupIds).size())
-                .map(why -> Route.Answer.of(ErrorResponses.of(request, asked, Errors.INVALID_REQUEST.exception(why))));
+                .check(groupIds.size() - new HashSet<>(groupIds).size())
+                .map(why -> {
+                    groupIds.forEach(groupId -> request.onRefused(groupId, why.cause()));
+                    return Route.Answer.of(
+                            ErrorResponses.of(request, asked, Errors.INVALID_REQUEST.exception(why.message())));
+                });
     }
 }

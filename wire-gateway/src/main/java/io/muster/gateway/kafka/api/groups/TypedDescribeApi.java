@@ -83,7 +83,7 @@ abstract class TypedDescribeApi<Q extends ApiMessage, D extends GroupDescription
     @Override
     public final Route route(KafkaRequest request, ClientSession session) throws MalformedRequestException {
         Q asked = request.body(requests);
-        return Route.Answer.of(describe(GroupListLimits.toDescribe(request, groupIds(asked)), session)
+        return Route.Answer.of(describe(GroupListLimits.toDescribe(request, groupIds(asked)), request, session)
                 .thenCompose(outcomes -> askBroker(outcomes, request, asked, session.upstream())
                         .thenApply(broker -> merged(outcomes, broker, asked, request.version()))));
     }
@@ -107,8 +107,9 @@ abstract class TypedDescribeApi<Q extends ApiMessage, D extends GroupDescription
     }
 
     /** One outcome for each group that is asked about; those that the client may not see come first, as in Kafka. */
-    private CompletableFuture<List<Outcome<D>>> describe(List<String> groupIds, ClientSession session) {
-        return Answers.inBatches(groupIds, batch -> describeBatch(batch, session), session.thread())
+    private CompletableFuture<List<Outcome<D>>> describe(
+            List<String> groupIds, KafkaRequest request, ClientSession session) {
+        return Answers.inBatches(groupIds, batch -> describeBatch(batch, request, session), session.thread())
                 .thenCompose(outcomes -> withoutHidden(outcomes, session))
                 .thenApply(TypedDescribeApi::deniedFirst);
     }
@@ -133,16 +134,19 @@ abstract class TypedDescribeApi<Q extends ApiMessage, D extends GroupDescription
         return errorCode != Errors.GROUP_ID_NOT_FOUND.code() && errorCode != Errors.UNSUPPORTED_VERSION.code();
     }
 
-    private CompletableFuture<List<Outcome<D>>> describeBatch(List<String> groupIds, ClientSession session) {
+    private CompletableFuture<List<Outcome<D>>> describeBatch(
+            List<String> groupIds, KafkaRequest request, ClientSession session) {
         return session.permissions().groups(groupIds).thenCompose(access -> {
             List<String> allowed = groupIds.stream()
                     .distinct()
                     .filter(id -> isAllowed(access.get(id)))
                     .toList();
-            return responses(allowed, session.upstream())
-                    .thenApply(responses -> groupIds.stream()
-                            .map(id -> outcome(id, responses.get(id), access.get(id)))
-                            .toList());
+            return responses(allowed, session.upstream()).thenApply(responses -> {
+                responses.forEach(request::onAnswer);
+                return groupIds.stream()
+                        .map(id -> outcome(id, responses.get(id), access.get(id)))
+                        .toList();
+            });
         });
     }
 

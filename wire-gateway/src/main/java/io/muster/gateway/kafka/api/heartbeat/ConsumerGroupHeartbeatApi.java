@@ -57,11 +57,12 @@ final class ConsumerGroupHeartbeatApi implements Api {
                 session.member().deliveries().next(session.software(), asked.memberEpoch(), request.deadlineNanos());
         ConsumerHeartbeat command =
                 command(asked, session.client(request), session.principal(), request.version(), delivery);
-        return pipeline.route(new Received(command, session), session, request.deadlineNanos());
+        return pipeline.route(new Received(command, session, request), session, request.deadlineNanos());
     }
 
     /** One heartbeat. */
-    private record Received(ConsumerHeartbeat command, ClientSession session) implements GroupHeartbeat {
+    private record Received(ConsumerHeartbeat command, ClientSession session, KafkaRequest request)
+            implements GroupHeartbeat {
         @Override
         public Set<String> topics() {
             List<String> subscribed = command.subscribedTopicNames();
@@ -90,6 +91,7 @@ final class ConsumerGroupHeartbeatApi implements Api {
 
         @Override
         public ApiMessage answer(Response answer) {
+            request.onAnswer(command.groupId(), answer);
             return ConsumerGroupHeartbeatApi.answer(
                     answer instanceof Response.Refused refused && wouldReadOnAfter(refused.error())
                             ? new Response.Refused(GroupError.UNKNOWN_MEMBER_ID, refused.message())

@@ -49,7 +49,7 @@ record HeartbeatAuthorizer(RememberedMembers remembered) {
             return CompletableFuture.completedFuture(refused);
         }
         Response.Redaction redaction = refused.redaction().get();
-        Response redacted = new Response.Refused(refused.error(), redaction.message());
+        Response redacted = refused.withMessage(redaction.message());
         return session.thread()
                 .orTimeout(session.permissions().undescribableCached(redaction.topics()), Answers.PERMISSION_TIMEOUT)
                 .thenApply(hidden -> hidden.isEmpty() ? refused : redacted)

@@ -1,8 +1,8 @@
 package io.muster.gateway.kafka.api.heartbeat;
 
-import io.muster.core.group.GroupValidation;
 import io.muster.core.group.HeartbeatValidation;
 import io.muster.core.limit.ClientText;
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.limit.ServiceLimit;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
@@ -160,7 +160,7 @@ final class HeartbeatPipeline {
 
     private static Response shortened(Response answer) {
         return answer instanceof Response.Refused refused
-                ? new Response.Refused(refused.error(), ClientText.truncate(refused.message(), MAX_MESSAGE_LENGTH))
+                ? refused.withMessage(ClientText.truncate(refused.message(), MAX_MESSAGE_LENGTH))
                 : answer;
     }
 
@@ -189,7 +189,8 @@ final class HeartbeatPipeline {
         }
         if (answer instanceof Response.Refused refused) {
             // Another member may have founded the group since the coordinator's answer.
-            return heartbeat.command().joins() || (coordinator.owns(groupId) && !GroupValidation.isAbsent(refused))
+            return heartbeat.command().joins()
+                            || (coordinator.owns(groupId) && refused.cause() != RefusalCause.Other.NO_SUCH_GROUP)
                     ? authorizer.redact(session, refused)
                     : BrokerGroupLookup.explainNotFound(
                             answer, groupId, heartbeat.command().groupType(), session.upstream());

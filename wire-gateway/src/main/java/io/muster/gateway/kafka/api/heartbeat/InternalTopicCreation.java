@@ -65,9 +65,7 @@ record InternalTopicCreation(Coordinator coordinator, TopicCreator controller) {
                         session.thread());
                 return answer;
             }
-            SortedMap<String, String> failures = new TreeMap<>();
-            denied.forEach(name -> failures.put(name, InternalTopicsReported.UNAUTHORIZED));
-            var unused = coordinator.submit(new InternalTopicsReported(groupId, failures));
+            var unused = coordinator.submit(new InternalTopicsReported(groupId, new TreeMap<>(), denied));
             return withDenied(answer, denied);
         });
     }
@@ -89,8 +87,7 @@ record InternalTopicCreation(Coordinator coordinator, TopicCreator controller) {
                                 topics,
                                 request -> send(request, session.upstream(), !asked.isCompletedExceptionally()),
                                 session.thread())
-                        : CompletableFuture.completedFuture(
-                                denied.first() + " (" + InternalTopicsReported.UNAUTHORIZED + ")"));
+                        : CompletableFuture.completedFuture(denied.first() + " (Unauthorized to CREATE)"));
     }
 
     private static CompletableFuture<String> validate(
@@ -123,7 +120,7 @@ record InternalTopicCreation(Coordinator coordinator, TopicCreator controller) {
     }
 
     private static StreamsHeartbeatResponse withDenied(StreamsHeartbeatResponse answer, SortedSet<String> denied) {
-        String detail = InternalTopicsReported.UNAUTHORIZED + " on topics " + String.join(", ", denied) + ".";
+        String detail = InternalTopicsReported.describeDenied(denied);
         return answer.withStatus(answer.status().stream()
                 .map(status -> status.code() == StreamsStatus.Code.MISSING_INTERNAL_TOPICS
                                 && !status.detail().contains(detail)

@@ -1,6 +1,7 @@
 package io.muster.gateway.kafka.api.heartbeat;
 
 import io.muster.core.limit.ClientLimit;
+import io.muster.core.limit.RefusalReason;
 import io.muster.core.limit.TopicPattern;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -102,7 +103,9 @@ final class PatternSearch {
 
     /** An earlier release may have accepted a pattern that is refused now. */
     private void measure(TopicPattern pattern) {
-        pattern.refusal().ifPresentOrElse(result.failures()::add, () -> measured.add(pattern));
+        pattern.refusal()
+                .map(RefusalReason::message)
+                .ifPresentOrElse(result.failures()::add, () -> measured.add(pattern));
         if (unmeasured.isEmpty()) {
             measured.sort(Comparator.comparingLong(PatternSearch::price).reversed());
         }

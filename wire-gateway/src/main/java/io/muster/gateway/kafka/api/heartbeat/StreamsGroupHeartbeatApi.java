@@ -49,7 +49,8 @@ final class StreamsGroupHeartbeatApi implements Api {
                 .or(() -> StreamsRequests.ambiguity(asked)
                         .map(message -> new Response.Refused(GroupError.INVALID_REQUEST, message)));
         if (refusal.isPresent()) {
-            return Route.Answer.of(StreamsResponses.heartbeat(refusal.get(), request.version()));
+            return Route.Answer.of(
+                    StreamsResponses.heartbeat(request.onAnswer(asked.groupId(), refusal.get()), request.version()));
         }
         Delivery delivery =
                 session.member().deliveries().next(session.software(), asked.memberEpoch(), request.deadlineNanos());
@@ -57,9 +58,10 @@ final class StreamsGroupHeartbeatApi implements Api {
                 asked, session.client(request), session.principal(), request.version(), delivery);
         Optional<Response.Refused> excess = StreamsLimits.refusal(command);
         if (excess.isPresent()) {
-            return Route.Answer.of(StreamsResponses.heartbeat(excess.get(), request.version()));
+            return Route.Answer.of(
+                    StreamsResponses.heartbeat(request.onAnswer(asked.groupId(), excess.get()), request.version()));
         }
-        Received received = new Received(command, session, request.deadlineNanos());
+        Received received = new Received(command, session, request);
         return session.software().has(ClientTrait.LISTS_ONLY_CHANGED_TASKS)
                         && session.member().listedTasks().mustAskAgain(command, request.deadlineNanos())
                 ? Route.Answer.of(received.refusal(Errors.COORDINATOR_LOAD_IN_PROGRESS))
@@ -67,7 +69,7 @@ final class StreamsGroupHeartbeatApi implements Api {
     }
 
     /** One heartbeat, and what follows from its answer. */
-    private record Received(StreamsHeartbeat command, ClientSession session, long deadlineNanos)
+    private record Received(StreamsHeartbeat command, ClientSession session, KafkaRequest request)
             implements GroupHeartbeat {
         @Override
         public Set<String> topics() {
@@ -89,13 +91,14 @@ final class StreamsGroupHeartbeatApi implements Api {
         @Override
         public void onAnswer(Response answer) {
             if (answer instanceof Response.StreamsHeartbeatResponse member) {
-                session.member().listedTasks().onAnswer(command, member.assignment(), deadlineNanos);
+                session.member().listedTasks().onAnswer(command, member.assignment(), request.deadlineNanos());
                 session.member().deliveries().onInterval(member.settings().heartbeatIntervalMillis());
             }
         }
 
         @Override
         public ApiMessage answer(Response answer) {
+            request.onAnswer(command.groupId(), answer);
             return StreamsResponses.heartbeat(withoutRepeatedNotices(answer), (short) command.apiVersion());
         }
 

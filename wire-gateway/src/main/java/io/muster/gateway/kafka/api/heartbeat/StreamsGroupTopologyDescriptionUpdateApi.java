@@ -38,7 +38,7 @@ record StreamsGroupTopologyDescriptionUpdateApi(Coordinator coordinator) impleme
                 data.groupId(),
                 () -> coordinator
                         .submit(command, session::isFresh)
-                        .thenApply(StreamsGroupTopologyDescriptionUpdateApi::answer),
+                        .thenApply(response -> answer(request.onAnswer(data.groupId(), response))),
                 error -> new StreamsGroupTopologyDescriptionUpdateResponseData().setErrorCode(error.code())));
     }
 

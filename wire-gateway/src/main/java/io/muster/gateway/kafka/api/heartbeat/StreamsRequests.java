@@ -2,6 +2,7 @@ package io.muster.gateway.kafka.api.heartbeat;
 
 import io.muster.core.collection.Partitions;
 import io.muster.core.limit.ClientLimit;
+import io.muster.core.limit.RefusalReason;
 import io.muster.core.message.MemberHeartbeat.Delivery;
 import io.muster.core.message.MemberHeartbeat.Sender;
 import io.muster.core.message.Response.Refused;
@@ -73,21 +74,21 @@ final class StreamsRequests {
     /** Measures the lists that {@link #heartbeat} would sort; {@link StreamsLimits} measures all else afterwards. */
     static Optional<Refused> excess(StreamsGroupHeartbeatRequestData data) {
         StreamsGroupHeartbeatRequestData.Topology topology = data.topology();
-        Optional<String> ofTopology = topology == null
+        Optional<RefusalReason> ofTopology = topology == null
                 ? Optional.empty()
                 : ClientLimit.SUBTOPOLOGIES
-                        .refusal(topology.subtopologies().size())
-                        .or(() -> ClientLimit.INTERNAL_TOPIC_CONFIGS.refusal(internalTopics(topology)
+                        .check(topology.subtopologies().size())
+                        .or(() -> ClientLimit.INTERNAL_TOPIC_CONFIGS.check(internalTopics(topology)
                                 .mapToInt(topic -> topic.topicConfigs().size())
                                 .max()
                                 .orElse(0)));
         return ofTopology
-                .map(message -> new Refused(GroupError.STREAMS_INVALID_TOPOLOGY, message))
+                .map(reason -> new Refused(GroupError.STREAMS_INVALID_TOPOLOGY, reason))
                 .or(() -> ClientLimit.CLIENT_TAGS
-                        .refusal(size(data.clientTags()))
-                        .or(() -> ClientLimit.OWNED_TASKS.refusal(
+                        .check(size(data.clientTags()))
+                        .or(() -> ClientLimit.OWNED_TASKS.check(
                                 size(data.activeTasks()) + size(data.standbyTasks()) + size(data.warmupTasks())))
-                        .map(message -> new Refused(GroupError.INVALID_REQUEST, message)));
+                        .map(reason -> new Refused(GroupError.INVALID_REQUEST, reason)));
     }
 
     private static int size(@Nullable List<?> entries) {

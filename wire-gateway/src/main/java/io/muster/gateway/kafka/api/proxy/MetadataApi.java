@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.api.proxy;
 
+import io.muster.core.limit.RefusalReason;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.CachedCoordinators;
 import io.muster.gateway.kafka.ClientSession;
@@ -97,7 +98,7 @@ record MetadataApi(VirtualBrokers brokers) implements Api {
     }
 
     /** The refusal, if a decoded answer to this request would take too long to fill. */
-    private static Optional<String> collisionRefusal(MetadataRequestData asked) {
+    private static Optional<RefusalReason> collisionRefusal(MetadataRequestData asked) {
         return HashCollisions.refusalIfSized(Stream.ofNullable(asked.topics())
                 .flatMap(List::stream)
                 .map(topic -> new MetadataResponseTopic().setName(topic.name())));

@@ -2,6 +2,7 @@ package io.muster.gateway.kafka.api.heartbeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.message.Command;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.Response;
@@ -297,6 +298,7 @@ class HeartbeatAuthorizerTest {
         return new Response.Refused(
                 GroupError.INVALID_REQUEST,
                 "about " + topic,
+                RefusalCause.Other.NONE,
                 Optional.of(new Response.Redaction(new TreeSet<>(List.of(topic)), "redacted")));
     }
 

@@ -59,7 +59,7 @@ class LargeStreamsRequestsTest {
         assertThat(StreamsRequests.excess(withSubtopologies(max + 1)))
                 .contains(new Refused(
                         GroupError.STREAMS_INVALID_TOPOLOGY,
-                        ClientLimit.SUBTOPOLOGIES.refusal(max + 1).orElseThrow()));
+                        ClientLimit.SUBTOPOLOGIES.check(max + 1).orElseThrow()));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.muster.gateway.kafka.api.heartbeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.kafka.Route;
@@ -53,8 +54,8 @@ class LostClusterMembersTest {
                         instanceId == null
                                 ? List.of()
                                 : List.of(new DescribedGroupMember().setGroupInstanceId(instanceId)));
-        FixedAnswer coordinator = new FixedAnswer(
-                new Response.Refused(GroupError.GROUP_ID_NOT_FOUND, "Consumer group " + groupId + " not found."));
+        FixedAnswer coordinator = new FixedAnswer(new Response.Refused(
+                GroupError.GROUP_ID_NOT_FOUND, RefusalCause.Other.NO_SUCH_GROUP.withMessage("any words")));
         OpenSession session = new OpenSession(coordinator) {
             @Override
             public CompletableFuture<ApiMessage> call(ApiKeys api, short version, ApiMessage request) {
