@@ -41,6 +41,16 @@ final class CommandSurface {
         });
     }
 
+    /** Repeats a command until it prints these keys, and notes only them. The others depend on the number of samples so far. */
+    void addKeysOnceDone(String command, String... keys) {
+        await(command).atMost(NodeSurface.LIMIT).pollDelay(Duration.ZERO).untilAsserted(() -> {
+            Build.Run run = run(command, List.of());
+            JsonNode printed = new ObjectMapper().readTree(run.out());
+            assertThat(keys).as("%s", run).allMatch(printed::hasNonNull);
+            Stream.of(keys).forEach(key -> addJson("run " + command, "." + key, printed.get(key)));
+        });
+    }
+
     /**
      * Runs a command once, however it ends.
      *

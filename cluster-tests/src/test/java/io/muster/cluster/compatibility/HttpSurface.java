@@ -15,7 +15,7 @@ final class HttpSurface {
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"([^\"]*)\"");
 
     /** Their values depend on the traffic. */
-    private static final Set<String> OPEN_LABELS = Set.of("api_key", "error", "reason");
+    private static final Set<String> OPEN_LABELS = Set.of("api_key", "error", "group", "reason");
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -31,8 +31,12 @@ final class HttpSurface {
         try (Stream<String> checks = get(port, "/readyz")) {
             checks.forEach(check -> surface.add("route /readyz", check));
         }
+        addMetrics(port, "muster_");
+    }
+
+    void addMetrics(int port, String prefix) throws Exception {
         try (Stream<String> lines = get(port, "/metrics")) {
-            lines.forEach(this::addMetric);
+            lines.filter(line -> line.contains(prefix)).forEach(this::addMetric);
         }
     }
 
@@ -55,10 +59,13 @@ final class HttpSurface {
                     .results()
                     .forEach(label -> surface.add(
                             subject,
-                            OPEN_LABELS.contains(label.group(1))
-                                    ? label.group(1)
-                                    : label.group(1) + "=" + label.group(2)));
+                            isOpen(subject, label.group(1)) ? label.group(1) : label.group(1) + "=" + label.group(2)));
         }
+    }
+
+    /** A group's state is that of its last sample. */
+    private static boolean isOpen(String subject, String label) {
+        return OPEN_LABELS.contains(label) || (subject.equals("metric muster_group_state") && label.equals("state"));
     }
 
     /** Notes the status and the type, and returns the lines of the body. */

@@ -1,5 +1,7 @@
 package io.muster.cluster.compatibility;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.rpc.RpcServer;
 import io.muster.testing.TestPorts;
@@ -8,13 +10,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.apache.kafka.clients.consumer.Consumer;
 
-/** Starts one node of a build in front of a broker, gives it two groups, and runs every command that can print JSON. */
+/** Starts a node of a build in front of a broker, gives it groups, and runs the commands that can print JSON. */
 final class NodeSurface {
     static final Duration LIMIT = Duration.ofSeconds(90);
 
     private static final String CONSUMERS = SampleGroups.CONSUMERS;
     private static final String STREAMS = SampleGroups.STREAMS;
+    private static final String WATCHED = SampleGroups.WATCHED;
 
     private final Build build;
     private final Surface surface;
@@ -45,6 +49,9 @@ final class NodeSurface {
         }
         node.addOfflineCommands(config);
         node.addUnhealthyCluster();
+        if (node.hasAllGroups()) {
+            node.addWatchingNode();
+        }
     }
 
     private void addReads(CommandSurface commands) throws Exception {
@@ -63,6 +70,7 @@ final class NodeSurface {
         commands.addOnceDone("groups freeze " + CONSUMERS + " --for 10m");
         groups.breakConsumersSilence(epoch);
         commands.addOnceDone("groups explain " + CONSUMERS);
+        commands.addOnceDone("groups load " + CONSUMERS, "rateAfter");
         commands.addOnceDone("groups thaw " + CONSUMERS);
         commands.addOnceDone("cluster status");
         commands.addOnceDone("cluster status --digest");
@@ -88,6 +96,7 @@ final class NodeSurface {
         commands.addOnceDone("cluster snapshot");
         commands.addOnceDone("cluster raise-level");
         commands.addOnceDone("groups config missing --set consumer.stuck.after.ms=1000");
+        commands.addOnceDone("groups config " + CONSUMERS + " --set streams.num.standby.replicas=1");
         commands.addOnce("backup", "", directory.resolve("backup"));
         commands.addOnceDone("members remove " + CONSUMERS + " --instance " + SampleGroups.INSTANCE);
         commands.addOnceDone("members remove " + STREAMS + " " + SampleGroups.MEMBER);
@@ -119,6 +128,24 @@ final class NodeSurface {
         }
     }
 
+    /** A second node has what the first leaves at its default: certificates, and a view of the brokers' own groups. */
+    private void addWatchingNode() throws Exception {
+        Path certs = directory.resolve("watching-certs");
+        Build.Run made = build.run(List.of("certs", "--out=" + certs, "--node=a=127.0.0.1", "--operator=operator"));
+        assertThat(made.exit()).as("%s", made).isZero();
+        String tls = ", tlsDirectory: '%s'".formatted(certs.resolve("a"));
+        AutoCloseable running = build.startNode(config("watching", tls, ", allGroups: true"));
+        try (running;
+                Consumer<?, ?> consumer = SampleGroups.consumerAt(brokers)) {
+            SampleGroups.fallBehind(consumer, brokers);
+            CommandSurface commands = new CommandSurface(
+                    build, surface, "--admin=127.0.0.1:" + rpcPort, "--tls-directory=" + certs.resolve("operator"));
+            commands.addKeysOnceDone("groups explain " + WATCHED, "type", "migration", "tooEarly");
+            commands.addOnceDone("groups describe " + WATCHED, "Stable");
+            new HttpSurface(surface).addMetrics(monitoringPort, "muster_certificate_");
+        }
+    }
+
     /** be7ded4 has no HTTP ports and no watermarks, and refuses their keys. */
     private boolean hasHttp() throws IOException {
         return !build.source("docs/monitoring.md").isEmpty();
@@ -128,9 +155,17 @@ final class NodeSurface {
         return build.source("docs/configuration.md").contains("## health");
     }
 
+    private boolean hasAllGroups() throws IOException {
+        return build.source("docs/configuration.md").contains("allGroups");
+    }
+
     private Path config(String data) throws IOException {
+        return config(data, "", "");
+    }
+
+    private Path config(String data, String moreOfCluster, String moreOfHealth) throws IOException {
         String file = """
-                cluster: {name: surface}
+                cluster: {name: surface%s}
                 node: {id: a, dataDirectory: '%s'}
                 nodes: [{id: a, raft: '127.0.0.1:%d', rpc: '127.0.0.1:%d'}]
                 gateway: {listenHost: 127.0.0.1, advertisedHost: 127.0.0.1, basePort: %d}
@@ -140,13 +175,18 @@ final class NodeSurface {
                   consumer: {sessionTimeout: 10m, maxSessionTimeout: 10m}
                   streams: {sessionTimeout: 10m, maxSessionTimeout: 10m, initialRebalanceDelay: 0ms}
                 """.formatted(
-                Files.createDirectory(directory.resolve(data)), raftPort, rpcPort, gatewayPort, brokers.bootstrap());
+                        moreOfCluster,
+                        Files.createDirectory(directory.resolve(data)),
+                        raftPort,
+                        rpcPort,
+                        gatewayPort,
+                        brokers.bootstrap());
         String later = """
-                monitoring: {port: %d}
+                monitoring: {port: %d%s}
                 console: {port: %d}
                 disk: {warnBelowMegabytes: 0, refuseBelowMegabytes: 0, stopBelowMegabytes: 0}
-                """.formatted(monitoringPort, consolePort);
-        String health = hasHealth() ? "health: {interval: 500ms}\n" : "";
+                """.formatted(monitoringPort, hasHealth() ? ", groups: '.*'" : "", consolePort);
+        String health = hasHealth() ? "health: {interval: 500ms" + moreOfHealth + "}\n" : "";
         return Files.writeString(directory.resolve(data + ".yaml"), hasHttp() ? file + later + health : file);
     }
 }

@@ -9,6 +9,11 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
@@ -20,6 +25,8 @@ import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.core.ConditionFactory;
 
 /** A consumer group and a Streams group, each with one static member that has its assignment and then falls silent. */
@@ -27,6 +34,7 @@ record SampleGroups(int gatewayPort) {
     static final String TOPIC = "surface-in";
     static final String CONSUMERS = "surface-consumers";
     static final String STREAMS = "surface-streams";
+    static final String WATCHED = "surface-watched";
     static final String MEMBER = "member";
     static final String INSTANCE = "instance";
 
@@ -37,6 +45,27 @@ record SampleGroups(int gatewayPort) {
             admin.createTopics(List.of(new NewTopic(TOPIC, PARTITIONS.size(), (short) 1)))
                     .all()
                     .get();
+        }
+    }
+
+    /** A classic consumer that does not use the gateway. */
+    static Consumer<String, String> consumerAt(KafkaBrokers brokers) {
+        Map<String, Object> config =
+                Map.of("bootstrap.servers", brokers.bootstrap(), "group.id", WATCHED, "enable.auto.commit", false);
+        return new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+    }
+
+    /** It joins, and then a record arrives that it does not read. */
+    static void fallBehind(Consumer<?, ?> consumer, KafkaBrokers brokers) throws Exception {
+        consumer.subscribe(List.of(TOPIC));
+        repeat().pollInSameThread().until(() -> {
+            consumer.poll(Duration.ofMillis(100));
+            return !consumer.assignment().isEmpty();
+        });
+        Map<String, Object> config = Map.of("bootstrap.servers", brokers.bootstrap());
+        try (Producer<String, String> producer =
+                new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>(TOPIC, "value")).get();
         }
     }
 

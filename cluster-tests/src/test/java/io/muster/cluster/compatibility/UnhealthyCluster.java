@@ -22,7 +22,18 @@ final class UnhealthyCluster extends AdminServiceGrpc.AdminServiceImplBase {
     public void listGroups(AdminWire.ListGroupsRequest request, StreamObserver<AdminWire.ListGroupsResponse> out) {
         answer(
                 out,
-                AdminWire.ListGroupsResponse.newBuilder().addMissingShards(0).build());
+                AdminWire.ListGroupsResponse.newBuilder()
+                        .addMissingShards(0)
+                        .setAllGroups(true)
+                        .addGaps("A broker does not answer.")
+                        .setCounts(AdminWire.HealthCounts.newBuilder().setUnsampled(1))
+                        .addGroups(AdminWire.GroupListing.newBuilder()
+                                .setGroupId("watched")
+                                .setType(AdminWire.GroupType.GROUP_TYPE_CONSUMER)
+                                .setState("STABLE")
+                                .setHealth(AdminWire.GroupHealth.newBuilder().setTooEarly(true))
+                                .setMigration(AdminWire.MigrationCheck.getDefaultInstance()))
+                        .build());
     }
 
     @Override
