@@ -106,7 +106,7 @@ class LargeRequestFuzzTest {
                 decodedApis().flatMap(LargeRequestFuzzTest::listsOf).toList(),
                 RequestList::toString,
                 list -> assertTimeoutPreemptively(
-                        Duration.ofSeconds(120), () -> handleVeryLong(list.api(), list.path())));
+                        Duration.ofMinutes(2), () -> handleVeryLong(list.api(), list.path())));
     }
 
     private static void handleVeryLong(ApiKeys api, String path) {
