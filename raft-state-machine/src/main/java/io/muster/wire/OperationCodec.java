@@ -1,6 +1,7 @@
 package io.muster.wire;
 
 import io.muster.codec.ValueCodec;
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.ClaimMarks;
@@ -275,7 +276,9 @@ public final class OperationCodec {
 
         @Override
         public void on(BrokerOutcome.OwnedElsewhere elsewhere) {
-            message.setOwnedElsewhere(elsewhere.detail()).setOccupants(encode(elsewhere.occupants()));
+            message.setOwnedElsewhere(elsewhere.detail())
+                    .setOccupants(encode(elsewhere.occupants()))
+                    .setCause(elsewhere.cause().name());
         }
 
         @Override
@@ -332,8 +335,14 @@ public final class OperationCodec {
                 new BrokerOutcome.Present(
                         new OffsetsDigest(message.getPresent().getOffsetsDigest()),
                         message.getPresent().getListsClaim());
-            case OWNED_ELSEWHERE ->
-                new BrokerOutcome.OwnedElsewhere(decode(message.getOccupants()), message.getOwnedElsewhere());
+            case OWNED_ELSEWHERE -> {
+                BrokerOutcome.Occupants occupants = decode(message.getOccupants());
+                String detail = message.getOwnedElsewhere();
+                RefusalCause cause = NameCodec.decodeCause(message.getCause(), "", detail);
+                yield message.getCause().isEmpty() && !cause.isLimit()
+                        ? new BrokerOutcome.OwnedElsewhere(occupants, detail)
+                        : new BrokerOutcome.OwnedElsewhere(occupants, detail, cause);
+            }
             case LOST ->
                 new BrokerOutcome.Lost(
                         message.getLost().getDetail(), message.getLost().getGone());

@@ -6,6 +6,7 @@ import io.muster.codec.ValueCodec;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.limit.RefusalCause;
 import io.muster.core.limit.ServiceLimit;
+import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Response;
 import io.muster.core.message.StreamsCommand.InternalTopicsReported;
 import io.muster.core.value.GroupError;
@@ -136,6 +137,18 @@ class OlderPeersTest {
                                 limit.check(Long.MAX_VALUE).orElseThrow().message())
                         .contains("(" + limit.name() + ")"));
         assertThat(ServiceLimit.OVERLOAD.refusal("Too much").message()).contains("(OVERLOAD)");
+    }
+
+    @Test
+    void limitOfAClassicGroup_isReadFromTheWordsOfAnOlderGatewayOnly() {
+        var occupants = BrokerOutcome.Occupants.UNCONVERTIBLE_CONSUMERS;
+        var reworded = new BrokerOutcome.OwnedElsewhere(occupants, "reworded", ClientLimit.GROUP_TOPICS);
+        var named = new BrokerOutcome.OwnedElsewhere(occupants, "Too many (GROUP_TOPICS).", ClientLimit.GROUP_TOPICS);
+
+        assertThat(OperationCodec.decode(OperationCodec.encode(reworded))).isEqualTo(reworded);
+        assertThat(OperationCodec.decode(
+                        OperationCodec.encode(named).toBuilder().clearCause().build()))
+                .isEqualTo(named);
     }
 
     @Test

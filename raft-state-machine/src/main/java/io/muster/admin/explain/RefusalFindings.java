@@ -85,6 +85,8 @@ final class RefusalFindings {
                     ServiceLimit.TENANT_LIMIT,
                     "muster tenants list shows the limit, and muster tenants unlimit lifts it."));
 
+    private static final int MAX_DROPPED_LENGTH = 200;
+
     private static final String SAME_INSTANCE =
             "Two processes use the same group.instance.id, or one vanished without closing its connection and its session has not ended yet. Give each its own id.";
 
@@ -187,11 +189,12 @@ final class RefusalFindings {
                                 && !entry.getMemberId().isEmpty());
     }
 
-    /** A tally keeps only the start of a long message. The sentence in which it breaks off is left out. */
+    /** A tally keeps only the start of a long message. The sentence in which it breaks off is left out, unless it is most of that. */
     private static String reason(Refusal.Client client) {
         String message = client.getMessage();
         int end = message.endsWith("...") ? message.lastIndexOf(". ") : -1;
-        return Phrases.sentence(end < 0 ? message : message.substring(0, end));
+        return Phrases.sentence(
+                end < 0 || message.length() - end > MAX_DROPPED_LENGTH ? message : message.substring(0, end));
     }
 
     private static Finding.Builder finding(Refusal refusal, GroupExplanation explanation) {

@@ -197,6 +197,17 @@ final class ExplanationsTest {
     }
 
     @Test
+    void refusal_thatBreaksOffInItsReason_keepsWhatThereIsOfIt() {
+        AdminWire.Refusal.Builder refusal = refusal("STREAMS_INVALID_TOPOLOGY_EPOCH", 2_000).toBuilder();
+        refusal.getClientsBuilder(0).setMessage("It cannot run. Source topics " + "orders, ".repeat(30) + "pay...");
+
+        assertThat(Explanations.withRefusals(PLAIN, List.of(refusal.build()))
+                        .getFindings(0)
+                        .getText())
+                .contains("Source topics orders");
+    }
+
+    @Test
     void refusedTopology_isReportedByItsReason_untilAMemberBringsANewOne() {
         AdminWire.Refusal.Builder refusal = refusal("STREAMS_INVALID_TOPOLOGY_EPOCH", 2_000).toBuilder();
         refusal.getClientsBuilder(0).setMessage("It needs approval. What differs from version 0: changel...");

@@ -5,6 +5,7 @@ import static io.muster.core.claim.ClaimStory.SESSION_MILLIS;
 import static io.muster.core.claim.ClaimStory.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.limit.ClientLimit;
 import io.muster.core.limit.RefusalCause;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
@@ -112,6 +113,18 @@ class ClaimTakingTest {
                 .contains("a classic group lives there");
         assertThat(story.join(true)).isFalse();
         assertThat(story.asked()).hasSize(1);
+    }
+
+    @Test
+    void join_ofAClassicGroupPastALimit_isRefusedForThatLimit() {
+        story.join(true);
+        story.report(new BrokerOutcome.OwnedElsewhere(
+                BrokerOutcome.Occupants.UNCONVERTIBLE_CONSUMERS, "too large", ClientLimit.GROUP_TOPICS));
+
+        story.joinFrom(5);
+
+        assertThat(((Response.Refused) story.last().replies().get(0).response()).cause())
+                .isEqualTo(ClientLimit.GROUP_TOPICS);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.muster.core.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.state.ClaimProgress.FirstJoin;
 import java.util.Optional;
@@ -33,6 +34,7 @@ class ClaimProgressTest {
     @Test
     void timeOfOccupation_needsOccupants() {
         assertThatIllegalStateException()
-                .isThrownBy(() -> new ClaimFailures(0, "", 1_000, Optional.empty(), Optional.empty()));
+                .isThrownBy(() ->
+                        new ClaimFailures(0, "", 1_000, Optional.empty(), RefusalCause.Other.NONE, Optional.empty()));
     }
 }

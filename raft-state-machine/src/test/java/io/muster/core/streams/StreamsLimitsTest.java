@@ -85,6 +85,18 @@ class StreamsLimitsTest {
     }
 
     @Test
+    void changedTopology_withTooManyTasks_isRefusedForThatLimit() {
+        group.topics(Map.of("in", 1, "wide", ClientLimit.TASKS.max()));
+        application.send(join("old", SMALL));
+
+        Response answer = group.decide(join("new", topology(0, subtopology("0", "in"), subtopology("1", "wide"))));
+
+        assertThat(answer)
+                .isInstanceOfSatisfying(
+                        Refused.class, refused -> assertThat(refused.cause()).isEqualTo(ClientLimit.TASKS));
+    }
+
+    @Test
     void source_thatGrowsPastTheLimit_stopsTheGroupWithAStatus() {
         group.topics(Map.of("in", ClientLimit.TASKS.max()));
         application.send(join("m", SMALL));

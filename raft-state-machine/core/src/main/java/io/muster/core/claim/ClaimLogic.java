@@ -1,7 +1,6 @@
 package io.muster.core.claim;
 
 import io.muster.core.collection.Partitions;
-import io.muster.core.limit.RefusalCause;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome.Occupants;
@@ -64,11 +63,10 @@ public final class ClaimLogic implements ClaimRules {
         } else if (occupied) {
             // Another cluster's claim ends with its session if that cluster is gone, so its clients must outlive it.
             boolean retriable = progress.failures().occupants().equals(Optional.of(Occupants.OTHER_CLUSTER));
-            RefusalCause cause = retriable ? RefusalCause.Other.FOREIGN_CLAIM : RefusalCause.Other.NONE;
             draft.refuse(
                     index,
                     retriable ? GroupError.COORDINATOR_LOAD_IN_PROGRESS : GroupError.GROUP_ID_NOT_FOUND,
-                    cause.withMessage(ClaimMessages.occupied(draft, arrival.command())));
+                    progress.failures().cause().withMessage(ClaimMessages.occupied(draft, arrival.command())));
             return false;
         } else if (phase != ClaimPhase.LEAVING) {
             ClaimDraft.want(draft, Wanted.JOIN);

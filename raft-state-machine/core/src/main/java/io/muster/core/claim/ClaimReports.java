@@ -220,6 +220,7 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
                         detail,
                         arrivedAtMillis,
                         Optional.of(answer.occupants()),
+                        answer.cause(),
                         ClaimDraft.of(draft).failures().waiter()));
         ClassicOccupancy.onOccupied(draft);
         ClaimDraft.wantOnly(draft, Wanted.NOTHING);

@@ -1,5 +1,6 @@
 package io.muster.core.message;
 
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.ClaimSubscription;
 import io.muster.core.value.claim.OffsetsDigest;
@@ -202,8 +203,19 @@ public sealed interface BrokerOutcome {
         }
     }
 
-    /** The group has other members upstream, or another Muster cluster claims it. */
-    record OwnedElsewhere(Occupants occupants, String detail) implements BrokerOutcome {
+    /**
+     * The group has other members upstream, or another Muster cluster claims it.
+     *
+     * @param cause for the joins that are refused because of it
+     */
+    record OwnedElsewhere(Occupants occupants, String detail, RefusalCause cause) implements BrokerOutcome {
+        public OwnedElsewhere(Occupants occupants, String detail) {
+            this(
+                    occupants,
+                    detail,
+                    occupants == Occupants.OTHER_CLUSTER ? RefusalCause.Other.FOREIGN_CLAIM : RefusalCause.Other.NONE);
+        }
+
         @Override
         public void accept(Handler handler) {
             handler.on(this);

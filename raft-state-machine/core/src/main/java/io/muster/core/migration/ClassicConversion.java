@@ -225,17 +225,19 @@ public final class ClassicConversion {
         return converted.storedBytesAtMost() > MessageSizeLimits.DEFAULT.entryBytes()
                 ? refusal("its subscriptions and assignments are too large to be taken over at once.")
                 : limitRefusal(converted)
-                        .map(why -> refusal("it is past a limit. " + why))
+                        .<BrokerOutcome>map(why -> new BrokerOutcome.OwnedElsewhere(
+                                BrokerOutcome.Occupants.UNCONVERTIBLE_CONSUMERS,
+                                "it is past a limit. " + why.message(),
+                                why.cause()))
                         .orElseGet(() -> new BrokerOutcome.Convertible(converted));
     }
 
     /** Why a classic group is too large to become a consumer group. */
-    private static Optional<String> limitRefusal(ClassicGroup group) {
+    private static Optional<Refused> limitRefusal(ClassicGroup group) {
         return group.members().stream()
                 .flatMap(member -> limitRefusal(member).stream())
                 .findFirst()
-                .or(() -> past(ClientLimit.GROUP_TOPICS, group.topics().size()))
-                .map(Refused::message);
+                .or(() -> past(ClientLimit.GROUP_TOPICS, group.topics().size()));
     }
 
     private static Optional<Refused> limitRefusal(ClassicGroup.Member member) {

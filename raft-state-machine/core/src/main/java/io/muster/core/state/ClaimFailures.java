@@ -2,6 +2,7 @@ package io.muster.core.state;
 
 import static io.muster.core.state.LeaderMemory.NEVER;
 
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.member.ClientInfo;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param detail why the last one failed; empty if it did not
  * @param occupiedAtMillis when upstream last said that others live in the group: joins that arrived before are refused
  * @param occupants who lived there then; empty exactly if that time is {@link LeaderMemory#NEVER}
+ * @param cause for the joins that are refused because of them
  * @param waiter the latest of the Streams instances that wait for the occupants to leave; empty if none has waited lately
  */
 public record ClaimFailures(
@@ -20,8 +22,10 @@ public record ClaimFailures(
         String detail,
         long occupiedAtMillis,
         Optional<BrokerOutcome.Occupants> occupants,
+        RefusalCause cause,
         Optional<ClientInfo> waiter) {
-    public static final ClaimFailures NONE = new ClaimFailures(0, "", NEVER, Optional.empty(), Optional.empty());
+    public static final ClaimFailures NONE =
+            new ClaimFailures(0, "", NEVER, Optional.empty(), RefusalCause.Other.NONE, Optional.empty());
 
     public ClaimFailures {
         if (occupants.isEmpty() != (occupiedAtMillis == NEVER)) {
@@ -30,10 +34,10 @@ public record ClaimFailures(
     }
 
     public ClaimFailures withCount(int count, String why) {
-        return new ClaimFailures(count, why, occupiedAtMillis, occupants, waiter);
+        return new ClaimFailures(count, why, occupiedAtMillis, occupants, cause, waiter);
     }
 
     public ClaimFailures withWaiter(Optional<ClientInfo> next) {
-        return new ClaimFailures(count, detail, occupiedAtMillis, occupants, next);
+        return new ClaimFailures(count, detail, occupiedAtMillis, occupants, cause, next);
     }
 }

@@ -53,7 +53,7 @@ public final class TopologyProposals {
             return false;
         }
         VersionMessages.refusal(draft.group().id(), current.epoch(), sent.epoch(), verdict)
-                .ifPresent(refusal -> refuse(draft, index, sent, refusal));
+                .ifPresent(refusal -> refuse(draft, index, sent, refusal, verdict.exceeded()));
         return verdict.outcome() == Outcome.ACCEPTED;
     }
 
@@ -112,7 +112,8 @@ public final class TopologyProposals {
     }
 
     /** The gateway has checked the client's permission only for the topics that it sent. */
-    private static void refuse(GroupDraft draft, int index, Topology sent, VersionMessages.Refusal refusal) {
+    private static void refuse(
+            GroupDraft draft, int index, Topology sent, VersionMessages.Refusal refusal, RefusalCause cause) {
         SortedSet<String> others = new TreeSet<>();
         VersionedGroup.of(draft)
                 .topologies()
@@ -125,10 +126,6 @@ public final class TopologyProposals {
                 : Optional.of(new Response.Redaction(others, refusal.withoutDetails()));
         draft.reply(
                 index,
-                new Response.Refused(
-                        GroupError.STREAMS_INVALID_TOPOLOGY_EPOCH,
-                        refusal.message(),
-                        RefusalCause.Other.NONE,
-                        redaction));
+                new Response.Refused(GroupError.STREAMS_INVALID_TOPOLOGY_EPOCH, refusal.message(), cause, redaction));
     }
 }

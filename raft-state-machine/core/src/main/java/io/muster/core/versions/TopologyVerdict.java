@@ -1,6 +1,7 @@
 package io.muster.core.versions;
 
 import io.muster.core.collection.Partitions;
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.topology.TopologyComparison;
 import io.muster.core.topology.TopologyDifference;
@@ -25,13 +26,24 @@ import java.util.TreeSet;
  * @param reason why it is not accepted, as a clause without a period; otherwise empty
  * @param toCount the partitions whose unread records the verdict rests on
  * @param questions what else it rests on; the answers do not change the questions
+ * @param exceeded the limit for which it cannot run, if any
  */
 public record TopologyVerdict(
         Outcome outcome,
         String reason,
         TopologyDifference difference,
         Partitions<String> toCount,
-        TopicQuestions questions) {
+        TopicQuestions questions,
+        RefusalCause exceeded) {
+    private TopologyVerdict(
+            Outcome outcome,
+            String reason,
+            TopologyDifference difference,
+            Partitions<String> toCount,
+            TopicQuestions questions) {
+        this(outcome, reason, difference, toCount, questions, RefusalCause.Other.NONE);
+    }
+
     /** What a join with the topology gets. */
     public enum Outcome {
         ACCEPTED,
@@ -87,9 +99,10 @@ public record TopologyVerdict(
         Optional<String> mismatch = obstacles.mismatch();
         if (mismatch.isPresent()) {
             return given(
-                    difference.withObstacle(Verdict.CANNOT_RUN, mismatch.get()),
-                    Partitions.none(),
-                    TopicQuestions.NONE);
+                            difference.withObstacle(Verdict.CANNOT_RUN, mismatch.get()),
+                            Partitions.none(),
+                            TopicQuestions.NONE)
+                    .exceeding(obstacles.configured().exceeded());
         }
         Set<String> inUse = new HashSet<>();
         group.activeTopologies().forEach(topology -> inUse.addAll(topology.requiredTopics()));
@@ -133,6 +146,10 @@ public record TopologyVerdict(
 
     static TopologyVerdict withoutQuestions(Outcome outcome, String reason, TopologyDifference difference) {
         return new TopologyVerdict(outcome, reason, difference, Partitions.none(), TopicQuestions.NONE);
+    }
+
+    private TopologyVerdict exceeding(RefusalCause limit) {
+        return new TopologyVerdict(outcome, reason, difference, toCount, questions, limit);
     }
 
     private TopologyVerdict needingApproval(String why) {
