@@ -129,11 +129,8 @@ class AssignmentByLoadTest {
         // Given
         MusterNode node = muster.nodes().get(0);
         GroupRequest request = GroupRequest.newBuilder().setGroupId(group).build();
-        await().ignoreExceptions().until(() -> {
-            GroupDetails details = node.admin().describeGroup(request);
-            return details.getMembersCount() == members && details.getState().equals("STABLE");
-        });
-        GroupDetails before = node.admin().describeGroup(request);
+        GroupDetails before = await().ignoreExceptions()
+                .until(() -> node.admin().describeGroup(request), details -> hasShares(details, members));
         GroupDetails.Member busy = before.getMembersList().stream()
                 .filter(member -> member.getClientId().equals("busy"))
                 .findFirst()
@@ -180,6 +177,14 @@ class AssignmentByLoadTest {
         await().until(() -> read.get().size() >= written.size());
         assertThat(read.get().stream().sorted())
                 .isEqualTo(written.stream().sorted().toList());
+    }
+
+    /** A group is also stable, with no partitions, while its new topic is not known yet. */
+    private static boolean hasShares(GroupDetails group, int members) {
+        return group.getState().equals("STABLE")
+                && group.getMembersCount() == members
+                && group.getMembersList().stream()
+                        .allMatch(member -> member.getCurrent().getPartitionsCount() > 0);
     }
 
     private static GroupExplanation explain(MusterNode node, GroupRequest request) {
