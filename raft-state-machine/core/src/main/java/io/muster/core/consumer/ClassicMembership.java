@@ -19,6 +19,7 @@ import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.classic.ClassicSubscription;
+import io.muster.core.value.history.HistoryEntry;
 import java.util.Optional;
 
 /** Validates the requests of classic members, renews their sessions and applies their joins. {@link ClassicAnswers} answers them later. */
@@ -39,7 +40,7 @@ record ClassicMembership(ClaimRules claims, ConsumerMembership membership) {
                 && group.isEmpty()
                 && !group.migration().isUnderWay()
                 && !Adoption.holds(draft.group())) {
-            draft.reply(index, new Response.JoinUpstream(true));
+            joinEmptyGroup(draft, index, arrival);
         } else {
             // Any client may start an empty group. One that the brokers would keep out of a running group must not
             // disturb it.
@@ -49,6 +50,23 @@ record ClassicMembership(ClaimRules claims, ConsumerMembership membership) {
                     .or(() -> checkAssignor(draft, command))
                     .ifPresentOrElse(
                             refusal -> draft.reply(index, refusal), () -> take(draft, index, arrival, command));
+        }
+    }
+
+    /**
+     * The group goes to the brokers, but not while members that Muster has fenced may still be alive. They learn of their removal from their
+     * next heartbeat, which would end them if it found a classic group.
+     */
+    private static void joinEmptyGroup(GroupDraft draft, int index, Arrival arrival) {
+        boolean awaitsFenced = draft.group().history().last().stream()
+                .anyMatch(last -> last.reason() == HistoryEntry.Reason.FENCED
+                        && !draft.clock().hasPassedSince(last.atMillis(), MemberTimers.sessionTimeoutMillis(draft)));
+        if (!awaitsFenced) {
+            draft.reply(index, new Response.JoinUpstream(true));
+        } else if (arrival.mayWait()) {
+            draft.await(index);
+        } else {
+            draft.refuse(index, GroupError.COORDINATOR_NOT_AVAILABLE, "The group's members have yet to join again.");
         }
     }
 

@@ -121,7 +121,7 @@ public final class MemberTimers {
                         .orElse(ofGroupMillis);
     }
 
-    private static int sessionTimeoutMillis(GroupDraft draft) {
+    public static int sessionTimeoutMillis(GroupDraft draft) {
         return draft.config(GroupConfigs.sessionTimeout(typeOf(draft)));
     }
 
