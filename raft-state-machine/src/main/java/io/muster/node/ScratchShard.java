@@ -56,6 +56,8 @@ final class ScratchShard implements ReplicatedLog, ShardAnnouncements {
                 new RandomIds(),
                 new ClusterIdentity(NAME, NAME, 1, List.of(NAME)));
         this.leader = new ShardLeader(NUMBER, GroupEngine.create(), CoordinatorConfig.defaults(NAME), ports);
+        // A busy node can keep the warm-up waiting for longer than a session lasts.
+        leader.holdSessions(groupId -> true);
     }
 
     void lead(long term) {
