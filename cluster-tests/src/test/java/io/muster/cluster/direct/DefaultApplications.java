@@ -132,12 +132,18 @@ final class DefaultApplications implements AutoCloseable {
     /** As a supervisor does with an application that has ended. */
     void restart(String group) {
         if (group.equals(STREAMS)) {
-            counter.close();
-            counter = startCounter(kafka.bootstrap());
+            restartStreamsAround(() -> {});
         } else {
             consumer(group).close();
             consumers.get(group).add(start(group, kafka.bootstrap()));
         }
+    }
+
+    /** No transaction is open during the step. */
+    void restartStreamsAround(Runnable step) {
+        counter.close();
+        step.run();
+        counter = startCounter(kafka.bootstrap());
     }
 
     private DefaultConsumer consumer(String group) {

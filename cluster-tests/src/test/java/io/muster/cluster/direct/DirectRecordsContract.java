@@ -218,7 +218,13 @@ abstract class DirectRecordsContract {
     @Order(8)
     @Tag("soak")
     void aMinuteWithoutAnyCoordinatorBroker_costsNoSession() throws Exception {
-        COORDINATORS.forEach(kafka.brokers()::stop);
+        Runnable outage = () -> COORDINATORS.forEach(kafka.brokers()::stop);
+        if (version == KafkaVersion.V4_4) {
+            // It leaves a transaction's offsets pending for good if they lose their last leader, also without Muster.
+            applications.restartStreamsAround(outage);
+        } else {
+            outage.run();
+        }
         readFor(Duration.ofMinutes(1));
         COORDINATORS.forEach(kafka.brokers()::restart);
         applications.awaitQueuedCommitsOfLibrdkafka();
