@@ -70,8 +70,8 @@ final class RawGroup {
     /** The modern member founds the group, and the classic one joins as soon as the broker lists the claim. Returns its first answer that
      * is not retriable. */
     Errors joinTogether(int brokerPort) {
-        try (RawKafka classic = new RawKafka(port);
-                RawKafka modern = new RawKafka(port);
+        try (RawKafka classic = RawKafka.reconnecting(port);
+                RawKafka modern = RawKafka.reconnecting(port);
                 RawKafka broker = new RawKafka(brokerPort)) {
             until("has a coordinator", () -> findCoordinator(classic));
             CompletableFuture<Void> beat = CompletableFuture.runAsync(
