@@ -34,8 +34,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @OneClusterAtATime
 class NodeFaultsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final int FILLING_GROUPS = 700;
+    private static final int FILLING_MEMBERS = 700;
     private static final int FILLING_RACK_CHARACTERS = 30_000;
+
+    /** Few, because a new leader writes each group's claim again, at a slow pace. The stores are not equal meanwhile. */
+    private static final int FILLING_GROUPS = 14;
 
     /** No member sends heartbeats. While hundreds of sessions end one by one, the stores are never equal at the time they are read. */
     private static final String LONG_SESSIONS = """
@@ -208,28 +211,29 @@ class NodeFaultsTest {
     private static void fillStores(MusterNode through) {
         String rack = "r".repeat(FILLING_RACK_CHARACTERS);
         try (RawKafka gateway = RawKafka.reconnecting(through.gatewayPort()).waitAtMost(LIMIT)) {
-            for (int i = 0; i < FILLING_GROUPS; i++) {
-                String group = "nodes-filling-" + i;
+            for (int i = 0; i < FILLING_MEMBERS; i++) {
+                String group = "nodes-filling-" + i % FILLING_GROUPS;
+                String member = "member-" + i;
                 Awaitility.await("a member in " + group)
                         .atMost(LIMIT)
                         .pollDelay(Duration.ZERO)
                         .pollInterval(Duration.ofMillis(20))
-                        .until(() -> heartbeat(gateway, group, rack) == Errors.NONE);
+                        .until(() -> heartbeat(gateway, group, member, rack) == Errors.NONE);
             }
         }
     }
 
     private static Errors heartbeat(RawKafka gateway, String group) {
-        return heartbeat(gateway, group, null);
+        return heartbeat(gateway, group, "member", null);
     }
 
-    private static Errors heartbeat(RawKafka gateway, String group, @Nullable String rack) {
+    private static Errors heartbeat(RawKafka gateway, String group, String member, @Nullable String rack) {
         return Errors.forCode(gateway.call(
                         ApiKeys.CONSUMER_GROUP_HEARTBEAT,
                         1,
                         new ConsumerGroupHeartbeatRequestData()
                                 .setGroupId(group)
-                                .setMemberId("member")
+                                .setMemberId(member)
                                 .setMemberEpoch(0)
                                 .setRackId(rack)
                                 .setRebalanceTimeoutMs(60_000)
