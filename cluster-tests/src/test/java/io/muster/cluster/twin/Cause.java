@@ -42,6 +42,20 @@ enum Cause {
                     : (harm.is(Harm.Type.OFFSET_BACK) || harm.is(Harm.Type.TWO_OWNERS)) && harm.isNear(Kind.DELETED);
         }
     },
+    /**
+     * A coordinator that is not loaded when a topic is deleted keeps its offsets, and the warnings of them are true. librdkafka then commits
+     * nothing while the new topic's leader epoch is below the kept one.
+     */
+    KEPT_OFFSET {
+        @Override
+        boolean explains(Suspect harm) {
+            return harm.isWarning("(OFFSET_BEYOND_END|RECORDS_SKIPPED):.*beyond the end.*")
+                    ? harm.keptOffsets().findAny().isPresent()
+                    : harm.client().isLibrdkafka()
+                            && (harm.isWarning("STUCK:.*") || harm.isRepeatedRead())
+                            && harm.keptOffsets().anyMatch(harm::isStillCommitted);
+        }
+    },
     /** librdkafka may never fetch a partition of a topic that was created again after a broker's restart, although it has been given it. */
     UNFETCHED_NEW_TOPIC {
         @Override

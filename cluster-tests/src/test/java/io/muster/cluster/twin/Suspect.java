@@ -3,6 +3,7 @@ package io.muster.cluster.twin;
 import io.muster.cluster.twin.Fact.Kind;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** A harm with its twin's journal, and the questions that a {@link Cause} or a {@link Difference} asks about it. */
 record Suspect(Harm harm, TwinJournal journal, ClientKind client) {
@@ -82,6 +83,33 @@ record Suspect(Harm harm, TwinJournal journal, ClientKind client) {
                         harm.fromMillis() - SOON_MILLIS / 5,
                         harm.fromMillis() + Verdict.CHANCE_MILLIS,
                         Kind.ASSIGNED);
+    }
+
+    /** The commits of this harm's partitions that outlasted their topic, which was deleted while the coordinator may have been away. */
+    Stream<Fact> keptOffsets() {
+        return journal.of(Kind.DELETED).stream()
+                .filter(deleted -> deleted.millis() <= harm.fromMillis()
+                        && journal.has(
+                                Fact.NONE,
+                                deleted.millis() - SOON_MILLIS,
+                                deleted.millis() + SOON_MILLIS,
+                                Kind.COORDINATOR_MOVES,
+                                Kind.BROKER_STOPS))
+                .flatMap(deleted -> journal.of(Kind.COMMITTED).stream()
+                        .filter(commit -> deleted.concerns(commit.partition()) && commit.millis() <= deleted.millis()))
+                .filter(commit -> commit.offset() > 0
+                        && (harm.partition().equals(commit.partition())
+                                || harm.detail().contains(commit.partition()))
+                        && commitsAfter(commit).noneMatch(later -> later.offset() < 0));
+    }
+
+    boolean isStillCommitted(Fact commit) {
+        return commitsAfter(commit).noneMatch(later -> later.millis() <= harm.toMillis());
+    }
+
+    private Stream<Fact> commitsAfter(Fact commit) {
+        return journal.of(Kind.COMMITTED).stream()
+                .filter(later -> later.partition().equals(commit.partition()) && later.millis() > commit.millis());
     }
 
     boolean hasStallOf(long millis) {

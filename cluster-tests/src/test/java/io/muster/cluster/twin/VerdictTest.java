@@ -82,6 +82,21 @@ class VerdictTest {
                 .containsExactly(Harm.Type.WARNING);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0 | LIBRDKAFKA_AUTO | 9 - BROKER_STOPS - 0
+            1 | JAVA_AUTO       | 9 - BROKER_STOPS - 0
+            1 | LIBRDKAFKA_AUTO | 9 - BROKER_STOPS - 0; 20 - COMMITTED t-0 1 101
+            2 | LIBRDKAFKA_AUTO | 9 - BROKER_STOPS - 0; 11 - COMMITTED t-0 -1 101
+            2 | LIBRDKAFKA_AUTO | 90 - BROKER_STOPS - 0
+            """)
+    void warningsOfADeletedTopicsOffset_areExcused_onlyIfTheBrokersKeptIt(int left, ClientKind client, String facts) {
+        String warnings = "; 10 - DELETED t 0 0; 199 - WARNING - 0 STUCK: no commits on t-0"
+                + "; 199 - WARNING - 0 RECORDS_SKIPPED: t-0 was beyond the end";
+
+        assertThat(unexplained(client, "", facts + warnings)).hasSize(left);
+    }
+
     @Test
     void differences_areThoseOfTheManual() throws IOException {
         String section = Files.readString(Path.of("../docs/limits.md"))
