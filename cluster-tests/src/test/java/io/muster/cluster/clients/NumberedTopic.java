@@ -1,5 +1,6 @@
 package io.muster.cluster.clients;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,10 +10,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.awaitility.Awaitility;
 
 /** A topic whose records are the numbers from 0, so that a reader can be asked which of them it saw, and how often. */
 public final class NumberedTopic implements AutoCloseable {
@@ -36,15 +40,17 @@ public final class NumberedTopic implements AutoCloseable {
             throws ExecutionException, InterruptedException {
         this.name = name;
         create(client, name, partitions, replicas);
-        // One batch at a time: while a topic is new, the broker may refuse the first one and then not know the sequence
-        // of the next.
+        // One batch at a time, because the first may also meet a change of leader.
         Map<String, Object> settings = ShortTimeouts.shortened(client);
         settings.put("acks", "all");
         settings.put("max.in.flight.requests.per.connection", 1);
         this.producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
     }
 
-    /** Creates a topic on the brokers. */
+    /**
+     * Creates a topic, and waits until its leaders serve it. A leader that refuses a producer's first batch and takes its second would never
+     * take the first.
+     */
     public static void create(String bootstrap, String name, int partitions, int replicas)
             throws ExecutionException, InterruptedException {
         create(Map.of("bootstrap.servers", bootstrap), name, partitions, replicas);
@@ -56,6 +62,15 @@ public final class NumberedTopic implements AutoCloseable {
             admin.createTopics(List.of(new NewTopic(name, partitions, (short) replicas)))
                     .all()
                     .get();
+            Map<TopicPartition, OffsetSpec> ends = IntStream.range(0, partitions)
+                    .boxed()
+                    .collect(Collectors.toMap(each -> new TopicPartition(name, each), each -> OffsetSpec.latest()));
+            Awaitility.await("the leaders of " + name)
+                    .atMost(Duration.ofMinutes(1))
+                    .pollInSameThread()
+                    .pollDelay(Duration.ZERO)
+                    .ignoreExceptionsInstanceOf(ExecutionException.class)
+                    .until(() -> admin.listOffsets(ends).all().get() != null);
         }
     }
 
