@@ -29,7 +29,7 @@ enum Difference {
     RECREATED_TOPIC("A topic that is created again is read from its beginning.") {
         @Override
         boolean explains(Suspect harm) {
-            return harm.wasReadAsOfDeletedTopic();
+            return harm.wasReadAsOfDeletedTopic() || harm.correctsOffsetOfDeletedTopic();
         }
     };
 

@@ -51,6 +51,16 @@ record Suspect(Harm harm, TwinJournal journal, ClientKind client) {
                                 || !journal.has(harm.partition(), deleted.millis(), harm.fromMillis(), Kind.REVOKED));
     }
 
+    /** Whether an offset goes back to 0 that can only be a deleted topic's, because nobody has been given the new partition. */
+    boolean correctsOffsetOfDeletedTopic() {
+        return is(Harm.Type.OFFSET_BACK)
+                && harm.detail().endsWith(" to 0")
+                && journal.of(Kind.DELETED).stream()
+                        .filter(deleted -> deleted.concerns(harm.partition()) && deleted.millis() <= harm.fromMillis())
+                        .anyMatch(deleted ->
+                                !journal.has(harm.partition(), deleted.millis(), harm.fromMillis(), Kind.ASSIGNED));
+    }
+
     /** Whether one member reads a record twice in the first seconds of one assignment. */
     boolean isRepeatedWithinNewAssignment() {
         return isRepeatedRead()

@@ -98,6 +98,15 @@ class VerdictTest {
     }
 
     @Test
+    void lateOffsetOfADeletedTopic_mayGoBackToZero_untilTheNewOneIsAssigned() {
+        String facts = "4 - DELETED t 0 0; 20 - COMMITTED t-0 2 101; 21 - COMMITTED t-0 0 102";
+
+        assertThat(unexplained(ClientKind.JAVA_AUTO, "", facts)).isEmpty();
+        assertThat(unexplained(ClientKind.JAVA_AUTO, "", facts + "; 9 a ASSIGNED t-0 0"))
+                .containsExactly(Harm.Type.OFFSET_BACK);
+    }
+
+    @Test
     void differences_areThoseOfTheManual() throws IOException {
         String section = Files.readString(Path.of("../docs/limits.md"))
                 .split("\n## An ordinary day\n")[1]
