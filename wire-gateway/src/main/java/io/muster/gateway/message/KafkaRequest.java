@@ -42,6 +42,7 @@ public final class KafkaRequest {
     private final long deadlineNanos;
     private long decodedBytes;
     private boolean refusedEarly;
+    private Runnable onEarlyRefusal = () -> {};
     private @Nullable ApiMessage decoded;
     private @Nullable ApiMessage head;
     private @Nullable Map<String, RefusalCause> causes;
@@ -137,6 +138,15 @@ public final class KafkaRequest {
     /** Notes that the client got an error while the request was still running. On the connection's thread. */
     public void markRefusedEarly() {
         refusedEarly = true;
+        onEarlyRefusal.run();
+    }
+
+    /** Runs the one action then, or at once if that has happened. On the connection's thread. */
+    public void whenRefusedEarly(Runnable action) {
+        onEarlyRefusal = action;
+        if (refusedEarly) {
+            action.run();
+        }
     }
 
     /** If so, the client may have repeated the request elsewhere, and it must not be sent any more (ADR 20). */

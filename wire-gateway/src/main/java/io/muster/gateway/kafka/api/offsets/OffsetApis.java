@@ -12,7 +12,8 @@ public final class OffsetApis {
     private OffsetApis() {}
 
     public static void register(ApiDispatcher apis, Coordinator coordinator, UpstreamVersions versions) {
-        apis.register(ApiKeys.OFFSET_COMMIT, new RemovedVersions(new OffsetCommitApi(coordinator), versions));
+        var commits = new OvertakenCommits(new OffsetCommitApi(coordinator), new FailedCommits());
+        apis.register(ApiKeys.OFFSET_COMMIT, new RemovedVersions(commits, versions));
         apis.register(ApiKeys.OFFSET_FETCH, new RemovedVersions(new OffsetFetchApi(coordinator), versions));
         apis.register(ApiKeys.OFFSET_DELETE, new OffsetDeleteApi(coordinator));
         apis.register(ApiKeys.TXN_OFFSET_COMMIT, new TxnOffsetCommitApi(coordinator));
