@@ -15,7 +15,7 @@ final class FailedCommits {
     /** librdkafka keeps a commit for one session timeout while it has no coordinator. */
     static final Duration KEPT = Duration.ofSeconds(45);
 
-    /** With automatic commits, more than fail within {@link #KEPT}. */
+    /** Automatic commits come every 5 s, so this covers {@link #KEPT}. */
     private static final int MAX_PER_MEMBER = 10;
 
     /** In partitions, which take about 80 bytes each. */
@@ -44,8 +44,7 @@ final class FailedCommits {
             if (earlier.offsets.equals(offsets)) {
                 return !earlier.isOvertaken;
             }
-            earlier.isOvertaken |= earlier.offsets.entrySet().stream()
-                    .allMatch(each -> offsets.getOrDefault(each.getKey(), Long.MIN_VALUE) >= each.getValue());
+            earlier.isOvertaken |= earlier.isBehind(offsets);
         }
         return true;
     }
@@ -109,6 +108,14 @@ final class FailedCommits {
         Failed(Map<Long, Long> offsets, int weight) {
             this.offsets = offsets;
             this.weight = weight;
+        }
+
+        /** Whether the others reach all of its offsets, and pass one. */
+        boolean isBehind(Map<Long, Long> others) {
+            var signs = offsets.entrySet().stream()
+                    .mapToInt(each -> Long.compare(others.getOrDefault(each.getKey(), Long.MIN_VALUE), each.getValue()))
+                    .summaryStatistics();
+            return signs.getMin() >= 0 && signs.getMax() > 0;
         }
 
         boolean isExpired(long nowNanos) {

@@ -67,10 +67,11 @@ class OvertakenCommitsTest {
     }
 
     @Test
-    void commit_thatLacksAPartitionOrIsLower_overtakesNothing() throws Exception {
+    void commit_thatLacksAPartition_isLower_orOnlyAddsOne_overtakesNothing() throws Exception {
         fail(46, 46);
 
-        assertThat(List.of(commit(51), commit(51, 45), commit(46, 46))).containsOnly(Errors.NONE);
+        assertThat(List.of(commit(51), commit(51, 45), commit(46, 46, 7), commit(46, 46)))
+                .containsOnly(Errors.NONE);
     }
 
     @Test
