@@ -32,7 +32,10 @@ final class FailedCommits {
 
     private int weight;
 
-    /** False for the repetition of an overtaken commit. Any other commit overtakes the earlier ones that it makes needless. */
+    /**
+     * False for the repetition of an overtaken commit. Any other commit overtakes the earlier ones that it makes needless. If it goes back
+     * behind one, that one is needed again.
+     */
     synchronized boolean admit(Member member, OffsetCommitRequestData commit, long nowNanos) {
         List<Failed> commits = members.get(member);
         if (commits == null) {
@@ -40,12 +43,13 @@ final class FailedCommits {
         }
         drop(member, failed -> failed.isExpired(nowNanos));
         Map<Long, Long> offsets = offsetsOf(commit);
-        for (Failed earlier : commits) {
-            if (earlier.offsets.equals(offsets)) {
-                return !earlier.isOvertaken;
-            }
-            earlier.isOvertaken |= earlier.isBehind(offsets);
+        if (commits.stream().anyMatch(failed -> failed.isOvertaken && failed.offsets.equals(offsets))) {
+            return false;
         }
+        commits.stream()
+                .takeWhile(failed -> !failed.offsets.equals(offsets))
+                .forEach(earlier -> earlier.isOvertaken |= earlier.isBehind(offsets));
+        commits.forEach(failed -> failed.isOvertaken &= !failed.isAhead(offsets));
         return true;
     }
 
@@ -116,6 +120,12 @@ final class FailedCommits {
                     .mapToInt(each -> Long.compare(others.getOrDefault(each.getKey(), Long.MIN_VALUE), each.getValue()))
                     .summaryStatistics();
             return signs.getMin() >= 0 && signs.getMax() > 0;
+        }
+
+        /** Whether one of its offsets passes the others'. */
+        boolean isAhead(Map<Long, Long> others) {
+            return offsets.entrySet().stream()
+                    .anyMatch(each -> each.getValue() > others.getOrDefault(each.getKey(), Long.MAX_VALUE));
         }
 
         boolean isExpired(long nowNanos) {

@@ -83,6 +83,22 @@ class OvertakenCommitsTest {
     }
 
     @Test
+    void commits_thatGoForwardAgain_pass_afterOneThatWentBack() throws Exception {
+        fail(46);
+        fail(48);
+
+        assertThat(List.of(commit(51), commit(41), commit(46), commit(48))).containsOnly(Errors.NONE);
+    }
+
+    @Test
+    void commit_thatTakesAnotherPartitionBack_freesNoRepetition() throws Exception {
+        fail(46);
+
+        assertThat(List.of(commit(51, 9), commit(51, 7), commit(46)))
+                .containsExactly(Errors.NONE, Errors.NONE, REFUSED);
+    }
+
+    @Test
     void otherMembers_andOtherClients_overtakeNothing() throws Exception {
         fail(46);
         member = "b";
@@ -100,7 +116,8 @@ class OvertakenCommitsTest {
         for (int offset = 0; offset <= 10; offset++) {
             fail(offset);
         }
-        assertThat(List.of(commit(0), commit(1))).containsExactly(Errors.NONE, REFUSED);
+        assertThat(List.of(commit(1), commit(0), commit(11), commit(1)))
+                .containsExactly(REFUSED, Errors.NONE, Errors.NONE, REFUSED);
 
         member = "b";
         fail(new long[99_990]);
