@@ -19,6 +19,7 @@ import io.muster.core.state.ClaimProgress.Wanted;
 import io.muster.core.state.ClaimRules;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
+import io.muster.core.state.GroupMember;
 import io.muster.core.state.LeaderMemory;
 import io.muster.core.state.MemberConnections;
 import io.muster.core.value.Durations;
@@ -272,7 +273,7 @@ public final class ClaimLogic implements ClaimRules {
             draft.reply(index, new Response.CommitRefused(GroupError.CONNECTION_SUPERSEDED, true));
         } else if (phase == ClaimPhase.EXPOSED && !admit.memberId().isEmpty()) {
             // Its member will be removed, and a client gives up no partition while its commit waits.
-            draft.reply(index, new Response.CommitRefused(GroupError.UNKNOWN_MEMBER_ID, true));
+            draft.reply(index, new Response.CommitRefused(errorWhileExposed(draft, admit), true));
         } else if (phase == ClaimPhase.INHERITED
                 && RoutineCommits.isRoutine(
                         draft.group(), draft.memory(), admit, draft.context().featureLevel())) {
@@ -285,6 +286,20 @@ public final class ClaimLogic implements ClaimRules {
         } else {
             waitForClaim(draft, index, arrival);
         }
+    }
+
+    /** A classic member must keep its id. Under a new one, it would wait until the session of the old one has ended. */
+    private static GroupError errorWhileExposed(GroupDraft draft, CommitCommand.Admit admit) {
+        if (draft.group()
+                .typed()
+                .find(admit.memberId())
+                .filter(GroupMember::isClassic)
+                .isEmpty()) {
+            return GroupError.UNKNOWN_MEMBER_ID;
+        }
+        return admit.kind() == CommitCommand.Kind.PLAIN
+                ? GroupError.REBALANCE_IN_PROGRESS
+                : GroupError.ILLEGAL_GENERATION;
     }
 
     /** A commit waits while its member has one of the same partition in flight on another connection. */
