@@ -174,6 +174,27 @@ interface EarlyCommitContract {
         }
     }
 
+    /** The broker has forgotten the provisional member, and the leader that fenced first has stopped before its sync. */
+    @Scene
+    default void fence_afterOneThatWasCutShort_showsAGapOnlyIfTheClaimHasLeft() throws InterruptedException {
+        try (RawKafka broker = connection()) {
+            // Given
+            ClaimIdentity forgotten = new ClaimIdentity("forgotten", 0);
+            ClassicMember.joinAsClaim(broker, "unsynced", "muster-blue", new byte[] {0});
+            ClaimIdentity left = blue().take("unsynced-after-a-leave");
+            blue().leave("unsynced-after-a-leave", left);
+            ClassicMember.joinAsClaim(broker, "unsynced-after-a-leave", "muster-blue", new byte[] {0});
+
+            // Then, also for a fence that is repeated
+            for (int attempt = 0; attempt < 2; attempt++) {
+                assertThat(blue().assign("unsynced", forgotten, 1).continues(forgotten))
+                        .isTrue();
+                assertThat(blue().assign("unsynced-after-a-leave", left, 1).continues(left))
+                        .isFalse();
+            }
+        }
+    }
+
     /** Commits offset 7 of a new group. */
     default EarlyCommit commitEarly(Offsets offsets) {
         return commitEarly(groupId -> {}, (groupId, identity) -> offsets.commit(groupId, identity, 7));

@@ -58,6 +58,9 @@ final class ClaimCalls {
     /** What the assignment of a new generation names; nothing once the broker has refused that as too large. */
     private SortedMap<String, Integer> firstPartitions;
 
+    /** Whether a fence has found that an earlier one began a generation and never synced it. */
+    private boolean replacesUnsynced;
+
     ClaimCalls(
             OperationsAtBroker.Shared shared,
             BrokerConnection connection,
@@ -160,6 +163,7 @@ final class ClaimCalls {
                     .thenCompose(topics -> reassign(fence, fence.partitionCounts(), topics, stored.assignment()))
                     .thenCompose(next -> replace(fence, before, next));
         }
+        replacesUnsynced = GroupInspector.awaitsSync(before) && GroupInspector.lists(before, claimName);
         // A broker that loads the group goes by the replacement's metadata, so that must not lack a topic either.
         return (stored.covers(fence.subscription())
                         ? completedFuture(stored.subscription())
@@ -329,10 +333,10 @@ final class ClaimCalls {
 
     /**
      * A broker that loads the group forgets a member whose first join is not complete. If a fence then begins the very next generation,
-     * nobody has joined in between.
+     * nobody has joined in between. The same holds if the only generation in between is that of a fence that was cut short.
      */
     private ClaimAssignment firstAssignment(ClaimIdentity identity, ClaimSubscription topics) {
-        int previous = identity.generation() - 1;
+        int previous = identity.generation() - (replacesUnsynced ? 2 : 1);
         boolean follows = task.operation() instanceof BrokerOperation.Fence fence
                 && fence.replaced().generation() == previous;
         return new ClaimAssignment(firstPartitions, identity, follows ? previous : identity.generation(), topics);

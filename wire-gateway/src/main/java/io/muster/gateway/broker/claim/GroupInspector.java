@@ -38,6 +38,7 @@ final class GroupInspector {
     private static final String DEAD = "Dead";
     private static final String EMPTY = "Empty";
     private static final String STABLE = "Stable";
+    private static final String COMPLETING_REBALANCE = "CompletingRebalance";
 
     private final BrokerNetwork network;
     private final ConnectionPool connections;
@@ -138,6 +139,10 @@ final class GroupInspector {
 
     static boolean isStable(DescribedGroup group) {
         return STABLE.equals(group.groupState());
+    }
+
+    static boolean awaitsSync(DescribedGroup group) {
+        return COMPLETING_REBALANCE.equals(group.groupState());
     }
 
     /**
