@@ -28,6 +28,8 @@ final class RefusalFindings {
     private static final int FREQUENT = 100;
     private static final String CHANGED_TOPOLOGY = "STREAMS_INVALID_TOPOLOGY_EPOCH";
 
+    private static final Set<String> REBALANCE = Set.of("JoinGroup", "SyncGroup");
+
     /** The requests with which a client enters a group and stays in it. */
     private static final Set<String> MEMBERSHIP =
             Set.of("FindCoordinator", "ConsumerGroupHeartbeat", "StreamsGroupHeartbeat", "JoinGroup");
@@ -65,6 +67,7 @@ final class RefusalFindings {
             entry("UNKNOWN_TOPIC_OR_PARTITION", DELETED),
             entry("UNKNOWN_TOPIC_ID", DELETED),
             entry("STALE_MEMBER_EPOCH", "The request crossed a rebalance, and clients retry it with the new epoch."),
+            entry("CONCURRENT_TRANSACTIONS", "The producer's last transaction is still ending, and clients retry."),
             entry(
                     "UNSTABLE_OFFSET_COMMIT",
                     "A transaction with offsets of this group is open. If this lasts, look for a producer that hangs."));
@@ -147,8 +150,10 @@ final class RefusalFindings {
     }
 
     private static boolean isRoutine(Refusal refusal) {
-        if (refusal.getRequest().equals("JoinGroup") && refusal.getError().equals("UNKNOWN_MEMBER_ID")) {
-            return true; // each member gets it when its group returns to the brokers
+        // Each member gets it when its group returns to the brokers. A Java consumer that closes in a rebalance can
+        // sync after its leave.
+        if (REBALANCE.contains(refusal.getRequest()) && refusal.getError().equals("UNKNOWN_MEMBER_ID")) {
+            return true;
         }
         return ROUTINE.containsKey(refusal.getError()) && causeOf(refusal) != ServiceLimit.SHARD_STATE_BYTES;
     }

@@ -160,6 +160,7 @@ final class ExplanationsTest {
     void refusals_thatAreOldOrRoutine_areListedWithoutAFinding() {
         List<AdminWire.Refusal> refusals = List.of(
                 refusal("NOT_COORDINATOR", 0),
+                refusal("CONCURRENT_TRANSACTIONS", 0),
                 refusal("GROUP_AUTHORIZATION_FAILED", 2_000),
                 refusal("FENCED_INSTANCE_ID", 3_600_000));
 
@@ -177,6 +178,19 @@ final class ExplanationsTest {
                 List.of(refusal("UNKNOWN_TOPIC_OR_PARTITION", 2_000), refusal("UNKNOWN_TOPIC_ID", 2_000));
 
         assertThat(kinds(Explanations.withRefusals(PLAIN, refusals))).isEmpty();
+    }
+
+    @Test
+    void unknownMember_isAFinding_unlessItWasInARebalance() {
+        List<AdminWire.Refusal> refusals = Stream.of("JoinGroup", "SyncGroup", "Heartbeat")
+                .map(request -> refusal("UNKNOWN_MEMBER_ID", 2_000).toBuilder()
+                        .setRequest(request)
+                        .build())
+                .toList();
+
+        assertThat(Explanations.withRefusals(PLAIN, refusals).getFindingsList())
+                .extracting(Finding::getText)
+                .containsExactly("Client c at 10.0.0.1 got UNKNOWN_MEMBER_ID for Heartbeat 2 s ago.");
     }
 
     @Test
