@@ -21,6 +21,7 @@ enum Difference {
             return (harm.isRefusedForASession()
                             && harm.follows(longest, Kind.VANISHED)
                             && harm.follows(longest, Kind.NODE_STOPS))
+                    || harm.waitsForProlongedLostLeave(longest)
                     || (harm.isStallOfAtMost(longest - ReadPass.SESSION_MILLIS)
                             && harm.spans(Kind.NODE_STOPS)
                             && (harm.follows(ReadPass.SESSION_MILLIS, Kind.VANISHED) || harm.spans(Kind.VANISHED)));

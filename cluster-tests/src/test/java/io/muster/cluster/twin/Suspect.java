@@ -142,6 +142,16 @@ record Suspect(Harm harm, TwinJournal journal, ClientKind client) {
                                 && Math.abs(afterSession) <= Verdict.CHANCE_MILLIS);
     }
 
+    /** Whether a partition had no owner since a member may have lost its leave, for a session that a node's restart made this long. */
+    boolean waitsForProlongedLostLeave(long longestMillis) {
+        return isStallOfAtMost(longestMillis)
+                && stopsDuring(Kind.COORDINATOR_MOVES, Kind.BROKER_STOPS, Kind.NODE_STOPS)
+                        .filter(stop -> harm.toMillis() - stop >= ReadPass.SESSION_MILLIS
+                                && harm.toMillis() - stop <= longestMillis)
+                        .anyMatch(stop -> journal.has(Fact.NONE, stop + SOON_MILLIS, harm.toMillis(), Kind.NODE_STOPS)
+                                && !journal.has(harm.partition(), stop, stop + ReadPass.SESSION_MILLIS, Kind.ASSIGNED));
+    }
+
     /** Whether the session of a member that has crashed, or may have lost its leave, can still be running. */
     boolean mayHaveADeadMember() {
         long longest = ReadPass.SESSION_MILLIS + Verdict.CHANCE_MILLIS;

@@ -106,6 +106,19 @@ class VerdictTest {
                 .containsExactly(Harm.Type.OFFSET_BACK);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0 | 30 - NODE_STOPS - 0; 80 b ASSIGNED t-0 0; 80 b READ t-0 2 0
+            1 | 80 b ASSIGNED t-0 0; 80 b READ t-0 2 0
+            1 | 30 - NODE_STOPS - 0; 110 b ASSIGNED t-0 0; 110 b READ t-0 2 0
+            1 | 30 - NODE_STOPS - 0; 35 b ASSIGNED t-0 0; 80 b READ t-0 2 0
+            """)
+    void lostLeave_mayOutlastItsSession_onlyByLaterRestartsOfNodes(int left, String facts) {
+        String stop = "10 - NODE_STOPS - 0; 10 a STOPPED - 0; 10 a REVOKED t-0 0; 11 - WRITTEN t-0 2 0; ";
+
+        assertThat(unexplained(ClientKind.JAVA_AUTO, "", stop + facts)).hasSize(left);
+    }
+
     @Test
     void differences_areThoseOfTheManual() throws IOException {
         String section = Files.readString(Path.of("../docs/limits.md"))
