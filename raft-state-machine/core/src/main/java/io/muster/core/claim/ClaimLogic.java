@@ -273,7 +273,7 @@ public final class ClaimLogic implements ClaimRules {
             draft.reply(index, new Response.CommitRefused(GroupError.CONNECTION_SUPERSEDED, true));
         } else if (phase == ClaimPhase.EXPOSED && !admit.memberId().isEmpty()) {
             // Its member will be removed, and a client gives up no partition while its commit waits.
-            draft.reply(index, new Response.CommitRefused(errorWhileExposed(draft, admit), true));
+            draft.reply(index, new Response.CommitRefused(errorWhileExposed(draft, admit.memberId()), true));
         } else if (phase == ClaimPhase.INHERITED
                 && RoutineCommits.isRoutine(
                         draft.group(), draft.memory(), admit, draft.context().featureLevel())) {
@@ -288,18 +288,18 @@ public final class ClaimLogic implements ClaimRules {
         }
     }
 
-    /** A classic member must keep its id. Under a new one, it would wait until the session of the old one has ended. */
-    private static GroupError errorWhileExposed(GroupDraft draft, CommitCommand.Admit admit) {
-        if (draft.group()
-                .typed()
-                .find(admit.memberId())
-                .filter(GroupMember::isClassic)
-                .isEmpty()) {
-            return GroupError.UNKNOWN_MEMBER_ID;
-        }
-        return admit.kind() == CommitCommand.Kind.PLAIN
-                ? GroupError.REBALANCE_IN_PROGRESS
-                : GroupError.ILLEGAL_GENERATION;
+    /**
+     * A classic member must keep its id. Under a new one, it would wait until the session of the old one has ended. After
+     * REBALANCE_IN_PROGRESS, Spring would commit the same offsets again.
+     */
+    private static GroupError errorWhileExposed(GroupDraft draft, String memberId) {
+        return draft.group()
+                        .typed()
+                        .find(memberId)
+                        .filter(GroupMember::isClassic)
+                        .isPresent()
+                ? GroupError.ILLEGAL_GENERATION
+                : GroupError.UNKNOWN_MEMBER_ID;
     }
 
     /** A commit waits while its member has one of the same partition in flight on another connection. */
