@@ -336,10 +336,14 @@ final class ClaimCalls {
      * nobody has joined in between. The same holds if the only generation in between is that of a fence that was cut short.
      */
     private ClaimAssignment firstAssignment(ClaimIdentity identity, ClaimSubscription topics) {
-        int previous = identity.generation() - (replacesUnsynced ? 2 : 1);
-        boolean follows = task.operation() instanceof BrokerOperation.Fence fence
-                && fence.replaced().generation() == previous;
-        return new ClaimAssignment(firstPartitions, identity, follows ? previous : identity.generation(), topics);
+        int first = identity.generation();
+        if (task.operation() instanceof BrokerOperation.Fence fence) {
+            int rise = first - fence.replaced().generation();
+            if (rise == 1 || (rise == 2 && replacesUnsynced)) {
+                first = fence.replaced().generation();
+            }
+        }
+        return new ClaimAssignment(firstPartitions, identity, first, topics);
     }
 
     private static ClaimIdentity identityOf(JoinGroupResponseData joined) {
