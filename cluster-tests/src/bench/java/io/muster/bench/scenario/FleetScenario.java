@@ -76,9 +76,11 @@ final class FleetScenario implements BenchmarkScenario {
                         members / MEMBERS_PER_GROUP,
                         MEMBERS_PER_GROUP,
                         GroupLoad.CONNECTION_PER_MEMBER);
-                turns.add(() -> List.of(atRest(load, contender, broker, bystander)));
+                turns.add(() -> {
+                    run.stabilizeKeptGroups(); // a session does not outlast two turns of the other contender
+                    return List.of(atRest(load, contender, broker, bystander));
+                });
             }
-            run.stabilizeKeptGroups();
             run.compare(table, section, warmUps, turns);
         } finally {
             bystanders.forEach(Bystander::close);
