@@ -46,6 +46,7 @@
         <bench>.*Benchmark</bench>
         <bench.main>org.openjdk.jmh.Main</bench.main>
         <bench.options>-foe true</bench.options>
+        <bench.jvm/>
       </properties>
       <dependencies>
         <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><scope>test</scope></dependency>
@@ -103,7 +104,7 @@
                 <configuration>
                   <executable>java</executable>
                   <classpathScope>test</classpathScope>
-                  <commandlineArgs>-cp %classpath ${bench.main} ${bench} ${bench.options}</commandlineArgs>
+                  <commandlineArgs>${bench.jvm} -cp %classpath ${bench.main} ${bench} ${bench.options}</commandlineArgs>
                 </configuration>
               </execution>
             </executions>
