@@ -68,9 +68,10 @@ final class NodeSurface {
         commands.addOnceDone("groups lag " + CONSUMERS);
         commands.addOnceDone("groups refusals " + CONSUMERS, "UNKNOWN_MEMBER_ID");
         commands.addOnceDone("groups freeze " + CONSUMERS + " --for 10m");
+        // A member's state is unknown until two samples have shown its commit. The explanation has that state too.
+        commands.addOnceDone("groups load " + CONSUMERS, "rateAfter", "KEEPS_UP");
         groups.breakConsumersSilence(epoch);
         commands.addOnceDone("groups explain " + CONSUMERS);
-        commands.addOnceDone("groups load " + CONSUMERS, "rateAfter");
         commands.addOnceDone("groups thaw " + CONSUMERS);
         commands.addOnceDone("cluster status");
         commands.addOnceDone("cluster status --digest");
