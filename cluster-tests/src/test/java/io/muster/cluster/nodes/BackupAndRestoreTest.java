@@ -29,6 +29,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.IntUnaryOperator;
@@ -54,6 +55,7 @@ class BackupAndRestoreTest {
     private static final String OUTPUT = "restore-copies";
     private static final String READERS = "restore-readers";
     private static final String YOUNGER = "restore-younger";
+    private static final String ADOPTED = "restore-adopted";
     private static final String COPIER = "restore-copier";
     private static final String QUICK = """
             coordinator:
@@ -65,6 +67,7 @@ class BackupAndRestoreTest {
     private final Violations violations = new Violations();
     private final ConcurrentMap<String, Integer> read = new ConcurrentHashMap<>();
     private final ConcurrentMap<String, Integer> readByYounger = new ConcurrentHashMap<>();
+    private final ConcurrentMap<String, Integer> readByAdopted = new ConcurrentHashMap<>();
     private final List<ConsumingMember> readers = new ArrayList<>();
 
     @TempDir
@@ -88,16 +91,22 @@ class BackupAndRestoreTest {
         Path file = directory.resolve("muster.backup");
         assertThat(muster(old.follower(), "backup", file.toString())).contains("2 group(s)");
 
-        // And a cluster that moves on: another leader with other claim marks, another member, another group
+        // And a cluster that moves on: another leader with other claim marks, another member, two more groups
         MusterNode leader = old.awaitLeader(old.nodes());
         leader.stop();
         readers.add(reader(old, READERS, read));
         ConsumingMember younger = reader(old, YOUNGER, readByYounger);
+        muster(old.others(leader).get(0), "groups", "config", ADOPTED, "--set=consumer.adopt.classic.enable=true");
+        Map<String, String> classic = Map.of("bootstrap.servers", old.bootstrap(), "group.protocol", "classic");
+        ConsumingMember adopted =
+                keep(new ConsumingMember(classic, ADOPTED, INPUT, readByAdopted).expectingToBeFenced());
         awaitShared();
         processMore();
+        awaitReadByYoungerGroups();
         await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(readByYounger.keySet())
-                        .isEqualTo(numbers.eachOnce().keySet()));
+                .ignoreException(StatusRuntimeException.class)
+                .until(() ->
+                        claim(old.others(leader).get(0), ADOPTED).getState() == GroupDetails.Claim.State.STATE_HELD);
         int lastEpoch = GroupView.of(old.others(leader).get(0), READERS).epoch();
 
         // When
@@ -111,9 +120,8 @@ class BackupAndRestoreTest {
         });
         awaitShared();
         processMore();
-        await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(readByYounger.keySet())
-                        .isEqualTo(numbers.eachOnce().keySet()));
+        awaitReadByYoungerGroups();
+        assertThat(adopted.failure()).isNull();
         GroupView view = GroupView.of(restored.nodes().get(0), READERS);
         assertThat(view.epoch()).isGreaterThan(lastEpoch);
         assertThat(view.memberIds()).hasSize(2);
@@ -142,7 +150,7 @@ class BackupAndRestoreTest {
         String brokers = KAFKA.brokers().bootstrap();
         numbers = keep(new NumberedTopic(brokers, INPUT, PARTITIONS));
         NumberedTopic.create(brokers, OUTPUT, PARTITIONS, 1);
-        keep(new OffsetWatch(brokers, List.of(READERS, YOUNGER, COPIER), violations));
+        keep(new OffsetWatch(brokers, List.of(READERS, YOUNGER, ADOPTED, COPIER), violations));
         readers.add(reader(muster, READERS, read));
         copier = keep(new CopyApplication(
                 muster.bootstrap(),
@@ -212,6 +220,17 @@ class BackupAndRestoreTest {
                     assertThat(each.failure()).isNull();
                     assertThat(each.partitions()).isEqualTo(PARTITIONS / readers.size());
                 }));
+    }
+
+    private void awaitReadByYoungerGroups() {
+        await().atMost(LIMIT).untilAsserted(() -> {
+            assertThat(readByYounger.keySet())
+                    .as(YOUNGER)
+                    .isEqualTo(numbers.eachOnce().keySet());
+            assertThat(readByAdopted.keySet())
+                    .as(ADOPTED)
+                    .isEqualTo(numbers.eachOnce().keySet());
+        });
     }
 
     /** The consumers must read every number, and the application must copy each exactly once. */

@@ -44,7 +44,7 @@ public final class ForeignClaimFindings {
 
     public static String effect(Kind kind) {
         return kind == Kind.KIND_LEFT_BEHIND
-                ? "It keeps classic clients and those at the brokers out."
+                ? "It keeps the clients at the brokers out."
                 : "Clients of this cluster wait, and those at the brokers are refused.";
     }
 
@@ -53,7 +53,7 @@ public final class ForeignClaimFindings {
                 "muster groups release --all --bootstrap-server HOST:PORT --cluster " + clusterName + " --execute";
         return switch (kind) {
             case KIND_LEFT_BEHIND ->
-                "This cluster takes a claim over when a member joins with a new protocol, and the others expire."
+                "This cluster takes a claim over when a member joins through its gateways, and the others expire."
                         + " To free all groups now, which makes this cluster's members rejoin: " + release;
             case KIND_SUCCESSOR -> "Stop this cluster for good, and send its clients to the restored one.";
             case KIND_BLOCKING, KIND_UNSPECIFIED, UNRECOGNIZED ->

@@ -189,7 +189,9 @@ public final class ClaimLogic implements ClaimRules {
             startWanted(draft, arrivals);
         }
         if (ClaimDraft.of(draft).isQuiet() && draft.group().claim() instanceof Claim.None) {
-            Adoption.firstReading(draft, arrivals).ifPresent(reading -> ClaimDraft.start(draft, reading));
+            Adoption.firstReading(draft, arrivals)
+                    .or(() -> LeftoverClaim.check(draft, arrivals))
+                    .ifPresent(reading -> ClaimDraft.start(draft, reading));
         }
         ListedPartitions.follow(draft);
         OffsetRetention.follow(draft);

@@ -205,6 +205,7 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
     @Override
     public void on(BrokerOutcome.Present present) {
         EarlyRelease.onChecked(draft, present);
+        LeftoverClaim.onChecked(draft, present);
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.muster.core.state.TypedGroup;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.TimerKey;
+import io.muster.core.value.claim.Claim;
 import io.muster.core.value.classic.ClassicSubscription;
 import io.muster.core.value.history.HistoryEntry;
 import java.util.Optional;
@@ -31,8 +32,9 @@ record ClassicMembership(ClaimRules claims, ConsumerMembership membership) {
         TypedGroup group = draft.group().typed();
         if (!draft.group().exists()
                 && command instanceof ClassicCommand.Heartbeat
-                && draft.memory().claim().isRunning(BrokerOperation.Join.class)) {
-            // A gateway asks in this way whether the claim may be why the broker has refused a join.
+                && (draft.memory().claim().isRunning(BrokerOperation.Join.class)
+                        || draft.group().claim() instanceof Claim.Held)) {
+            // This may be a probe. By the time that its gateway looks at the broker, the claim may have left again.
             draft.refuse(index, GroupError.COORDINATOR_NOT_AVAILABLE, "The group is being claimed.");
         } else if (!draft.group().exists()) {
             draft.reply(index, GroupValidation.notFound(draft, GroupType.CONSUMER));

@@ -12,6 +12,9 @@ public sealed interface ClassicCommand extends ConsumerCommand, MemberRequest {
     /** The only protocol type that a consumer group takes. */
     String CONSUMER_PROTOCOL = "consumer";
 
+    /** A member id that no group has. */
+    String PROBE_MEMBER_ID = "?";
+
     /** One method per kind, so that an unhandled kind is a compile error. */
     interface Handler<T> {
         T on(Join join);
@@ -106,6 +109,15 @@ public sealed interface ClassicCommand extends ConsumerCommand, MemberRequest {
 
     /** Heartbeat; answered with {@link Response.Done}, or with REBALANCE_IN_PROGRESS if the member must rejoin. */
     record Heartbeat(Sender sender, int generation) implements ClassicCommand {
+        /** A gateway asks in this way whether a claim may be why the broker has refused a join. */
+        public static Heartbeat probe(String groupId) {
+            return new Heartbeat(new Sender(groupId, PROBE_MEMBER_ID, null), -1);
+        }
+
+        public boolean isProbe() {
+            return memberId().equals(PROBE_MEMBER_ID);
+        }
+
         @Override
         public Heartbeat withConnection(Connection current) {
             return new Heartbeat(sender.on(current), generation);

@@ -42,9 +42,6 @@ import org.apache.kafka.common.protocol.Errors;
  * as in Kafka.
  */
 final class ClassicTraffic {
-    /** A member id that no group has. */
-    static final String PROBE_MEMBER_ID = "?";
-
     private static final short FIRST_JOIN_WITH_NULL_PROTOCOL = 7;
 
     private final Coordinator coordinator;
@@ -112,7 +109,8 @@ final class ClassicTraffic {
 
     /**
      * INCONSISTENT_GROUP_PROTOCOL ends a consumer, and the broker may have a claim before this gateway learns of its group. So the refusal
-     * stands only if the coordinator knows nothing of the group, and no earlier cluster has left its claim there.
+     * stands only if the coordinator knows nothing of the group, and no earlier cluster has left its claim there. The question also makes
+     * the leader remove such a claim, if it may.
      */
     private CompletableFuture<ApiMessage> unlessByAClaim(
             JoinGroupRequestData asked, JoinGroupResponseData answer, ClaimLookup claims) {
@@ -121,8 +119,7 @@ final class ClassicTraffic {
             return CompletableFuture.completedFuture(answer);
         }
         return coordinator
-                .submit(new ClassicCommand.Heartbeat(
-                        new ClassicCommand.Sender(asked.groupId(), PROBE_MEMBER_ID, null), -1))
+                .submit(ClassicCommand.Heartbeat.probe(asked.groupId()))
                 .thenCompose(response ->
                         Answers.isNotFound(response) && !asked.protocols().isEmpty()
                                 ? claims.mayBeClaimed(asked.groupId(), true)

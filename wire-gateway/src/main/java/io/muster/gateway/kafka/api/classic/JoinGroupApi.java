@@ -82,14 +82,14 @@ final class JoinGroupApi implements Api {
          */
         CompletableFuture<JoinGroupResponseData> probe() {
             JoinGroupRequestData probe = asked.duplicate()
-                    .setMemberId(ClassicTraffic.PROBE_MEMBER_ID)
+                    .setMemberId(ClassicCommand.PROBE_MEMBER_ID)
                     .setProtocolType("")
                     .setProtocols(new JoinGroupRequestProtocolCollection());
             return session.upstream()
                     .call(ApiKeys.JOIN_GROUP, request.version(), probe)
                     .thenApply(answer -> {
                         JoinGroupResponseData response = (JoinGroupResponseData) answer;
-                        return response.memberId().equals(ClassicTraffic.PROBE_MEMBER_ID)
+                        return response.memberId().equals(ClassicCommand.PROBE_MEMBER_ID)
                                 ? response.setMemberId(asked.memberId())
                                 : response;
                     });
