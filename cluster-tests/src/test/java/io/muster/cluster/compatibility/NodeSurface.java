@@ -68,8 +68,8 @@ final class NodeSurface {
         commands.addOnceDone("groups lag " + CONSUMERS);
         commands.addOnceDone("groups refusals " + CONSUMERS, "UNKNOWN_MEMBER_ID");
         commands.addOnceDone("groups freeze " + CONSUMERS + " --for 10m");
-        // A member's state is unknown until two samples have shown its commit. The explanation has that state too.
-        commands.addOnceDone("groups load " + CONSUMERS, "rateAfter", "KEEPS_UP");
+        // The load comes from the health samples, and the explanation has it too. A member's state takes two of them.
+        commands.addOnceDone("groups load " + CONSUMERS, "KEEPS_UP", "the group is frozen");
         groups.breakConsumersSilence(epoch);
         commands.addOnceDone("groups explain " + CONSUMERS);
         commands.addOnceDone("groups thaw " + CONSUMERS);
