@@ -65,6 +65,24 @@ final class LeftoverClaimTest {
     }
 
     @Test
+    void ownClaim_whoseFirstMemberNeverCame_leavesForAClassicMember() {
+        List<Runnable> answers = new ArrayList<>();
+        shard.answerClaims((groupId, operation, report) -> {
+            asked.add(operation.getClass().getSimpleName());
+            answers.add(() -> report.accept(outcomeOf(operation)));
+        });
+        var unused = shard.leader().submit(SampleHeartbeats.join("g", "m"));
+        shard.run(10_000);
+        answers.get(0).run();
+        shard.run(100);
+        assertThat(asked).doesNotContain("Leave");
+
+        probe();
+
+        assertThat(asked).last().isEqualTo("Leave");
+    }
+
+    @Test
     void groupWithoutAClaim_isOnlyChecked() {
         listsClaim = false;
 

@@ -181,6 +181,9 @@ public final class ClaimLogic implements ClaimRules {
         if (Downgrade.isUnderWay(draft)) {
             DeferredClaim.prioritize(draft);
         }
+        if (LeftoverClaim.mayBeInTheWay(draft, arrivals) && isIdle(draft)) {
+            giveUpIdle(draft);
+        }
         ClaimProgress progress = ClaimDraft.of(draft);
         if (progress.operation().isEmpty() && Downgrade.isUnderWay(draft) && !hasMembers(draft)) {
             finishHandingBack(draft);

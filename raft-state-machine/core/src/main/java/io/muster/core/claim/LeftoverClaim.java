@@ -10,20 +10,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Frees a group that this cluster does not have, when a claim of its name keeps classic members out, as after a restore. A brief claim
- * replaces that one and leaves. Like any other, it leaves a foreign claim alone.
+ * Frees a group that this cluster does not have, when a claim of its name keeps classic members out. A claim whose first member never
+ * came simply leaves. One that the log does not have, as after a restore, is replaced by a brief claim, unless it is foreign.
  */
 final class LeftoverClaim {
     private LeftoverClaim() {}
 
-    /** The brokers also refuse a join whose assignors do not fit the group's. So a check comes before the claim. */
-    static Optional<BrokerOperation> check(GroupDraft draft, List<Arrival> arrivals) {
-        boolean isDue = !draft.group().exists()
-                && draft.context().featureLevel() >= FeatureLevel.EARLY_RELEASES
+    /** Whether the brokers have just refused a classic member of a group that does not exist here. */
+    static boolean mayBeInTheWay(GroupDraft draft, List<Arrival> arrivals) {
+        return !draft.group().exists()
                 && arrivals.stream()
                         .anyMatch(arrival ->
                                 arrival.command() instanceof ClassicCommand.Heartbeat beat && beat.isProbe());
-        return isDue
+    }
+
+    /** The brokers also refuse a join whose assignors do not fit the group's. So a check comes before the claim. */
+    static Optional<BrokerOperation> check(GroupDraft draft, List<Arrival> arrivals) {
+        return mayBeInTheWay(draft, arrivals) && draft.context().featureLevel() >= FeatureLevel.EARLY_RELEASES
                 ? Optional.of(new BrokerOperation.CheckExistence(draft.clock().nowMillis(), true))
                 : Optional.empty();
     }
