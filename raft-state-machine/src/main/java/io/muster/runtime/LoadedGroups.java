@@ -73,7 +73,9 @@ final class LoadedGroups {
         }
         long now = ports.clock().monotonicMillis();
         AppliedGroups.StoredGroup stored = ports.groups().load(mailbox.groupId());
-        mailbox.load(stored.replay(mailbox.groupId(), engine), stored.token(), leadsSinceMillis, now);
+        if (mailbox.load(stored.replay(mailbox.groupId(), engine), stored.token(), leadsSinceMillis, now)) {
+            owned.changed(mailbox.groupId(), mailbox.group().exists());
+        }
         directory.note(mailbox.group());
         if (timers.isArmed(mailbox.groupId(), TimerKey.RELEASE)) {
             // The timer outlived an eviction. Arming it again would let every reader postpone the group's end.

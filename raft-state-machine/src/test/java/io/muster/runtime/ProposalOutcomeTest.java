@@ -34,6 +34,26 @@ final class ProposalOutcomeTest {
         assertThat(shard.leader().counters().get(Count.UNKNOWN_OUTCOMES)).isEqualTo(1);
     }
 
+    /** A gateway that took the group for Muster's would send its classic members round in circles. */
+    @Test
+    void unknownOutcome_ofADeletionOrACreation_isAnnouncedToTheGateways() {
+        shard.lead();
+        shard.joined("g", "m");
+        shard.ask(beat("g", "m", ConsumerHeartbeat.LEAVE_EPOCH));
+        shard.run(60_000);
+
+        shard.nextOutcome(new Unknown("timeout"));
+        shard.ask(new GroupCommand.Delete("g"));
+        shard.run(100);
+        assertThat(shard.owned()).isEmpty();
+
+        shard.nextOutcome(new Unknown("timeout"));
+        shard.ask(join("g", "n"));
+        shard.run(100);
+        assertThat(shard.members("g")).containsExactly("n");
+        assertThat(shard.owned()).containsExactly("g");
+    }
+
     @Test
     void lateEntry_thatIsAppliedAfterAll_isPartOfWhatIsDecidedOnNext() {
         shard.lead();

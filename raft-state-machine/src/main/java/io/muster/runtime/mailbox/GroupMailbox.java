@@ -75,6 +75,10 @@ public final class GroupMailbox {
     private Taken taken = Taken.BATCH;
     private SortedSet<String> topicsNeeded = Collections.emptySortedSet();
     private @Nullable Group group;
+
+    /** Whether the group existed when it was last unloaded. */
+    private boolean existed;
+
     private SortedSet<String> groupTopics = Collections.emptySortedSet();
     private Token token = Token.NONE;
     private GroupWeight weight = GroupWeight.NONE;
@@ -174,9 +178,11 @@ public final class GroupMailbox {
      *
      * @param leadsSinceMillis when this leadership began, by the leader's monotonic clock
      * @param nowMillis the current monotonic time; if the group was dropped from memory, its connections are known only from now on
+     * @return whether a proposal with an unknown outcome has created or deleted the group
      */
-    public void load(Group loaded, Token loadedToken, long leadsSinceMillis, long nowMillis) {
+    public boolean load(Group loaded, Token loadedToken, long leadsSinceMillis, long nowMillis) {
         assert phase == Phase.NEW || phase == Phase.UNLOADED : phase;
+        boolean existenceChanged = phase == Phase.UNLOADED && existed != loaded.exists();
         group = loaded;
         leased = !loaded.typed().isEmpty();
         firstAsker = "";
@@ -189,12 +195,14 @@ public final class GroupMailbox {
                 KnownConnections.completeSince(phase == Phase.NEW ? leadsSinceMillis : nowMillis));
         phase = Phase.IDLE;
         countClaim();
+        return existenceChanged;
     }
 
     /** Forgets what is known of the group; it is loaded again before the next decision. */
     public void unload() {
         phase = isInFlight() ? Phase.UNCERTAIN : Phase.UNLOADED;
         keepAlives = null; // no recall, because the quorum may be gone
+        existed = group == null ? existed : group.exists();
         group = null;
         groupTopics = Collections.emptySortedSet();
         token = Token.NONE;
