@@ -30,6 +30,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Decides for consumer groups (KIP-848). */
 public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, ConsumerGroupRecord> {
@@ -133,6 +134,7 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
 
         if (needsTarget(draft, open)) {
             ConsumerGroupEpoch.raiseIfTopicsChanged(draft);
+            finishClassicRebalance(draft, open.values());
             ConsumerTargetAssignments.computeIfDue(draft);
         }
         Set<TimerKey> fired = new HashSet<>();
@@ -150,6 +152,18 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
             });
         }
         UnstoredSteps.storeIfReconciled(draft);
+    }
+
+    /** The member that began an upgrade would cause a new target, but may never come. A classic member's rejoin then does. */
+    private static void finishClassicRebalance(GroupDraft draft, Collection<Arrival> open) {
+        if (draft.group().typed().hasOnlyClassicMembers()) {
+            open.stream()
+                    .flatMap(arrival -> arrival.command() instanceof ClassicCommand.Join join
+                            ? Stream.of(join.memberId())
+                            : Stream.empty())
+                    .findFirst()
+                    .ifPresent(memberId -> ConsumerGroupEpoch.raiseIfPartitionsLackATarget(draft, memberId));
+        }
     }
 
     private void answer(GroupDraft draft, int index, Arrival arrival, Set<TimerKey> fired) {
