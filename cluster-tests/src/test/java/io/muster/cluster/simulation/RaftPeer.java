@@ -82,9 +82,13 @@ final class RaftPeer {
         this.host = host;
     }
 
-    /** @param snapshotIndex what the latest snapshot covers is committed, though the log may end before it */
+    /** @param snapshotIndex what the latest snapshot covers is committed, though the log may end before it or have a lost entry there */
     void start(long snapshotTerm, long snapshotIndex) {
-        if (disk.lastIndex() < snapshotIndex) {
+        boolean differs = snapshotIndex >= 0
+                && disk.termOf(snapshotIndex)
+                        .filter(term -> term != snapshotTerm)
+                        .isPresent();
+        if (disk.lastIndex() < snapshotIndex || differs) {
             disk.startAfter(snapshotTerm, snapshotIndex);
         }
         commitIndex = snapshotIndex;
