@@ -181,7 +181,9 @@ class HelmChartIT {
                 "V0_5|updateGuard=false,serviceMonitor.enabled=true,prometheusRule.enabled=true",
                 "V0_5|updateGuard=true,resources.limits.memory=1536Mi",
                 "V0_5|updateGuard=true,heap=4g,resources.requests.memory=auto,resources.limits.memory=auto",
-                "V0_5|updateGuard=true,heap=2g,resources.requests.memory=1Gi"
+                "V0_5|updateGuard=true,heap=2g,resources.requests.memory=1Gi",
+                "V0_6|serviceMonitor.enabled=true,prometheusRule.enabled=true",
+                "V0_6|updateGuard=true,heap=4g,resources.requests.memory=auto,resources.limits.memory=auto"
             })
     void valuesOfARelease_giveWhatTheyGave(ReleasedChart release, String values) throws Exception {
         String before = template(release.in(scratch), "muster", "--set", LEAST + "," + values)
