@@ -3,6 +3,7 @@ package io.muster.admin;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.muster.core.collection.Partitions;
+import io.muster.core.group.OwnOffsets;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommitCommand;
@@ -23,6 +24,8 @@ import java.util.stream.Collectors;
 /**
  * Commits offsets for partitions that have none, while the members keep them. An exclusive admission keeps the members' commits out
  * between the check and the commit, so none is overwritten. The futures fail with a message for the operator.
+ *
+ * <p>It keeps the rules of {@link OwnOffsets}, but asks for its admission as a gateway does, because the group may have no claim.
  */
 record FirstCommits(LocalShards shards, BrokerOperations brokers) {
     /** The brokers accept it while the group is empty. */
@@ -75,14 +78,16 @@ record FirstCommits(LocalShards shards, BrokerOperations brokers) {
                         .toList());
     }
 
-    /** A commit whose outcome is unknown keeps its admission, so it is fenced before the next one. */
     private CompletableFuture<List<OffsetMove>> send(
             CommitCommand.Admit admit, ClaimIdentity identity, List<OffsetMove> moves) {
-        return ask(admit.groupId(), new BrokerOperation.SetOffsets(identity, moves, true))
-                .thenApply(stored -> {
-                    settle(admit);
-                    return moves;
-                });
+        BrokerOperation commit = new BrokerOperation.SetOffsets(identity, moves, true);
+        return ask(admit.groupId(), commit).thenApply(outcome -> {
+            if (!OwnOffsets.mayStillBeStored(commit, outcome)) {
+                settle(admit);
+            }
+            throwIfFailed(outcome);
+            return moves;
+        });
     }
 
     private void settle(CommitCommand.Admit admit) {
@@ -90,20 +95,24 @@ record FirstCommits(LocalShards shards, BrokerOperations brokers) {
     }
 
     CompletableFuture<List<PartitionOffsets>> read(String groupId, BrokerOperation.ReadOffsets read) {
-        return ask(groupId, read).thenApply(outcome -> ((BrokerOutcome.OffsetsRead) outcome).partitions());
+        return ask(groupId, read).thenApply(outcome -> {
+            throwIfFailed(outcome);
+            return ((BrokerOutcome.OffsetsRead) outcome).partitions();
+        });
     }
 
     private CompletableFuture<BrokerOutcome> ask(String groupId, BrokerOperation operation) {
         CompletableFuture<BrokerOutcome> answer = new CompletableFuture<>();
-        brokers.start(groupId, operation, outcome -> {
-            if (outcome instanceof BrokerOutcome.OffsetsRefused refused) {
-                answer.completeExceptionally(new IllegalStateException(refused.detail()));
-            } else if (outcome instanceof BrokerOutcome.Unavailable unavailable) {
-                answer.completeExceptionally(new IllegalStateException(unavailable.detail()));
-            } else {
-                answer.complete(outcome);
-            }
-        });
+        brokers.start(groupId, operation, answer::complete);
         return answer;
+    }
+
+    private static void throwIfFailed(BrokerOutcome outcome) {
+        if (outcome instanceof BrokerOutcome.OffsetsRefused refused) {
+            throw new IllegalStateException(refused.detail());
+        }
+        if (outcome instanceof BrokerOutcome.Unavailable unavailable) {
+            throw new IllegalStateException(unavailable.detail());
+        }
     }
 }

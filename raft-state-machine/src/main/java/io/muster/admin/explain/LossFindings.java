@@ -1,5 +1,6 @@
 package io.muster.admin.explain;
 
+import io.muster.core.state.OwnRequest;
 import io.muster.core.state.OffsetCheck;
 import io.muster.core.value.history.HistoryEntry;
 import io.muster.core.value.history.HistoryEntry.Ending;
@@ -13,7 +14,7 @@ record LossFindings(GroupFacts facts) {
     void addTo(GroupExplanation.Builder explanation) {
         OffsetCheck check = facts.snapshot().context().memory().offsetCheck();
         if (!check.unusable().isEmpty()) {
-            String error = check.work().error();
+            String error = facts.snapshot().context().memory().ownRequest(OwnRequest.Purpose.START_OFFSETS).error();
             explanation.addWaits(FindingKind.START_OFFSETS.info("Muster is committing a start offset for "
                     + Phrases.count(check.unusable().size(), "partition") + "."
                     + (error.isEmpty() ? "" : " The last try has failed: " + error + ".")));

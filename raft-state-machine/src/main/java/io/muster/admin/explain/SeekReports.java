@@ -1,5 +1,6 @@
 package io.muster.admin.explain;
 
+import io.muster.core.state.OwnRequest;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.limit.ClientText;
 import io.muster.core.message.BrokerOutcome;
@@ -143,7 +144,7 @@ public final class SeekReports {
     }
 
     private String trouble() {
-        String failure = leader.snapshot().context().memory().seek().failure();
+        String failure = leader.snapshot().context().memory().ownRequest(OwnRequest.Purpose.SEEK).error();
         if (!failure.isEmpty()) {
             return " The last try failed: " + failure + ".";
         }

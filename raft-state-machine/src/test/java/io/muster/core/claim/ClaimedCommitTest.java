@@ -189,7 +189,7 @@ class ClaimedCommitTest {
         story.heldAs(FIRST, "a");
 
         // When
-        Decision admitted = story.step(draft -> OwnCommits.admit(draft, OwnCommits.ADMISSION_ID, SOUGHT));
+        Decision admitted = story.step(draft -> OwnCommits.admit(draft, OwnCommits.admissionId(false), SOUGHT));
 
         // Then
         assertThat(admitted.timers())

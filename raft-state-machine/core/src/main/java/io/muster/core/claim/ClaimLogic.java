@@ -368,26 +368,13 @@ public final class ClaimLogic implements ClaimRules {
     }
 
     @Override
-    public void admitOwnCommit(GroupDraft draft, Partitions<String> partitions) {
-        OwnCommits.admit(draft, OwnCommits.ADMISSION_ID, partitions);
+    public void admitOwnCommit(GroupDraft draft, Partitions<String> partitions, boolean locks) {
+        OwnCommits.admit(draft, OwnCommits.admissionId(locks), partitions);
     }
 
     @Override
-    public void settleOwnCommit(GroupDraft draft) {
-        Admissions.remove(draft, OwnCommits.ADMISSION_ID);
-    }
-
-    @Override
-    public void admitExclusively(GroupDraft draft, Partitions<String> partitions, boolean areHeld) {
-        if (areHeld) {
-            MemberConnections.setUnrecordedCommits(draft, true);
-        }
-        OwnCommits.admit(draft, Admissions.EXCLUSIVE, partitions);
-    }
-
-    @Override
-    public void settleExclusive(GroupDraft draft) {
-        Admissions.remove(draft, Admissions.EXCLUSIVE);
+    public void settleOwnCommit(GroupDraft draft, boolean locks) {
+        Admissions.remove(draft, OwnCommits.admissionId(locks));
     }
 
     @Override

@@ -19,9 +19,13 @@ import java.util.stream.Stream;
  */
 final class OwnCommits {
     /** A group has at most one, because each waits for its predecessor or a fence. No gateway makes this id. */
-    static final String ADMISSION_ID = "seek";
+    private static final String ADMISSION_ID = "seek";
 
     private OwnCommits() {}
+
+    static String admissionId(boolean locks) {
+        return locks ? Admissions.EXCLUSIVE : ADMISSION_ID;
+    }
 
     static Optional<ClaimIdentity> awaitExclusive(GroupDraft draft, Partitions<String> partitions) {
         ClaimPhase phase = ClaimPhase.of(draft);

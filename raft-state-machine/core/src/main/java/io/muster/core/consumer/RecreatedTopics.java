@@ -50,8 +50,7 @@ final class RecreatedTopics {
                 ? before.uncheckedSinceMillis()
                 : draft.clock().nowMillis();
         Partitions<String> unchecked = before.unchecked().plus(Partitions.copyOf(replaced));
-        draft.remember(
-                draft.memory().withDeletedTopics(new DeletedTopics(byName, unchecked, sinceMillis, before.check())));
+        draft.remember(draft.memory().withDeletedTopics(new DeletedTopics(byName, unchecked, sinceMillis)));
     }
 
     private static boolean stillMatters(ConsumerGroup group, Deleted old) {

@@ -2,12 +2,12 @@ package io.muster.core.consumer;
 
 import io.muster.core.collection.Partitions;
 import io.muster.core.group.OffsetResets;
+import io.muster.core.group.OwnOffsets;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOperation.ReadOffsets;
 import io.muster.core.message.BrokerOperation.SetOffsets;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.ConsumerGroupRecord.SubscriptionsSet;
-import io.muster.core.message.Effect;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.migration.Downgrade;
 import io.muster.core.state.ClaimRules;
@@ -16,10 +16,9 @@ import io.muster.core.state.GroupDraft;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.state.OffsetCheck;
 import io.muster.core.state.OffsetCheck.Failure;
-import io.muster.core.state.OffsetCheck.Work;
-import io.muster.core.state.OffsetCheck.Work.Stage;
+import io.muster.core.state.OwnRequest;
+import io.muster.core.value.Backoff;
 import io.muster.core.value.TimerKey;
-import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.steering.Constraints;
 import io.muster.core.value.steering.OffsetMove;
 import io.muster.core.value.steering.PartitionOffsets;
@@ -31,7 +30,6 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -45,11 +43,11 @@ import java.util.stream.IntStream;
  * offsets, for which only the partitions wait that nobody has been reading. Those that it finds are read again while commits are kept
  * out, and get their start.
  */
-public record UsableOffsets(ClaimRules claims, GroupDraft draft) {
+public record UsableOffsets(ClaimRules claims, GroupDraft draft) implements OwnOffsets.Listener {
     /** Without progress. Longer than the brokers need to elect a partition's next leader, and than a gateway searches by time. */
     private static final long TIMEOUT_MILLIS = 20_000;
 
-    private static final long RETRY_MILLIS = 500;
+    private static final Backoff BACKOFF = new Backoff(500, 500);
 
     /** The brokers store a commit in one batch, of at most 1 MB by default. */
     private static final int PARTITIONS_PER_COMMIT = 1_000;
@@ -81,7 +79,7 @@ public record UsableOffsets(ClaimRules claims, GroupDraft draft) {
         }
         if (!isWanted || group().isEmpty() || Downgrade.isUnderWay(draft)) {
             if (!state().isOff()) {
-                abandon();
+                offsets().abandon();
                 remember(state().failure().map(OffsetCheck.NONE::with).orElse(OffsetCheck.NONE));
             }
             return;
@@ -89,25 +87,25 @@ public record UsableOffsets(ClaimRules claims, GroupDraft draft) {
         if (state().isOff()) {
             begin();
         } else if (changesWithoutEpoch()) {
-            remember(work().at(0));
+            remember(state().at(0));
         }
-        if (work().stage() == Stage.IDLE && isScanDue()) {
-            enter(Stage.READY, "");
+        if (!state().isWorking() && isScanDue()) {
+            remember(state().working(true));
             draft.arm(TIMEOUT, TIMEOUT_MILLIS, 0);
         }
-        if (work().stage() == Stage.READY) {
+        if (state().isWorking() && offsets().isReady()) {
             proceed();
         }
     }
 
     public void onTimer(TimerKey timer) {
-        if (draft.supersedes(timer) || work().stage() == Stage.IDLE) {
+        if (draft.supersedes(timer) || !state().isWorking()) {
             return;
         }
         if (timer.equals(TIMEOUT)) {
             giveUp();
-        } else if (work().stage() == Stage.BACKING_OFF) {
-            enter(Stage.READY, work().error());
+        } else {
+            offsets().endBackoff();
         }
     }
 
@@ -123,8 +121,7 @@ public record UsableOffsets(ClaimRules claims, GroupDraft draft) {
             }
         }
         boolean isAtRest = !isFirst && !draft.before().typed().isEmpty() && group().isReconciled();
-        remember(state().covering(draft.group().topicBasis(), unowned)
-                .with(Work.of(isAtRest ? group().groupEpoch() : 0, Stage.IDLE, "")));
+        remember(state().covering(draft.group().topicBasis(), unowned).at(isAtRest ? group().groupEpoch() : 0));
     }
 
     /** A static member has left, a pattern has matched nothing, or a pause may have ended. */
@@ -139,58 +136,82 @@ public record UsableOffsets(ClaimRules claims, GroupDraft draft) {
     }
 
     private boolean isScanDue() {
-        return work().epoch() != group().groupEpoch();
+        return state().epoch() != group().groupEpoch();
     }
 
     /** A busy group's scans must not keep the repairs from their turn, nor a repair that keeps failing the scans. */
     private void proceed() {
-        if (!state().unusable().isEmpty() && (!isScanDue() || work().error().isEmpty())) {
+        if (!state().unusable().isEmpty() && (!isScanDue() || !offsets().hasFailed())) {
             Iterator<Integer> places = IntStream.iterate(0, place -> place + 1).iterator();
             Partitions<String> some =
                     state().unusable().filter((topic, number) -> places.next() < PARTITIONS_PER_COMMIT);
-            claims.awaitExclusive(draft, some).ifPresent(identity -> readExclusively(some, identity));
+            offsets()
+                    .lockAndRead(some, !some.filter(this::isHeld).isEmpty(), () -> read(some, startMillis(some), true));
         } else if (!isScanDue() || draft.group().topicBasis().isEmpty()) {
             end();
         } else {
             // What the scan covers counts only once it has been answered.
             Partitions<String> all = partitions((topic, number) -> true);
             Partitions<String> unchecked = partitions((topic, number) -> !state().covers(topic, number));
-            remember(state().covering(draft.group().topicBasis(), unchecked).with(work().at(group().groupEpoch())));
-            send(read(all, PartitionOffsets.NONE, false), Optional.empty());
+            remember(state().covering(draft.group().topicBasis(), unchecked).at(group().groupEpoch()));
+            offsets().look(read(all, PartitionOffsets.NONE, false));
         }
     }
 
-    private void readExclusively(Partitions<String> some, ClaimIdentity identity) {
-        claims.admitExclusively(draft, some, !some.filter(this::isHeld).isEmpty());
+    private long startMillis(Partitions<String> some) {
         boolean needsTime = some.byKey().keySet().stream().anyMatch(state().newTopics()::contains);
-        long sinceMillis = needsTime ? group().subscriptions().sinceMillis() : PartitionOffsets.NONE;
-        send(read(some, sinceMillis, true), Optional.of(identity));
+        return needsTime ? group().subscriptions().sinceMillis() : PartitionOffsets.NONE;
     }
 
-    private BrokerOperation read(Partitions<String> partitions, long timeMillis, boolean stable) {
+    /** @param stable false for a scan */
+    private ReadOffsets read(Partitions<String> partitions, long timeMillis, boolean stable) {
         String id = "start-" + draft.clock().nowMillis();
         return new ReadOffsets(id, PartitionScope.of(partitions), timeMillis, stable, PartitionOffsets.NONE, 0, true);
     }
 
     public void onReport(InternalCommand.BrokersAnswered report) {
-        if (!work().operation().equals(Optional.of(report.operation()))) {
-            return;
-        }
-        Optional<ClaimIdentity> identity = work().identity();
-        if (report.outcome() instanceof BrokerOutcome.Unavailable unavailable) {
-            abandon();
-            remember(work().at(identity.isPresent() ? work().epoch() : 0));
-            retry(unavailable.detail());
-        } else if (report.operation() instanceof SetOffsets set) {
-            onCommitted(set.moves(), report.outcome());
-        } else if (report.operation() instanceof ReadOffsets asked
-                && report.outcome() instanceof BrokerOutcome.OffsetsRead read) {
-            List<PartitionOffsets> found =
-                    read.partitions().stream().filter(each -> !each.isInRange()).toList();
-            identity.ifPresentOrElse(held -> onRead(asked.scope().partitions(), found, held), () -> onScanned(found));
+        offsets().onReport(report, this);
+    }
+
+    @Override
+    public void onRead(ReadOffsets asked, BrokerOutcome.OffsetsRead read) {
+        List<PartitionOffsets> found =
+                read.partitions().stream().filter(each -> !each.isInRange()).toList();
+        if (isScanning()) {
+            onScanned(found);
         } else {
-            throw new IllegalStateException(report.operation() + " cannot end as " + report.outcome());
+            repair(asked.scope().partitions(), found);
         }
+    }
+
+    @Override
+    public void onCommitted(SetOffsets commit) {
+        List<OffsetMove> replaced = commit.moves().stream()
+                .filter(move -> move.from() != PartitionOffsets.NONE)
+                .toList();
+        OffsetResets.note(draft, GroupConfigs.CONSUMER_START_OFFSET, replaced, 0);
+        onAnswered(commit);
+    }
+
+    @Override
+    public void onRefused(BrokerOperation operation, String reason) {
+        if (!(operation instanceof SetOffsets commit)) {
+            throw new IllegalStateException(operation + " cannot be refused: " + reason);
+        }
+        fail(partitionsOf(commit), reason);
+        onAnswered(commit);
+    }
+
+    @Override
+    public void onUnavailable(String reason) {
+        if (isScanning()) {
+            remember(state().at(0));
+        }
+        offsets().backOff(reason, RETRY, BACKOFF);
+    }
+
+    private boolean isScanning() {
+        return request().admitted().isEmpty();
     }
 
     /**
@@ -207,13 +228,12 @@ public record UsableOffsets(ClaimRules claims, GroupDraft draft) {
         Set<String> newTopics = new HashSet<>(before.newTopics());
         newTopics.addAll(StartingPoints.newTopics(draft, unusable));
         remember(before.withUnusable(named(unusable), newTopics).covering(before.checked(), paused()));
-        enter(Stage.READY, "");
         if (unusable.isEmpty()) {
             draft.arm(TIMEOUT, TIMEOUT_MILLIS, 0);
         }
     }
 
-    private void onRead(Partitions<String> asked, List<PartitionOffsets> unusable, ClaimIdentity identity) {
+    private void repair(Partitions<String> asked, List<PartitionOffsets> unusable) {
         release(asked.minus(named(unusable)));
         List<PartitionOffsets> readable = unusable.stream()
                 .filter(each -> each.end() != PartitionOffsets.NONE)
@@ -222,32 +242,15 @@ public record UsableOffsets(ClaimRules claims, GroupDraft draft) {
             Partitions<String> truncated = named(readable.stream()
                     .filter(each -> StartingPoints.isTruncated(draft, each))
                     .toList());
-            send(
-                    new SetOffsets(identity, StartingPoints.moves(draft, readable), false, truncated),
-                    Optional.of(identity));
-            return;
-        }
-        claims.settleExclusive(draft);
-        if (unusable.isEmpty()) {
-            enter(Stage.READY, "");
-        } else {
-            retry("their logs cannot be read, or an open transaction has their offsets");
+            List<OffsetMove> moves = StartingPoints.moves(draft, readable);
+            offsets().commit(asked, identity -> new SetOffsets(identity, moves, false, truncated));
+        } else if (!unusable.isEmpty()) {
+            offsets().backOff("their logs cannot be read, or an open transaction has their offsets", RETRY, BACKOFF);
         }
     }
 
-    private void onCommitted(List<OffsetMove> moves, BrokerOutcome outcome) {
-        claims.settleExclusive(draft);
-        Partitions<String> partitions = named(moves, OffsetMove::topic, OffsetMove::partition);
-        if (outcome instanceof BrokerOutcome.OffsetsRefused refused) {
-            fail(partitions, refused.detail());
-        } else {
-            List<OffsetMove> replaced = moves.stream()
-                    .filter(move -> move.from() != PartitionOffsets.NONE)
-                    .toList();
-            OffsetResets.note(draft, GroupConfigs.CONSUMER_START_OFFSET, replaced, 0);
-        }
-        release(partitions);
-        enter(Stage.READY, "");
+    private void onAnswered(SetOffsets commit) {
+        release(partitionsOf(commit));
         draft.arm(TIMEOUT, TIMEOUT_MILLIS, 0);
     }
 
@@ -255,34 +258,19 @@ public record UsableOffsets(ClaimRules claims, GroupDraft draft) {
         Partitions<String> waiting =
                 partitions((topic, number) -> !state().allows(topic, number)).minus(paused());
         if (!waiting.isEmpty()) {
-            fail(waiting, work().error().isEmpty() ? "the brokers did not answer in time" : work().error());
+            fail(waiting, offsets().hasFailed() ? request().error() : "the brokers did not answer in time");
         }
-        abandon();
         remember(state().covering(draft.group().topicBasis(), paused()));
         end();
     }
 
     private void end() {
         StartingPoints.store(draft);
-        remember(state().withUnusable(Partitions.none(), Set.of()).with(Work.of(group().groupEpoch(), Stage.IDLE, "")));
+        offsets().abandon();
+        remember(state().withUnusable(Partitions.none(), Set.of())
+                .at(group().groupEpoch())
+                .working(false));
         draft.cancel(TIMEOUT);
-    }
-
-    /** A commit may still reach the broker. Its admission stays, so a fence comes before the next try or owner. */
-    private void abandon() {
-        if (work().operation().filter(ReadOffsets.class::isInstance).isPresent()
-                && work().identity().isPresent()) {
-            claims.settleExclusive(draft);
-        }
-    }
-
-    private void enter(Stage stage, String error) {
-        remember(Work.of(work().epoch(), stage, error));
-    }
-
-    private void retry(String error) {
-        enter(Stage.BACKING_OFF, error);
-        draft.arm(RETRY, RETRY_MILLIS, 0);
     }
 
     private void release(Partitions<String> partitions) {
@@ -293,11 +281,6 @@ public record UsableOffsets(ClaimRules claims, GroupDraft draft) {
         List<String> names = new ArrayList<>();
         partitions.forEach((topic, number) -> names.add(topic + "-" + number));
         remember(state().with(new Failure(draft.clock().wallMillis(), HistoryMessages.abbreviated(names), reason)));
-    }
-
-    private void send(BrokerOperation operation, Optional<ClaimIdentity> identity) {
-        remember(new Work(work().epoch(), Stage.ASKING, Optional.of(operation), identity, work().error()));
-        draft.effect(new Effect.AskBrokers(draft.group().id(), operation));
     }
 
     private Partitions<String> paused() {
@@ -331,6 +314,10 @@ public record UsableOffsets(ClaimRules claims, GroupDraft draft) {
         return Partitions.copyOf(found);
     }
 
+    private static Partitions<String> partitionsOf(SetOffsets commit) {
+        return named(commit.moves(), OffsetMove::topic, OffsetMove::partition);
+    }
+
     private static Partitions<String> named(List<PartitionOffsets> all) {
         return named(all, PartitionOffsets::topic, PartitionOffsets::partition);
     }
@@ -348,12 +335,12 @@ public record UsableOffsets(ClaimRules claims, GroupDraft draft) {
         return draft.memory().offsetCheck();
     }
 
-    private Work work() {
-        return state().work();
+    private OwnOffsets offsets() {
+        return new OwnOffsets(claims, draft, OwnRequest.Purpose.START_OFFSETS);
     }
 
-    private void remember(Work next) {
-        remember(state().with(next));
+    private OwnRequest request() {
+        return draft.memory().ownRequest(OwnRequest.Purpose.START_OFFSETS);
     }
 
     private void remember(OffsetCheck next) {

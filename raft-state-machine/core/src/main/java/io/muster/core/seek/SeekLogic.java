@@ -1,11 +1,13 @@
 package io.muster.core.seek;
 
 import io.muster.core.group.GroupLogic;
+import io.muster.core.group.OwnOffsets;
 import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.BrokerOperation.ReadOffsets;
+import io.muster.core.message.BrokerOperation.SetOffsets;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.CurrentAssignment;
-import io.muster.core.message.Effect;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
@@ -13,12 +15,11 @@ import io.muster.core.state.ClaimRules;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
-import io.muster.core.state.SeekProgress;
+import io.muster.core.state.OwnRequest;
 import io.muster.core.value.Backoff;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.TimerKey;
-import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.history.HistoryEntry.Reason;
 import io.muster.core.value.steering.PartitionScope;
 import io.muster.core.value.steering.Seek;
@@ -33,7 +34,7 @@ import java.util.Optional;
  *
  * @param logic of the group's type
  */
-public record SeekLogic(ClaimRules claims, GroupLogic<?, ?> logic, GroupDraft draft) {
+public record SeekLogic(ClaimRules claims, GroupLogic<?, ?> logic, GroupDraft draft) implements OwnOffsets.Listener {
     /** Removes members while the seek is {@link Stage#REVOKING}, and ends a back-off afterwards. */
     private static final TimerKey TIMER = new TimerKey(TimerKey.Kind.SEEK, "");
 
@@ -91,36 +92,22 @@ public record SeekLogic(ClaimRules claims, GroupLogic<?, ?> logic, GroupDraft dr
         }
         Seek seek = running.get();
         if (seek.stage() != Stage.REVOKING) {
-            remember(progress().afterBackoff());
+            offsets().endBackoff();
         } else if (seek.request().force()) {
             logic.remove(draft, holders(seek), Reason.REMOVED_BY_OPERATOR, SeekMessages.ofForce(seek.request()));
         }
     }
 
-    /** Applies the brokers' answer. Ignores the report of any operation that the seek does not wait for. */
     public void onReport(InternalCommand.BrokersAnswered report) {
-        Optional<Seek> running = latest().filter(Seek::isRunning);
-        if (running.isEmpty() || !progress().operation().equals(Optional.of(report.operation()))) {
-            return;
-        }
-        Seek seek = running.get();
-        if (report.outcome() instanceof BrokerOutcome.OffsetsRead read) {
-            follow(seek, SeekPlan.of(seek.request(), read));
-        } else if (report.outcome() instanceof BrokerOutcome.OffsetsSet) {
-            claims.settleOwnCommit(draft);
-            end(seek, Stage.DONE, seek.reason());
-        } else if (report.outcome() instanceof BrokerOutcome.OffsetsRefused refused) {
-            end(seek, Stage.FAILED, refused.detail());
-        } else if (report.outcome() instanceof BrokerOutcome.Unavailable unavailable) {
-            // A commit may still reach the broker. Its admission stays, so a fence comes before the next try or owner.
-            remember(progress().failed(unavailable.detail()));
-            draft.arm(TIMER, BACKOFF.delayMillis(progress().failures()), 0);
-        } else {
-            throw new IllegalStateException(report.operation() + " cannot end as " + report.outcome());
+        if (draft.group().isSeeking()) {
+            offsets().onReport(report, this);
         }
     }
 
-    private void follow(Seek seek, SeekPlan plan) {
+    @Override
+    public void onRead(ReadOffsets asked, BrokerOutcome.OffsetsRead read) {
+        Seek seek = latest().orElseThrow();
+        SeekPlan plan = SeekPlan.of(seek.request(), read);
         switch (plan.action()) {
             case MOVE -> store(seek.committing(plan.moves(), plan.text()));
             case NOTHING -> end(seek, Stage.DONE, plan.text());
@@ -128,16 +115,31 @@ public record SeekLogic(ClaimRules claims, GroupLogic<?, ?> logic, GroupDraft dr
         }
     }
 
+    @Override
+    public void onCommitted(SetOffsets commit) {
+        latest().ifPresent(seek -> end(seek, Stage.DONE, seek.reason()));
+    }
+
+    @Override
+    public void onRefused(BrokerOperation operation, String reason) {
+        latest().ifPresent(seek -> end(seek, Stage.FAILED, reason));
+    }
+
+    @Override
+    public void onUnavailable(String reason) {
+        offsets().backOff(reason, TIMER, BACKOFF);
+    }
+
     /** Takes the next step if it is due. Called at the end of each decision, before the claim concludes. */
     public void advance() {
         latest().filter(seek -> seek.stage() == Stage.REVOKING && !isHolderUnchanged())
                 .ifPresent(this::checkRevocation);
-        latest().filter(seek -> seek.excludesCommits() && progress().isReady()).ifPresent(this::sendIfExclusive);
+        latest().filter(seek -> seek.excludesCommits() && offsets().isReady()).ifPresent(this::send);
     }
 
     /** Looking up the holders visits every member, so it waits until one that is known to be a holder has changed. */
     private boolean isHolderUnchanged() {
-        String id = progress().holderId();
+        String id = draft.memory().seekHolderId();
         Optional<CurrentAssignment> current = draft.findMember(id).map(GroupMember::current);
         return current.isPresent()
                 && current.equals(draft.before().typed().find(id).map(GroupMember::current));
@@ -148,17 +150,22 @@ public record SeekLogic(ClaimRules claims, GroupLogic<?, ?> logic, GroupDraft dr
         if (holders.isEmpty()) {
             store(seek.reading());
         } else {
-            remember(SeekProgress.waitingFor(holders.get(0).id()));
+            draft.remember(draft.memory().withSeekHolder(holders.get(0).id()));
         }
     }
 
-    private void sendIfExclusive(Seek seek) {
-        claims.awaitExclusive(draft, seek.partitions())
-                .ifPresent(identity -> send(seek.stage() == Stage.READING ? read(seek) : commit(seek, identity)));
+    /** Streams keeps a task's stream time in the metadata, which is state like its stores. A consumer's describes the old offset. */
+    private void send(Seek seek) {
+        if (seek.stage() == Stage.READING) {
+            offsets().read(seek.partitions(), () -> read(seek));
+        } else {
+            boolean keepsMetadata = draft.group().is(GroupType.STREAMS);
+            offsets().commit(seek.partitions(), identity -> new SetOffsets(identity, seek.moves(), keepsMetadata));
+        }
     }
 
-    private static BrokerOperation read(Seek seek) {
-        return new BrokerOperation.ReadOffsets(
+    private static ReadOffsets read(Seek seek) {
+        return new ReadOffsets(
                 seek.request().id(),
                 PartitionScope.of(seek.partitions()),
                 seek.request().position().timestampMillis(),
@@ -166,18 +173,6 @@ public record SeekLogic(ClaimRules claims, GroupLogic<?, ?> logic, GroupDraft dr
                 seek.request().position().skippedOffset(),
                 seek.request().searchMillis(),
                 false);
-    }
-
-    /** Streams keeps a task's stream time in the metadata, which is state like its stores. A consumer's describes the old offset. */
-    private BrokerOperation commit(Seek seek, ClaimIdentity identity) {
-        claims.admitOwnCommit(draft, seek.partitions());
-        return new BrokerOperation.SetOffsets(
-                identity, seek.moves(), draft.group().is(GroupType.STREAMS));
-    }
-
-    private void send(BrokerOperation operation) {
-        remember(progress().started(operation));
-        draft.effect(new Effect.AskBrokers(draft.group().id(), operation));
     }
 
     private void end(Seek seek, Stage end, String reason) {
@@ -190,7 +185,8 @@ public record SeekLogic(ClaimRules claims, GroupLogic<?, ?> logic, GroupDraft dr
     /** Enters a stage. The request and the timer of the last one no longer count. */
     private void store(Seek seek) {
         draft.emit(new CommonRecord.SeekSet(seek));
-        remember(SeekProgress.IDLE);
+        draft.remember(draft.memory().withSeekHolder(""));
+        offsets().abandon();
         draft.cancel(TIMER);
     }
 
@@ -212,11 +208,7 @@ public record SeekLogic(ClaimRules claims, GroupLogic<?, ?> logic, GroupDraft dr
         return draft.group().seek();
     }
 
-    private SeekProgress progress() {
-        return draft.memory().seek();
-    }
-
-    private void remember(SeekProgress next) {
-        draft.remember(draft.memory().withSeek(next));
+    private OwnOffsets offsets() {
+        return new OwnOffsets(claims, draft, OwnRequest.Purpose.SEEK);
     }
 }

@@ -73,21 +73,15 @@ public interface ClaimRules {
      */
     Optional<ClaimIdentity> awaitExclusive(GroupDraft draft, Partitions<String> partitions);
 
-    /** Counts a commit of Muster's own as in flight. Only after {@link #awaitExclusive} has given an identity in this decision. */
-    void admitOwnCommit(GroupDraft draft, Partitions<String> partitions);
-
-    /** Records that the broker has stored that commit. */
-    void settleOwnCommit(GroupDraft draft);
-
     /**
-     * As {@link #admitOwnCommit}, but it also keeps the members' commits of these partitions out, until it is settled or fenced.
+     * Counts a commit of Muster's own as in flight. Only after {@link #awaitExclusive} has given an identity in this decision.
      *
-     * @param areHeld whether members have some of them
+     * @param locks whether the members' commits of these partitions must wait until it is settled or fenced
      */
-    void admitExclusively(GroupDraft draft, Partitions<String> partitions, boolean areHeld);
+    void admitOwnCommit(GroupDraft draft, Partitions<String> partitions, boolean locks);
 
     /** Records that nothing of that admission can still be stored. */
-    void settleExclusive(GroupDraft draft);
+    void settleOwnCommit(GroupDraft draft, boolean locks);
 
     /** Deletes the group once its claim has left. Refuses if the group has members. */
     void delete(GroupDraft draft, int index, Arrival arrival);

@@ -1,11 +1,9 @@
 package io.muster.core.state;
 
 import io.muster.core.collection.Partitions;
-import io.muster.core.message.BrokerOperation;
 import io.muster.core.value.topic.TopicInfo;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -17,15 +15,10 @@ import java.util.function.Predicate;
  *
  * @param unchecked the partitions of such new topics whose committed offset may be the deleted topic's
  * @param uncheckedSinceMillis on the leader's monotonic clock
- * @param check the operation that reads or corrects those offsets
  */
 public record DeletedTopics(
-        SortedMap<String, List<Deleted>> byName,
-        Partitions<String> unchecked,
-        long uncheckedSinceMillis,
-        Optional<BrokerOperation> check) {
-    public static final DeletedTopics NONE =
-            new DeletedTopics(Collections.emptySortedMap(), Partitions.none(), 0, Optional.empty());
+        SortedMap<String, List<Deleted>> byName, Partitions<String> unchecked, long uncheckedSinceMillis) {
+    public static final DeletedTopics NONE = new DeletedTopics(Collections.emptySortedMap(), Partitions.none(), 0);
 
     public DeletedTopics {
         byName = Collections.unmodifiableSortedMap(new TreeMap<>(byName));

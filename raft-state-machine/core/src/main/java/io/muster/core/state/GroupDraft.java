@@ -266,7 +266,8 @@ public final class GroupDraft {
         }
         emit(new CommonRecord.GroupDeleted());
         remember(memory.withLargeTarget(LargeTarget.NONE)
-                .withSeek(SeekProgress.IDLE)
+                .withSeekHolder("")
+                .withOwnRequest(OwnRequest.Purpose.SEEK, OwnRequest.IDLE)
                 .withAdoption(
                         AdoptionMemory.NONE.withReadAtMillis(memory.adoption().readAtMillis())));
     }

@@ -1,5 +1,6 @@
 package io.muster.core.state;
 
+import io.muster.core.collection.PersistentMap;
 import java.util.function.Consumer;
 
 /**
@@ -13,7 +14,8 @@ import java.util.function.Consumer;
  * @param largeTarget the state of the target's computation in the background
  * @param patterns the state of the look-up of the group's patterns
  * @param derived values computed from the topics and configs
- * @param seek the step that a running seek is at
+ * @param seekHolderId a member that had one of a running seek's partitions when they were last looked up; empty if none is known
+ * @param ownRequests Muster's own reads and commits of offsets; an idle one has no entry
  * @param producers the members' transactional producers, if the group fences them
  * @param turnover the members that have joined lately, and whether such members keep leaving
  * @param unconfirmed the members that have yet to list what they were assigned
@@ -29,7 +31,8 @@ public record LeaderMemory(
         PatternRequest patterns,
         LargeTarget largeTarget,
         CachedDerivation.Results derived,
-        SeekProgress seek,
+        String seekHolderId,
+        PersistentMap<OwnRequest.Purpose, OwnRequest> ownRequests,
         KnownProducers producers,
         Turnover turnover,
         UnconfirmedAssignments unconfirmed,
@@ -51,7 +54,8 @@ public record LeaderMemory(
             PatternRequest.NONE,
             LargeTarget.NONE,
             CachedDerivation.Results.NONE,
-            SeekProgress.IDLE,
+            "",
+            PersistentMap.empty(),
             KnownProducers.NONE,
             Turnover.NONE,
             UnconfirmedAssignments.NONE,
@@ -61,7 +65,7 @@ public record LeaderMemory(
 
     /**
      * Whether the two differ only in what the keep-alive of a reconciled member ignores: commits, connections, the claim's operations,
-     * derived values, the seek, producers, unconfirmed assignments, deleted topics and the check of offsets.
+     * derived values, the seek, own requests, producers, unconfirmed assignments, deleted topics and the check of offsets.
      * The turnover's delay changes only with the group epoch.
      */
     public boolean answersKeepAlivesLike(LeaderMemory other) {
@@ -74,7 +78,8 @@ public record LeaderMemory(
                         patterns,
                         largeTarget,
                         other.derived,
-                        other.seek,
+                        other.seekHolderId,
+                        other.ownRequests,
                         other.producers,
                         other.turnover,
                         other.unconfirmed,
@@ -122,8 +127,17 @@ public record LeaderMemory(
         return with(copy -> copy.derived = next);
     }
 
-    public LeaderMemory withSeek(SeekProgress next) {
-        return with(copy -> copy.seek = next);
+    public LeaderMemory withSeekHolder(String id) {
+        return with(copy -> copy.seekHolderId = id);
+    }
+
+    public OwnRequest ownRequest(OwnRequest.Purpose purpose) {
+        return ownRequests.find(purpose).orElse(OwnRequest.IDLE);
+    }
+
+    public LeaderMemory withOwnRequest(OwnRequest.Purpose purpose, OwnRequest next) {
+        return with(copy -> copy.ownRequests =
+                next.equals(OwnRequest.IDLE) ? ownRequests.without(purpose) : ownRequests.with(purpose, next));
     }
 
     public LeaderMemory withProducers(KnownProducers next) {
@@ -161,7 +175,8 @@ public record LeaderMemory(
                 copy.patterns,
                 copy.largeTarget,
                 copy.derived,
-                copy.seek,
+                copy.seekHolderId,
+                copy.ownRequests,
                 copy.producers,
                 copy.turnover,
                 copy.unconfirmed,
@@ -179,7 +194,8 @@ public record LeaderMemory(
         PatternRequest patterns = patterns();
         LargeTarget largeTarget = largeTarget();
         CachedDerivation.Results derived = derived();
-        SeekProgress seek = seek();
+        String seekHolderId = seekHolderId();
+        PersistentMap<OwnRequest.Purpose, OwnRequest> ownRequests = ownRequests();
         KnownProducers producers = producers();
         Turnover turnover = turnover();
         UnconfirmedAssignments unconfirmed = unconfirmed();
