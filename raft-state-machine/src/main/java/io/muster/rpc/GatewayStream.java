@@ -33,7 +33,6 @@ import io.muster.session.ShardLeadership;
 import io.muster.wire.CommandCodec;
 import io.muster.wire.InvalidFrameException;
 import io.muster.wire.LeaseCodec;
-import io.muster.wire.LimitsCodec;
 import io.muster.wire.NodeFrames;
 import io.muster.wire.OperationCodec;
 import io.muster.wire.PresenceCodec;
@@ -320,7 +319,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
                     frame.getRefusalsList().stream().map(RefusalCodec::decode).toList());
         }
         if (frame.hasLimits()) {
-            opened.limits(LimitsCodec.decode(frame.getLimits()));
+            opened.limits(frame.getLimits());
         }
         if (frame.hasLeaseRenewals()) {
             opened.renewLeases(LeaseCodec.decode(frame.getLeaseRenewals()));

@@ -1,6 +1,7 @@
 package io.muster.session;
 
 import io.muster.core.value.member.ShardTime;
+import io.muster.rpc.proto.Wire;
 import io.muster.runtime.port.BrokerOperations;
 import io.muster.runtime.port.ShardAnnouncements;
 import io.muster.runtime.port.TopicWatch;
@@ -29,7 +30,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
 
     private final List<ConnectedGateway> connected = new CopyOnWriteArrayList<>();
     private final Map<ConnectedGateway, List<GatewayWarning>> warnings = new ConcurrentHashMap<>();
-    private final Map<ConnectedGateway, List<LimitUse>> limits = new ConcurrentHashMap<>();
+    private final Map<ConnectedGateway, Wire.Limits> limits = new ConcurrentHashMap<>();
     /** The latest time at which each shard's leader here recorded a connection. */
     private final Map<Integer, ShardTime> recorded = new ConcurrentHashMap<>();
     /** Slow gateways that missed logical times. They get the latest ones once they catch up. */
@@ -166,8 +167,8 @@ public final class ConnectedGateways implements ShardAnnouncements {
     }
 
     /** From the id of each connected gateway to its last report on its limits. Lacks those of a release that sends none. */
-    public Map<String, List<LimitUse>> limits() {
-        Map<String, List<LimitUse>> byId = new TreeMap<>();
+    public Map<String, Wire.Limits> limits() {
+        Map<String, Wire.Limits> byId = new TreeMap<>();
         limits.forEach((gateway, report) -> byId.put(gateway.gatewayId(), report));
         return byId;
     }
@@ -207,8 +208,8 @@ public final class ConnectedGateways implements ShardAnnouncements {
         }
     }
 
-    void onLimits(ConnectedGateway gateway, List<LimitUse> report) {
-        limits.put(gateway, List.copyOf(report));
+    void onLimits(ConnectedGateway gateway, Wire.Limits report) {
+        limits.put(gateway, report);
         if (!connected.contains(gateway)) {
             limits.remove(gateway); // checked last, because another thread may be removing it
         }

@@ -5,6 +5,7 @@ import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
+import io.muster.rpc.proto.Wire;
 import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.port.TopicReport;
 import java.util.List;
@@ -111,7 +112,7 @@ public final class CoordinatorSession implements GatewayReports, AutoCloseable {
     }
 
     @Override
-    public void limits(List<LimitUse> limits) {
+    public void limits(Wire.Limits limits) {
         gateways.onLimits(gateway, limits);
     }
 

@@ -1,6 +1,7 @@
 package io.muster.session;
 
 import io.muster.core.message.BrokerOutcome;
+import io.muster.rpc.proto.Wire;
 import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.port.TopicReport;
 import java.util.List;
@@ -24,7 +25,7 @@ public interface GatewayReports {
     void refusals(List<RefusalTally> tallies);
 
     /** Replaces the limits that the gateway is close to, or at which its clients were refused lately. */
-    void limits(List<LimitUse> limits);
+    void limits(Wire.Limits limits);
 
     /** Where the gateway takes clients. The node answers with the live gateways. */
     void presence(GatewayPresence presence);

@@ -10,8 +10,6 @@ import io.muster.cli.client.AdminOptions.Output;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
 import io.muster.session.GatewayWarning;
-import io.muster.session.LimitUse;
-import io.muster.wire.LimitsCodec;
 import io.muster.wire.OlderPeers;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +131,8 @@ class ClusterCommandTest {
 
     @Test
     void status_withAFullShardThatRefusesClients_isUnhealthy_andShowsTheDoctorsRemedy() {
-        var status = withLimit(withShardAt(99), new LimitUse("SHARD_STATE_BYTES", 0, 0, 1, 0, 0, "group g"));
+        var status = withLimit(
+                withShardAt(99), limit("SHARD_STATE_BYTES").setRefusals(1).setLastRefusal("group g"));
 
         assertUnhealthy(status, "the groups of shard 0 take 99% of the 100 MB that a has for them");
         assertThat(show(status).text()).contains("muster tenants list").doesNotContain("Healthy");
@@ -181,7 +180,7 @@ class ClusterCommandTest {
         sameName.addForeignClaimsBuilder()
                 .setKind(AdminWire.ForeignClaims.Kind.KIND_BLOCKING)
                 .setCount(1);
-        var full = withLimit(healthy(), new LimitUse("MAX_CONNECTIONS", 100, 100, 0, 0, 0, ""));
+        var full = withLimit(healthy(), limit("MAX_CONNECTIONS").setUsed(100).setMax(100));
         return Stream.of(
                 arguments("expires at", healthy(), expiring),
                 arguments("is cut", healthy(), NodeFactsResponse.newBuilder().putRaftLinks("b", false)),
@@ -191,9 +190,15 @@ class ClusterCommandTest {
                 arguments("another cluster", healthy(), sameName));
     }
 
+    private static AdminWire.GatewayLimits.Use.Builder limit(String name) {
+        return AdminWire.GatewayLimits.Use.newBuilder().setLimit(name);
+    }
+
     private static AdminWire.ClusterStatusResponse.Builder withLimit(
-            AdminWire.ClusterStatusResponse.Builder status, LimitUse use) {
-        status.getNodesBuilder(0).putGatewayLimits("a-1", LimitsCodec.describe(List.of(use)));
+            AdminWire.ClusterStatusResponse.Builder status, AdminWire.GatewayLimits.Use.Builder use) {
+        status.getNodesBuilder(0)
+                .putGatewayLimits(
+                        "a-1", AdminWire.GatewayLimits.newBuilder().addUses(use).build());
         return status;
     }
 

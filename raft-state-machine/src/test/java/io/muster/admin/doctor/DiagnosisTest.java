@@ -19,12 +19,12 @@ import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse.Certificate;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.rpc.proto.AdminWire.ShardState;
+import io.muster.rpc.proto.Wire;
 import io.muster.runtime.query.ShardHealth;
 import io.muster.runtime.query.ShardHealth.FailingGroup;
 import io.muster.runtime.query.ShardHealth.OverdueTopics;
 import io.muster.runtime.query.ShardHealth.StuckThread;
 import io.muster.session.GatewayWarning;
-import io.muster.session.LimitUse;
 import io.muster.wire.LimitsCodec;
 import io.muster.wire.OlderPeers;
 import io.muster.wire.ShardHealthCodec;
@@ -474,20 +474,24 @@ class DiagnosisTest {
 
     @Test
     void fullGateway_isAProblemFromItsFirstRefusal_andANoteOnceItHasRoom() {
-        reportLimit("g1", new LimitUse("MAX_CONNECTIONS", 100, 100, 0, 0, 0, ""));
+        reportLimit("g1", level("MAX_CONNECTIONS", 100, 100));
         assertThat(remarks())
                 .containsExactly("NOTE limits: gateway.maxConnections at gateway g1: 100 of 100 are in use");
 
-        reportLimit("g1", new LimitUse("MAX_CONNECTIONS", 100, 100, 1, 0, 0, "a client"));
+        reportLimit(
+                "g1",
+                refusals("MAX_CONNECTIONS", 1, 0, 0, "a client").setUsed(100).setMax(100));
         assertThat(remarks()).singleElement().asString().startsWith("PROBLEM limits");
 
-        reportLimit("g1", new LimitUse("MAX_CONNECTIONS", 90, 100, 0, 0, 0, ""));
+        reportLimit("g1", level("MAX_CONNECTIONS", 90, 100));
         assertThat(remarks()).singleElement().asString().startsWith("NOTE limits");
 
-        reportLimit("g1", new LimitUse("MAX_CONNECTIONS", 90, 100, 40, 2, 0, "a client"));
+        reportLimit(
+                "g1",
+                refusals("MAX_CONNECTIONS", 40, 2, 0, "a client").setUsed(90).setMax(100));
         assertThat(remarks()).singleElement().asString().startsWith("PROBLEM limits");
 
-        reportLimit("g1", new LimitUse("MAX_CONNECTIONS", 0, 0, 40, 2, 0, "a client"));
+        reportLimit("g1", refusals("MAX_CONNECTIONS", 40, 2, 0, "a client"));
         assertThat(remarks())
                 .containsExactly("NOTE limits: gateway.maxConnections at gateway g1: 40 refusal(s) in the last 3 min,"
                         + " the latest less than 1 min ago (a client)");
@@ -496,8 +500,8 @@ class DiagnosisTest {
     @ParameterizedTest
     @EnumSource
     void everyLimit_isFoundWithARemedy_andOneRefusalOrOldOnesAreOnlyANote(ServiceLimit limit) {
-        reportLimit("g1", new LimitUse(limit.name(), 0, 0, 1, 0, 0, "group g"));
-        reportLimit("g2", new LimitUse(limit.name(), 0, 0, 5_000, 4, 1, "group g"));
+        reportLimit("g1", refusals(limit.name(), 1, 0, 0, "group g"));
+        reportLimit("g2", refusals(limit.name(), 5_000, 4, 1, "group g"));
 
         assertThat(results())
                 .filteredOn(result -> result.getCheck().equals("limits"))
@@ -517,15 +521,15 @@ class DiagnosisTest {
         "OF_A_LATER_RELEASE, NOTE"
     })
     void manyRefusals_areAWarning_unlessTheClientHasCausedThemForItself(String limit, String severity) {
-        reportLimit("g1", new LimitUse(limit, 0, 0, 5_000, 0, 0, "group g"));
+        reportLimit("g1", refusals(limit, 5_000, 0, 0, "group g"));
 
         assertThat(remarks()).singleElement().asString().startsWith(severity + " limits");
     }
 
     @Test
     void manyGatewaysAtOneLimit_areNotAllNamed_butTheWorstIs() {
-        IntStream.range(0, 20).forEach(n -> reportLimit("g" + n, new LimitUse("OPEN_FILES", 80, 100, 0, 0, 0, "")));
-        reportLimit("z", new LimitUse("OPEN_FILES", 100, 100, 0, 0, 0, ""));
+        IntStream.range(0, 20).forEach(n -> reportLimit("g" + n, level("OPEN_FILES", 80, 100)));
+        reportLimit("z", level("OPEN_FILES", 100, 100));
 
         assertThat(remarks())
                 .hasSize(6)
@@ -533,8 +537,23 @@ class DiagnosisTest {
                 .endsWith("NOTE limits: 16 more gateway(s) report the limit on open files");
     }
 
-    private void reportLimit(String gatewayId, LimitUse use) {
-        nodes.values().forEach(node -> node.putGatewayLimits(gatewayId, LimitsCodec.describe(List.of(use))));
+    private void reportLimit(String gatewayId, Wire.Limits.Use.Builder use) {
+        Wire.Limits report = Wire.Limits.newBuilder().addUses(use).build();
+        nodes.values().forEach(node -> node.putGatewayLimits(gatewayId, LimitsCodec.describe(report)));
+    }
+
+    private static Wire.Limits.Use.Builder level(String limit, long used, long max) {
+        return Wire.Limits.Use.newBuilder().setLimit(limit).setUsed(used).setMax(max);
+    }
+
+    private static Wire.Limits.Use.Builder refusals(
+            String limit, long count, int firstMinutesAgo, int lastMinutesAgo, String lastRefusal) {
+        return Wire.Limits.Use.newBuilder()
+                .setLimit(limit)
+                .setRefusals(count)
+                .setFirstMinutesAgo(firstMinutesAgo)
+                .setLastMinutesAgo(lastMinutesAgo)
+                .setLastRefusal(lastRefusal);
     }
 
     private static List<FailingGroup> failing(int groups) {

@@ -4,7 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.core.limit.ClientText;
 import io.muster.core.limit.RefusalCause;
 import io.muster.core.limit.ServiceLimit;
-import io.muster.session.LimitUse;
+import io.muster.rpc.proto.Wire;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class LimitReports {
     private final LongSupplier nanoClock;
 
     /** What each node was sent last. */
-    private final Map<NodeSession, Optional<List<LimitUse>>> sent = new ConcurrentHashMap<>();
+    private final Map<NodeSession, Optional<Wire.Limits>> sent = new ConcurrentHashMap<>();
 
     @GuardedBy("this")
     private final Map<String, Run> runs = new HashMap<>();
@@ -73,7 +73,7 @@ public final class LimitReports {
 
     /** Sends the refusals and these levels to the nodes that do not have them yet. One thread must call it periodically. */
     public void report(List<Level> levels) {
-        List<LimitUse> uses = uses(levels);
+        Wire.Limits uses = uses(levels);
         sent.forEach((session, last) -> {
             if (!last.equals(Optional.of(uses)) && !session.hasEnded() && session.isReady()) {
                 sent.replace(session, Optional.of(uses));
@@ -82,30 +82,30 @@ public final class LimitReports {
         });
     }
 
-    private synchronized List<LimitUse> uses(List<Level> levels) {
+    private synchronized Wire.Limits uses(List<Level> levels) {
         runs.values().removeIf(run -> minutesSince(run.lastNanos()) >= KEPT_MINUTES);
-        Map<String, LimitUse> uses = new TreeMap<>();
+        Map<String, Wire.Limits.Use> uses = new TreeMap<>();
         runs.keySet().forEach(limit -> uses.put(limit, use(limit, 0, 0)));
         for (Level level : levels) {
             if (100 * level.used() / level.max() >= CLOSE_PERCENT) {
                 uses.put(level.limit().name(), use(level.limit().name(), level.used(), level.max()));
             }
         }
-        return List.copyOf(uses.values());
+        return Wire.Limits.newBuilder().addAllUses(uses.values()).build();
     }
 
-    private synchronized LimitUse use(String limit, long used, long max) {
+    /** Times are whole minutes before the report, so that they need no common clock, and the report seldom changes. */
+    private synchronized Wire.Limits.Use use(String limit, long used, long max) {
+        Wire.Limits.Use.Builder use =
+                Wire.Limits.Use.newBuilder().setLimit(limit).setUsed(used).setMax(max);
         Run run = runs.get(limit);
-        return run == null
-                ? new LimitUse(limit, used, max, 0, 0, 0, "")
-                : new LimitUse(
-                        limit,
-                        used,
-                        max,
-                        run.count(),
-                        minutesSince(run.firstNanos()),
-                        minutesSince(run.lastNanos()),
-                        run.lastRefusal());
+        if (run != null) {
+            use.setRefusals(run.count())
+                    .setFirstMinutesAgo(minutesSince(run.firstNanos()))
+                    .setLastMinutesAgo(minutesSince(run.lastNanos()))
+                    .setLastRefusal(run.lastRefusal());
+        }
+        return use.build();
     }
 
     private int minutesSince(long nanos) {

@@ -16,12 +16,10 @@ import io.muster.security.RefusedPeerLog;
 import io.muster.session.GatewayPresence;
 import io.muster.session.GatewayReports;
 import io.muster.session.GatewayWarning;
-import io.muster.session.LimitUse;
 import io.muster.session.ReachReport;
 import io.muster.session.RefusalTally;
 import io.muster.wire.InvalidFrameException;
 import io.muster.wire.LeaseCodec;
-import io.muster.wire.LimitsCodec;
 import io.muster.wire.NodeFrames;
 import io.muster.wire.OperationCodec;
 import io.muster.wire.PresenceCodec;
@@ -186,8 +184,8 @@ final class NodeStream
     }
 
     @Override
-    public void limits(List<LimitUse> limits) {
-        send(emptyBatch().setLimits(LimitsCodec.encode(limits)));
+    public void limits(Wire.Limits limits) {
+        send(emptyBatch().setLimits(limits));
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.muster.core.limit.ClientLimit;
 import io.muster.core.limit.RefusalCause;
 import io.muster.core.limit.ServiceLimit;
 import io.muster.gateway.coordinator.LimitReports.Level;
-import io.muster.session.LimitUse;
+import io.muster.rpc.proto.Wire;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,12 +30,12 @@ class LimitReportsTest {
             pass(50);
             reports.add(ServiceLimit.OVERLOAD, "group g" + i, "");
         }
-        assertThat(reported()).containsExactly(new LimitUse("OVERLOAD", 0, 0, 3, 1, 0, "group g2"));
+        assertThat(reported()).containsExactly(overload(3, 1, 0, "group g2"));
 
         pass(60);
         reports.add(ServiceLimit.OVERLOAD, "group late", "why");
         pass(599);
-        assertThat(reported()).containsExactly(new LimitUse("OVERLOAD", 0, 0, 1, 9, 9, "group late: why"));
+        assertThat(reported()).containsExactly(overload(1, 9, 9, "group late: why"));
 
         pass(1);
         assertThat(reported()).isEmpty();
@@ -50,8 +50,13 @@ class LimitReportsTest {
         reports.onOpened(later);
         reports.report(List.of(new Level(ServiceLimit.MAX_CONNECTIONS, 80, 100)));
 
-        List<LimitUse> close = List.of(new LimitUse("MAX_CONNECTIONS", 80, 100, 0, 0, 0, ""));
-        assertThat(node.limits).containsExactly(List.of(), close);
+        Wire.Limits close = Wire.Limits.newBuilder()
+                .addUses(Wire.Limits.Use.newBuilder()
+                        .setLimit("MAX_CONNECTIONS")
+                        .setUsed(80)
+                        .setMax(100))
+                .build();
+        assertThat(node.limits).containsExactly(Wire.Limits.getDefaultInstance(), close);
         assertThat(later.limits).containsExactly(close);
     }
 
@@ -60,7 +65,7 @@ class LimitReportsTest {
     void everyClientLimit_isCounted(ClientLimit limit) {
         reports.onError("g", limit.check(Long.MAX_VALUE).orElseThrow().cause(), "any words");
 
-        assertThat(reported()).extracting(LimitUse::limit).containsExactly(limit.name());
+        assertThat(reported()).extracting(Wire.Limits.Use::getLimit).containsExactly(limit.name());
     }
 
     @Test
@@ -71,15 +76,26 @@ class LimitReportsTest {
 
         reports.onError("g", ServiceLimit.GROUP_MAX_SIZE, "");
         reports.onError("g", ServiceLimit.TENANT_LIMIT, "any words");
-        assertThat(reported()).extracting(LimitUse::limit).containsExactly("GROUP_MAX_SIZE", "TENANT_LIMIT");
+        assertThat(reported()).extracting(Wire.Limits.Use::getLimit).containsExactly("GROUP_MAX_SIZE", "TENANT_LIMIT");
+    }
+
+    private static Wire.Limits.Use overload(
+            long refusals, int firstMinutesAgo, int lastMinutesAgo, String lastRefusal) {
+        return Wire.Limits.Use.newBuilder()
+                .setLimit("OVERLOAD")
+                .setRefusals(refusals)
+                .setFirstMinutesAgo(firstMinutesAgo)
+                .setLastMinutesAgo(lastMinutesAgo)
+                .setLastRefusal(lastRefusal)
+                .build();
     }
 
     private void pass(int seconds) {
         nanos += Duration.ofSeconds(seconds).toNanos();
     }
 
-    private List<LimitUse> reported() {
+    private List<Wire.Limits.Use> reported() {
         reports.report(List.of());
-        return node.limits.get(node.limits.size() - 1);
+        return node.limits.get(node.limits.size() - 1).getUsesList();
     }
 }

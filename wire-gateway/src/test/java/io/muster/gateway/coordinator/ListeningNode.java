@@ -1,12 +1,12 @@
 package io.muster.gateway.coordinator;
 
 import io.muster.core.message.BrokerOutcome;
+import io.muster.rpc.proto.Wire;
 import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.port.TopicReport;
 import io.muster.session.GatewayPresence;
 import io.muster.session.GatewayReports;
 import io.muster.session.GatewayWarning;
-import io.muster.session.LimitUse;
 import io.muster.session.ReachReport;
 import io.muster.session.RefusalTally;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.Set;
 final class ListeningNode implements NodeSession, GatewayReports {
     final List<GatewayPresence> presences = new ArrayList<>();
     final List<List<RefusalTally>> refusals = new ArrayList<>();
-    final List<List<LimitUse>> limits = new ArrayList<>();
+    final List<Wire.Limits> limits = new ArrayList<>();
 
     final List<ReachReport> reaches = new ArrayList<>();
     final List<LeaseRenewals> renewals = new ArrayList<>();
@@ -77,7 +77,7 @@ final class ListeningNode implements NodeSession, GatewayReports {
     }
 
     @Override
-    public void limits(List<LimitUse> report) {
+    public void limits(Wire.Limits report) {
         limits.add(report);
     }
 
