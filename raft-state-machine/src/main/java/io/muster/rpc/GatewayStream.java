@@ -28,7 +28,6 @@ import io.muster.session.GatewayIdleDetector;
 import io.muster.session.GatewayPresence;
 import io.muster.session.LocalShards;
 import io.muster.session.NodeIdentity;
-import io.muster.session.Reach;
 import io.muster.session.ShardLeadership;
 import io.muster.wire.CommandCodec;
 import io.muster.wire.InvalidFrameException;
@@ -36,7 +35,6 @@ import io.muster.wire.LeaseCodec;
 import io.muster.wire.NodeFrames;
 import io.muster.wire.OperationCodec;
 import io.muster.wire.PresenceCodec;
-import io.muster.wire.ReachCodec;
 import io.muster.wire.RefusalCodec;
 import io.muster.wire.ResponseCodec;
 import io.muster.wire.WarningCodec;
@@ -196,8 +194,8 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     }
 
     @Override
-    public void othersReach(Reach others) {
-        send(Wire.NodeFrame.newBuilder().setOthersReach(ReachCodec.encode(others)));
+    public void othersReach(Wire.Reach others) {
+        send(Wire.NodeFrame.newBuilder().setOthersReach(others));
     }
 
     /** Sends pending replies first, to keep the order. */
@@ -325,7 +323,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
             opened.renewLeases(LeaseCodec.decode(frame.getLeaseRenewals()));
         }
         if (frame.hasReach()) {
-            opened.reach(ReachCodec.decode(frame.getReach()));
+            opened.reach(frame.getReach());
         }
         if (frame.hasPresence() || frame.getPulse()) {
             silence.expectPings();

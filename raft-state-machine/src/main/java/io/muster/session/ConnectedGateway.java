@@ -3,6 +3,7 @@ package io.muster.session;
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.value.claim.ClaimMarks;
+import io.muster.rpc.proto.Wire;
 import io.muster.runtime.port.LeaseGrants;
 import io.muster.runtime.port.Requester;
 import java.util.List;
@@ -61,7 +62,7 @@ public interface ConnectedGateway {
     void liveGateways(List<GatewayPresence> gateways);
 
     /** What the other gateways of its pool can serve. Answers each of its own reports. */
-    void othersReach(Reach others);
+    void othersReach(Wire.Reach others);
 
     /**
      * The groups that a shard's leader owns. A snapshot may have several parts, and replaces the gateway's set once it is complete.

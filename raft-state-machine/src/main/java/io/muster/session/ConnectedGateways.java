@@ -193,17 +193,18 @@ public final class ConnectedGateways implements ShardAnnouncements {
         }
     }
 
-    void onReach(ConnectedGateway gateway, ReachReport report) {
-        Optional<ReachReport> before = reaches.put(gateway, report);
+    void onReach(ConnectedGateway gateway, Wire.ReachReport report) {
+        Optional<Wire.ReachReport> before = reaches.put(gateway, report);
         if (!connected.contains(gateway)) {
             reaches.remove(gateway); // checked last, because another thread may be removing it
             return;
         }
-        gateway.othersReach(reaches.ofOthers(gateway, report.pool()));
-        if (report.missesBrokers() && before.filter(ReachReport::missesBrokers).isEmpty()) {
+        gateway.othersReach(reaches.ofOthers(gateway, report.getPool()));
+        if (report.getMissesBrokers()
+                && before.filter(Wire.ReachReport::getMissesBrokers).isEmpty()) {
             operations.failAll(gateway, "the gateway does not reach every broker");
         }
-        if (report.missesBrokers()) {
+        if (report.getMissesBrokers()) {
             topics.leaseAll();
         }
     }

@@ -127,7 +127,7 @@ public final class CoordinatorSession implements GatewayReports, AutoCloseable {
     }
 
     @Override
-    public void reach(ReachReport report) {
+    public void reach(Wire.ReachReport report) {
         gateways.onReach(gateway, report);
     }
 

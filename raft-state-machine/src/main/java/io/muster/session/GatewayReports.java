@@ -31,7 +31,7 @@ public interface GatewayReports {
     void presence(GatewayPresence presence);
 
     /** What the gateway can serve. The node answers with what the others can. */
-    void reach(ReachReport report);
+    void reach(Wire.ReachReport report);
 
     /** The shard's leader answers with grants, and any other node not at all. */
     void renewLeases(LeaseRenewals renewals);

@@ -1,6 +1,7 @@
 package io.muster.session;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.muster.rpc.proto.Wire;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,10 +10,10 @@ import java.util.Optional;
 /** Keeps each gateway's latest report of what it can serve. Needs no leader. Thread-safe. */
 final class ReachDirectory {
     @GuardedBy("this")
-    private final Map<ConnectedGateway, ReachReport> reports = new HashMap<>();
+    private final Map<ConnectedGateway, Wire.ReachReport> reports = new HashMap<>();
 
     /** Returns the gateway's previous report. */
-    synchronized Optional<ReachReport> put(ConnectedGateway gateway, ReachReport report) {
+    synchronized Optional<Wire.ReachReport> put(ConnectedGateway gateway, Wire.ReachReport report) {
         return Optional.ofNullable(reports.put(gateway, report));
     }
 
@@ -22,18 +23,18 @@ final class ReachDirectory {
     }
 
     synchronized boolean missesBrokers(ConnectedGateway gateway) {
-        ReachReport report = reports.get(gateway);
-        return report != null && report.missesBrokers();
+        Wire.ReachReport report = reports.get(gateway);
+        return report != null && report.getMissesBrokers();
     }
 
     /** What the other gateways of this pool can serve. A gateway whose report is overdue does not count. */
-    synchronized Reach ofOthers(ConnectedGateway gateway, String pool) {
-        List<Reach> others = reports.entrySet().stream()
+    synchronized Wire.Reach ofOthers(ConnectedGateway gateway, String pool) {
+        List<Wire.Reach> others = reports.entrySet().stream()
                 .filter(other -> other.getKey() != gateway && !other.getKey().isIdle())
                 .map(Map.Entry::getValue)
-                .filter(report -> report.pool().equals(pool))
-                .map(ReachReport::reach)
+                .filter(report -> report.getPool().equals(pool))
+                .map(Wire.ReachReport::getReach)
                 .toList();
-        return Reach.ofAny(others.size(), others);
+        return Reaches.ofAny(others.size(), others);
     }
 }

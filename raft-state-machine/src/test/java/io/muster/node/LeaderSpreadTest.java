@@ -19,11 +19,11 @@ import io.muster.raft.StandaloneNodes;
 import io.muster.raft.apply.FatalHandler;
 import io.muster.raft.config.RaftConfig;
 import io.muster.raft.config.RaftMember;
+import io.muster.rpc.proto.Wire;
 import io.muster.runtime.port.LeaseGrants;
 import io.muster.session.ConnectedGateway;
 import io.muster.session.CoordinatorSession;
 import io.muster.session.GatewayPresence;
-import io.muster.session.Reach;
 import io.muster.session.ShardLeadership;
 import io.muster.support.MusterVersion;
 import io.muster.testing.TestPorts;
@@ -317,7 +317,7 @@ final class LeaderSpreadTest {
         public void refreshTopics(TopicRefresh look) {}
 
         @Override
-        public void othersReach(Reach others) {}
+        public void othersReach(Wire.Reach others) {}
 
         @Override
         public void liveGateways(List<GatewayPresence> gateways) {}

@@ -15,6 +15,7 @@ import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.member.ShardTime;
 import io.muster.gateway.coordinator.PendingRequest.Question;
+import io.muster.rpc.proto.Wire;
 import io.muster.runtime.port.LeaseGrants;
 import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.query.GroupSummary;
@@ -26,7 +27,6 @@ import io.muster.session.CoordinatorAnswer;
 import io.muster.session.GatewayPresence;
 import io.muster.session.GatewayWarning;
 import io.muster.session.LocalCoordinator;
-import io.muster.session.Reach;
 import io.muster.session.ShardLeadership;
 import io.muster.support.MusterVersion;
 import io.muster.support.Timers;
@@ -471,7 +471,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         }
 
         @Override
-        public void othersReach(Reach others) {
+        public void othersReach(Wire.Reach others) {
             reach.set(others);
         }
 

@@ -16,14 +16,12 @@ import io.muster.security.RefusedPeerLog;
 import io.muster.session.GatewayPresence;
 import io.muster.session.GatewayReports;
 import io.muster.session.GatewayWarning;
-import io.muster.session.ReachReport;
 import io.muster.session.RefusalTally;
 import io.muster.wire.InvalidFrameException;
 import io.muster.wire.LeaseCodec;
 import io.muster.wire.NodeFrames;
 import io.muster.wire.OperationCodec;
 import io.muster.wire.PresenceCodec;
-import io.muster.wire.ReachCodec;
 import io.muster.wire.RefusalCodec;
 import io.muster.wire.WarningCodec;
 import java.util.List;
@@ -204,8 +202,8 @@ final class NodeStream
     }
 
     @Override
-    public void reach(ReachReport report) {
-        send(emptyBatch().setReach(ReachCodec.encode(report)));
+    public void reach(Wire.ReachReport report) {
+        send(emptyBatch().setReach(report));
     }
 
     /** The empty batch makes it a kind of frame that older nodes accept. */
@@ -270,7 +268,7 @@ final class NodeStream
             case TOPIC_LOOK -> listener.refreshTopics(NodeFrames.decode(frame.getTopicLook()));
             case NODES -> listener.onNodes(NodeFrames.decode(frame.getNodes()));
             case LIVE_GATEWAYS -> listener.liveGateways(PresenceCodec.decode(frame.getLiveGateways()));
-            case OTHERS_REACH -> listener.othersReach(ReachCodec.decode(frame.getOthersReach()));
+            case OTHERS_REACH -> listener.othersReach(frame.getOthersReach());
             case LEASE_GRANTS -> listener.grantLeases(LeaseCodec.decode(frame.getLeaseGrants()));
             case FRAME_NOT_SET -> unknown.add(nodeId, "unknown kind of frame");
         }

@@ -1,7 +1,7 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.session.Reach;
-import io.muster.session.ReachReport;
+import io.muster.rpc.proto.Wire;
+import io.muster.session.Reaches;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -32,13 +32,13 @@ final class ReachExchange {
         private final AtomicInteger ticks = new AtomicInteger();
 
         /** Null until the node has answered. One of an older release never does. */
-        private volatile @Nullable Reach others;
+        private volatile Wire.@Nullable Reach others;
 
         NodeAnswer(NodeSession session) {
             this.session = session;
         }
 
-        void set(Reach reach) {
+        void set(Wire.Reach reach) {
             onReceived();
             others = reach;
         }
@@ -89,18 +89,18 @@ final class ReachExchange {
                 node.session.onSilent();
             }
         }
-        List<Reach> answers = open.stream()
+        List<Wire.Reach> answers = open.stream()
                 .filter(node -> !node.isSilent())
-                .map(node -> Objects.requireNonNullElse(node.others, Reach.NONE))
+                .map(node -> Objects.requireNonNullElse(node.others, Reaches.NONE))
                 .toList();
-        Reach others =
-                Reach.ofAny(answers.stream().mapToInt(Reach::gateways).max().orElse(0), answers);
-        ReachReport report = gateway.compare(new ComparedGateway.NodeAnswers(
+        Wire.Reach others = Reaches.ofAny(
+                answers.stream().mapToInt(Wire.Reach::getGateways).max().orElse(0), answers);
+        Wire.ReachReport report = gateway.compare(new ComparedGateway.NodeAnswers(
                 gatewayId, hasAllLeaders.getAsBoolean(), nodes, answers.size(), others));
-        if (report.missesBrokers() && !missedBrokers) {
+        if (report.getMissesBrokers() && !missedBrokers) {
             brokerLosses.incrementAndGet();
         }
-        missedBrokers = report.missesBrokers();
+        missedBrokers = report.getMissesBrokers();
         open.forEach(node -> node.session.reports().reach(report));
     }
 }

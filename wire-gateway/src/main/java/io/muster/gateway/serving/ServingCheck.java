@@ -1,8 +1,8 @@
 package io.muster.gateway.serving;
 
 import io.muster.gateway.coordinator.ComparedGateway;
-import io.muster.session.Reach;
-import io.muster.session.ReachReport;
+import io.muster.rpc.proto.Wire;
+import io.muster.session.Reaches;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -74,9 +74,9 @@ public final class ServingCheck implements ComparedGateway {
     }
 
     @Override
-    public ReachReport compare(NodeAnswers answers) {
-        Reach others = answers.others();
-        mostOthers = Math.max(mostOthers, others.gateways());
+    public Wire.ReachReport compare(NodeAnswers answers) {
+        Wire.Reach others = answers.others();
+        mostOthers = Math.max(mostOthers, others.getGateways());
         isAlone = answers.leaders() ? answers.nodes() == 1 && mostOthers == 0 : isAlone;
         startingTicks = answers.leaders() ? 0 : Math.max(0, startingTicks - 1);
         leaderlessTicks = answers.leaders() ? 0 : Math.min(StepAside.LEAVE_TICKS, leaderlessTicks + 1);
@@ -91,12 +91,16 @@ public final class ServingCheck implements ComparedGateway {
             shortfall = next;
             onChange.accept(next);
         }
-        replaced = next.leaders() || (next.missesBrokers() && others.complete());
-        Reach own = offer(answers, reached, silent);
-        if (own.leaders() && (answers.answering() < answers.nodes() || others.gateways() < mostOthers)) {
+        replaced = next.leaders() || (next.missesBrokers() && others.getComplete());
+        Wire.Reach own = offer(answers, reached, silent);
+        if (own.getLeaders() && (answers.answering() < answers.nodes() || others.getGateways() < mostOthers)) {
             witness.answer();
         }
-        return new ReachReport(pool, own, next.missesBrokers());
+        return Wire.ReachReport.newBuilder()
+                .setPool(pool)
+                .setReach(own)
+                .setMissesBrokers(next.missesBrokers())
+                .build();
     }
 
     /** Whether a load balancer should avoid this gateway. That never holds for all gateways, even if each misses another broker. Any thread. */
@@ -105,11 +109,11 @@ public final class ServingCheck implements ComparedGateway {
     }
 
     /** A gateway that has withdrawn offers nothing, so that no other steps aside for it. */
-    private Reach offer(NodeAnswers answers, Set<Integer> reached, Set<String> silent) {
+    private Wire.Reach offer(NodeAnswers answers, Set<Integer> reached, Set<String> silent) {
         if (stopping || shortfall.leaders()) {
-            return new Reach(1, false, Set.of(), silent, Set.of(), false);
+            return Reaches.of(1, false, Set.of(), silent, Set.of(), false);
         }
-        return new Reach(
+        return Reaches.of(
                 1,
                 answers.leaders(),
                 shortfall.keptOf(reached),
@@ -119,30 +123,30 @@ public final class ServingCheck implements ComparedGateway {
     }
 
     private boolean missesLeaders(NodeAnswers answers, Set<Integer> reached) {
-        Reach others = answers.others();
-        if (answers.leaders() || others.leaders() || answers.hasMajority() || startingTicks > 0) {
+        Wire.Reach others = answers.others();
+        if (answers.leaders() || others.getLeaders() || answers.hasMajority() || startingTicks > 0) {
             // Records come first: a gateway without brokers is no better than one that has them.
             return forLeaders.tick(
                     answers.leaders(),
-                    others.leaders()
-                            && (reached.isEmpty() || !others.brokerIds().isEmpty()));
+                    others.getLeaders()
+                            && (reached.isEmpty() || !others.getBrokerIdsList().isEmpty()));
         }
         boolean confirmed =
                 !stopping && !isAlone && leaderlessTicks >= WITNESS_TICKS && witness.ask(answers.gatewayId());
         if (confirmed && leaderlessTicks == StepAside.LEAVE_TICKS) {
             forLeaders.leaveNow();
         }
-        boolean reachesNothing = mostOthers > 0 && others.gateways() == 0 && reached.isEmpty();
+        boolean reachesNothing = mostOthers > 0 && others.getGateways() == 0 && reached.isEmpty();
         return forLeaders.tick(false, confirmed || reachesNothing);
     }
 
     /** Gateways learn of a new broker at different times, so one that is not known here yet is not missed. */
-    private List<Integer> missedBrokers(Map<Integer, Boolean> probed, Reach others) {
+    private List<Integer> missedBrokers(Map<Integer, Boolean> probed, Wire.Reach others) {
         forBrokers.keySet().retainAll(probed.keySet());
         List<Integer> missed = new ArrayList<>();
         probed.forEach((id, answers) -> {
             StepAside duty = forBrokers.computeIfAbsent(id, added -> new StepAside());
-            if (duty.tick(answers, others.brokerIds().contains(id))) {
+            if (duty.tick(answers, others.getBrokerIdsList().contains(id))) {
                 missed.add(id);
             }
         });

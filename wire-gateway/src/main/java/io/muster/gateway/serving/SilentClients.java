@@ -1,6 +1,7 @@
 package io.muster.gateway.serving;
 
-import io.muster.session.Reach;
+import io.muster.core.collection.SafeCopies;
+import io.muster.rpc.proto.Wire;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -39,12 +40,11 @@ public final class SilentClients {
     }
 
     /** Returns the addresses that are silent here, for the other gateways to check. */
-    Set<String> tick(Reach others) {
-        Set<String> silent = addresses.silent(others.connectedClients());
-        List<String> found = silent.stream()
-                .filter(others.connectedClients()::contains)
-                .sorted()
-                .toList();
+    Set<String> tick(Wire.Reach others) {
+        Set<String> connectedElsewhere = SafeCopies.setOf(others.getConnectedClientsList());
+        Set<String> silent = addresses.silent(connectedElsewhere);
+        List<String> found =
+                silent.stream().filter(connectedElsewhere::contains).sorted().toList();
         ticks = found.equals(reported) ? 0 : ticks + 1;
         if (ticks == SETTLE_TICKS) {
             ticks = 0;
@@ -55,7 +55,9 @@ public final class SilentClients {
     }
 
     /** Those of the other gateways' silent addresses that are connected here. */
-    Set<String> connected(Reach others) {
-        return others.silentClients().stream().filter(addresses::isConnected).collect(Collectors.toSet());
+    Set<String> connected(Wire.Reach others) {
+        return others.getSilentClientsList().stream()
+                .filter(addresses::isConnected)
+                .collect(Collectors.toSet());
     }
 }

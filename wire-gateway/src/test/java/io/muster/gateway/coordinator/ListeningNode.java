@@ -7,7 +7,6 @@ import io.muster.runtime.port.TopicReport;
 import io.muster.session.GatewayPresence;
 import io.muster.session.GatewayReports;
 import io.muster.session.GatewayWarning;
-import io.muster.session.ReachReport;
 import io.muster.session.RefusalTally;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,13 +18,13 @@ final class ListeningNode implements NodeSession, GatewayReports {
     final List<List<RefusalTally>> refusals = new ArrayList<>();
     final List<Wire.Limits> limits = new ArrayList<>();
 
-    final List<ReachReport> reaches = new ArrayList<>();
+    final List<Wire.ReachReport> reaches = new ArrayList<>();
     final List<LeaseRenewals> renewals = new ArrayList<>();
     int pings;
     boolean givenUp;
 
     @Override
-    public void reach(ReachReport report) {
+    public void reach(Wire.ReachReport report) {
         reaches.add(report);
     }
 

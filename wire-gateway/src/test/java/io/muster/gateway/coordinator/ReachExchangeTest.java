@@ -2,27 +2,27 @@ package io.muster.gateway.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.session.Reach;
-import io.muster.session.ReachReport;
+import io.muster.rpc.proto.Wire;
+import io.muster.session.Reaches;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ReachExchangeTest {
-    private static final Reach OTHERS = new Reach(2, true, Set.of(1), Set.of(), Set.of(), true);
+    private static final Wire.Reach OTHERS = Reaches.of(2, true, Set.of(1), Set.of(), Set.of(), true);
 
     private final ListeningNode node = new ListeningNode();
     private final ReachExchange.NodeAnswer answer = new ReachExchange.NodeAnswer(node);
     private final ReachExchange exchange = new ReachExchange("gateway");
-    private Reach seen;
+    private Wire.Reach seen;
 
     @BeforeEach
     void connect() {
         exchange.onOpened(answer);
         exchange.compare(answers -> {
             seen = answers.others();
-            return new ReachReport("", Reach.NONE, false);
+            return Wire.ReachReport.getDefaultInstance();
         });
     }
 
@@ -33,7 +33,7 @@ class ReachExchangeTest {
         assertThat(seen).isEqualTo(OTHERS);
 
         pass(1);
-        assertThat(seen).isEqualTo(Reach.NONE);
+        assertThat(seen).isEqualTo(Reaches.NONE);
         assertThat(exchange.answers(node)).isFalse();
         assertThat(node.givenUp).isFalse();
 

@@ -3,9 +3,8 @@ package io.muster.gateway.serving;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.gateway.coordinator.ComparedGateway.NodeAnswers;
-import io.muster.session.Reach;
-import io.muster.session.ReachReport;
-import io.muster.wire.ReachCodec;
+import io.muster.rpc.proto.Wire;
+import io.muster.session.Reaches;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,20 +24,21 @@ class ServingCheckTest {
             new ServingCheck("", around, around, new SilentClients(around, warnings::add), changes::add);
     private boolean leaders = true;
     private int answering = 3;
-    private Reach others = others(true, BOTH);
+    private Wire.Reach others = others(true, BOTH);
 
     @Test
     void gateway_thatMissesALeader_stepsAside_andReturnsOnlyWhenItsLinkIsStable() {
         pass(1);
         for (int flap = 0; flap < 3; flap++) {
             leaders = false;
-            assertThat(pass(StepAside.LEAVE_TICKS).reach().brokerIds()).isEmpty();
+            assertThat(pass(StepAside.LEAVE_TICKS).getReach().getBrokerIdsList())
+                    .isEmpty();
             leaders = true;
             pass(StepAside.RETURN_TICKS - 1);
         }
         assertThat(changes).extracting(Shortfall::leaders).containsExactly(true);
 
-        assertThat(pass(1).reach().leaders()).isTrue();
+        assertThat(pass(1).getReach().getLeaders()).isTrue();
         assertThat(changes).endsWith(Shortfall.NONE);
     }
 
@@ -70,7 +70,7 @@ class ServingCheckTest {
     @Test
     void broker_isLeftToTheOthers_forAsLongAsOneOfThemReachesIt() {
         around.reached = Set.of(1);
-        assertThat(pass(StepAside.LEAVE_TICKS).missesBrokers()).isTrue();
+        assertThat(pass(StepAside.LEAVE_TICKS).getMissesBrokers()).isTrue();
         others = others(true, Set.of(1));
         pass(StepAside.ALONE_TICKS);
 
@@ -128,7 +128,7 @@ class ServingCheckTest {
         assertThat(warnings).isEmpty();
 
         others = othersConnectedTo("cut", "nat");
-        assertThat(pass(LONG).reach().brokerIds()).isEqualTo(BOTH);
+        assertThat(pass(LONG).getReach().getBrokerIdsList()).containsExactly(1, 2);
         assertThat(warnings).containsExactly(List.of("cut", "nat"));
 
         around.silent = Set.of();
@@ -150,7 +150,7 @@ class ServingCheckTest {
 
     @Test
     void gatewayOfRelease04_isToldThatEveryBrokerIsUsed_soThatLookupsDoNotMoveIt() {
-        assertThat(ReachCodec.encode(pass(1)).getReach().getUsedBrokerIdsList()).containsExactly(1, 2);
+        assertThat(pass(1).getReach().getUsedBrokerIdsList()).containsExactly(1, 2);
     }
 
     @Test
@@ -167,7 +167,7 @@ class ServingCheckTest {
         pass(LONG);
         assertThat(check.isReplaced()).isTrue();
 
-        others = new Reach(2, true, BOTH, Set.of(), Set.of(), false);
+        others = Reaches.of(2, true, BOTH, Set.of(), Set.of(), false);
         pass(1);
         assertThat(check.isReplaced()).isFalse();
     }
@@ -183,9 +183,9 @@ class ServingCheckTest {
 
     @Test
     void onlyGatewayOfASingleNode_neverJoinsTheWitnessGroup() {
-        check.compare(new NodeAnswers("gateway", true, 1, 1, Reach.NONE));
+        check.compare(new NodeAnswers("gateway", true, 1, 1, Reaches.NONE));
 
-        IntStream.range(0, LONG).forEach(tick -> check.compare(new NodeAnswers("gateway", false, 1, 0, Reach.NONE)));
+        IntStream.range(0, LONG).forEach(tick -> check.compare(new NodeAnswers("gateway", false, 1, 0, Reaches.NONE)));
 
         assertThat(around.asked).isFalse();
     }
@@ -194,21 +194,21 @@ class ServingCheckTest {
         pass(1);
         leaders = false;
         answering = 1;
-        others = Reach.NONE;
+        others = Reaches.NONE;
     }
 
-    private ReachReport pass(int ticks) {
+    private Wire.ReachReport pass(int ticks) {
         NodeAnswers answers = new NodeAnswers("gateway", leaders, 3, answering, others);
         IntStream.range(1, ticks).forEach(tick -> check.compare(answers));
         return check.compare(answers);
     }
 
-    private static Reach others(boolean leaders, Set<Integer> brokerIds) {
-        return new Reach(2, leaders, brokerIds, Set.of(), Set.of(), true);
+    private static Wire.Reach others(boolean leaders, Set<Integer> brokerIds) {
+        return Reaches.of(2, leaders, brokerIds, Set.of(), Set.of(), true);
     }
 
-    private static Reach othersConnectedTo(String... addresses) {
-        return new Reach(2, true, BOTH, Set.of(), Set.of(addresses), true);
+    private static Wire.Reach othersConnectedTo(String... addresses) {
+        return Reaches.of(2, true, BOTH, Set.of(), Set.of(addresses), true);
     }
 
     private static final class Surroundings
