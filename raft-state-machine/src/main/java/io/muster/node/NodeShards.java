@@ -19,6 +19,7 @@ import io.muster.raft.RatisNode;
 import io.muster.raft.ShardStatus;
 import io.muster.raft.apply.FatalHandler;
 import io.muster.raft.apply.StoredGroups;
+import io.muster.rpc.proto.Wire;
 import io.muster.runtime.ShardLeader;
 import io.muster.runtime.budget.QueuedCommands;
 import io.muster.runtime.budget.ShardMemory;
@@ -26,8 +27,6 @@ import io.muster.runtime.log.AppliedGroups;
 import io.muster.runtime.log.LeadershipListener;
 import io.muster.runtime.port.Clock;
 import io.muster.runtime.port.IdSource;
-import io.muster.runtime.port.LeaseGrants;
-import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.port.ShardPorts;
 import io.muster.runtime.port.TopicReport;
 import io.muster.runtime.query.ClaimCounts;
@@ -333,8 +332,8 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
     }
 
     @Override
-    public void renewLeases(LeaseRenewals renewals, Consumer<LeaseGrants> answer) {
-        leaders.get(renewals.shard()).renewLeases(renewals, answer);
+    public void renewLeases(Wire.LeaseRenewals renewals, Consumer<Wire.LeaseGrants> answer) {
+        leaders.get(renewals.getShard()).renewLeases(renewals, answer);
     }
 
     @Override

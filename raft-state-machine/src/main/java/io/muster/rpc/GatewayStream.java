@@ -17,7 +17,6 @@ import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.SendQueue;
 import io.muster.runtime.ShardLeader;
-import io.muster.runtime.port.LeaseGrants;
 import io.muster.runtime.port.TopicReport;
 import io.muster.security.RefusedPeerLog;
 import io.muster.session.ConnectedGateway;
@@ -31,7 +30,6 @@ import io.muster.session.NodeIdentity;
 import io.muster.session.ShardLeadership;
 import io.muster.wire.CommandCodec;
 import io.muster.wire.InvalidFrameException;
-import io.muster.wire.LeaseCodec;
 import io.muster.wire.NodeFrames;
 import io.muster.wire.OperationCodec;
 import io.muster.wire.PresenceCodec;
@@ -164,8 +162,8 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     }
 
     @Override
-    public void grantLeases(LeaseGrants grants) {
-        send(Wire.NodeFrame.newBuilder().setLeaseGrants(LeaseCodec.encode(grants)));
+    public void grantLeases(Wire.LeaseGrants grants) {
+        send(Wire.NodeFrame.newBuilder().setLeaseGrants(grants));
     }
 
     @Override
@@ -320,7 +318,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
             opened.limits(frame.getLimits());
         }
         if (frame.hasLeaseRenewals()) {
-            opened.renewLeases(LeaseCodec.decode(frame.getLeaseRenewals()));
+            opened.renewLeases(frame.getLeaseRenewals());
         }
         if (frame.hasReach()) {
             opened.reach(frame.getReach());

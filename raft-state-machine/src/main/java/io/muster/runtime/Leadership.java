@@ -14,6 +14,7 @@ import io.muster.core.value.GroupError;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.claim.ClaimLineage;
 import io.muster.core.value.history.HistoryEntry;
+import io.muster.rpc.proto.Wire;
 import io.muster.runtime.budget.QueuedCommands;
 import io.muster.runtime.budget.StateBudget;
 import io.muster.runtime.log.ShardChange;
@@ -23,8 +24,7 @@ import io.muster.runtime.mailbox.GroupMailboxes;
 import io.muster.runtime.mailbox.GroupWatchers;
 import io.muster.runtime.mailbox.PendingCommand;
 import io.muster.runtime.port.Clock;
-import io.muster.runtime.port.LeaseGrants;
-import io.muster.runtime.port.LeaseRenewals;
+import io.muster.runtime.port.LeaseProtocol;
 import io.muster.runtime.port.ShardPorts;
 import io.muster.runtime.query.ClaimCounts;
 import io.muster.runtime.query.GroupCounts;
@@ -37,7 +37,6 @@ import io.muster.runtime.query.ShardCounters;
 import io.muster.runtime.timer.GatewayLosses;
 import io.muster.runtime.timer.GroupTimers;
 import io.muster.runtime.topic.ShardTopics;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -214,31 +213,33 @@ final class Leadership {
     }
 
     /** A deposed leader must not prolong a lease, because its successor counts the session. */
-    void renewLeases(LeaseRenewals renewals, long arrivedAtMillis, Consumer<LeaseGrants> answer) {
-        List<LeaseGrants.Member> grants = new ArrayList<>(renewals.members().size());
-        for (LeaseRenewals.Member member : renewals.members()) {
-            if (member.isOfCommit()) {
+    void renewLeases(Wire.LeaseRenewals renewals, long arrivedAtMillis, Consumer<Wire.LeaseGrants> answer) {
+        Wire.LeaseGrants.Builder grants = Wire.LeaseGrants.newBuilder().setAskedAtNanos(renewals.getSentAtNanos());
+        for (Wire.LeaseRenewals.Member member : renewals.getMembersList()) {
+            if (LeaseProtocol.isByCommit(member)) {
                 onCommit(member, arrivedAtMillis);
                 continue;
             }
-            budget.count(member.groupId(), member.repeats());
-            grants.add(quietPath.renew(mailboxes.find(member.groupId()).orElse(null), member, arrivedAtMillis));
+            budget.count(member.getGroupId(), member.getRepeats());
+            grants.addMembers(
+                    quietPath.renew(mailboxes.find(member.getGroupId()).orElse(null), member, arrivedAtMillis));
         }
         var unused = proposals.confirmLeadership().thenAccept(leads -> {
             if (leads) {
-                answer.accept(new LeaseGrants(renewals.sentAtNanos(), grants));
+                answer.accept(grants.build());
             }
         });
     }
 
-    private void onCommit(LeaseRenewals.Member member, long arrivedAtMillis) {
-        timers.onReportedHeartbeat(member.groupId(), member.memberId(), arrivedAtMillis - member.silentMillis());
+    private void onCommit(Wire.LeaseRenewals.Member member, long arrivedAtMillis) {
+        timers.onReportedHeartbeat(
+                member.getGroupId(), member.getMemberId(), arrivedAtMillis - member.getSilentMillis());
         if (mailboxes
-                .find(member.groupId())
+                .find(member.getGroupId())
                 .filter(mailbox -> mailbox.isLoaded()
-                        && mailbox.group().sessionRemainders().containsKey(member.memberId()))
+                        && mailbox.group().sessionRemainders().containsKey(member.getMemberId()))
                 .isPresent()) {
-            mailboxes.deliver(new InternalCommand.MemberCommitted(member.groupId(), member.memberId()));
+            mailboxes.deliver(new InternalCommand.MemberCommitted(member.getGroupId(), member.getMemberId()));
         }
     }
 

@@ -8,13 +8,13 @@ import io.muster.core.message.MemberRequest;
 import io.muster.core.message.MemberRequest.Connection;
 import io.muster.core.message.Response;
 import io.muster.core.state.Decision;
+import io.muster.rpc.proto.Wire;
 import io.muster.runtime.mailbox.CachedKeepAlive;
 import io.muster.runtime.mailbox.GroupMailbox;
 import io.muster.runtime.mailbox.PendingCommand;
 import io.muster.runtime.mailbox.PendingReplies;
 import io.muster.runtime.port.Clock;
-import io.muster.runtime.port.LeaseGrants;
-import io.muster.runtime.port.LeaseRenewals;
+import io.muster.runtime.port.LeaseProtocol;
 import io.muster.runtime.query.ShardCounters;
 import io.muster.runtime.query.ShardCounters.Count;
 import io.muster.runtime.timer.GroupTimers;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class QuietPath {
     /** In a shorter session, a report that is on time could find its member counted as silent. */
-    private static final long MIN_LEASED_SESSION_MILLIS = 6L * LeaseRenewals.PERIOD_MILLIS;
+    private static final long MIN_LEASED_SESSION_MILLIS = 6L * LeaseProtocol.RENEWAL_PERIOD_MILLIS;
 
     /** A response that waits for the confirmation of the leadership. */
     private record Unconfirmed(PendingCommand command, Response response) {}
@@ -130,28 +130,30 @@ final class QuietPath {
      * Lets the session count from the reported heartbeat. A lease ends when half of that session is over, so a gateway that is cut off
      * leaves its member the other half to reach the leader.
      */
-    LeaseGrants.Member renew(@Nullable GroupMailbox mailbox, LeaseRenewals.Member member, long arrivedAtMillis) {
+    Wire.LeaseGrants.Member renew(
+            @Nullable GroupMailbox mailbox, Wire.LeaseRenewals.Member member, long arrivedAtMillis) {
         TimerQueue.Armed session = timers.onReportedHeartbeat(
-                member.groupId(), member.memberId(), arrivedAtMillis - member.silentMillis());
-        CachedKeepAlive last = mailbox == null ? null : mailbox.lastKeepAlive(member.memberId());
+                member.getGroupId(), member.getMemberId(), arrivedAtMillis - member.getSilentMillis());
+        CachedKeepAlive last = mailbox == null ? null : mailbox.lastKeepAlive(member.getMemberId());
+        Wire.LeaseGrants.Member.Builder grant = Wire.LeaseGrants.Member.newBuilder()
+                .setGroupId(member.getGroupId())
+                .setMemberId(member.getMemberId());
         if (mailbox == null
                 || last == null
                 || !last.session().equals(session)
                 || last.session().delayMillis() < MIN_LEASED_SESSION_MILLIS
-                || !last.heartbeat().connection().id().equals(member.connectionId())
-                || KeepAlives.epochOf(last.heartbeat()) != member.epoch()) {
-            return new LeaseGrants.Member(member.groupId(), member.memberId(), 0, 0);
+                || !last.heartbeat().connection().id().equals(member.getConnectionId())
+                || KeepAlives.epochOf(last.heartbeat()) != member.getEpoch()) {
+            return grant.build();
         }
         long endsMillis = Math.min(
                 last.reply().reusableUntilMillis(),
-                arrivedAtMillis - member.silentMillis() + last.session().delayMillis() / 2);
-        count(last, member.repeats());
+                arrivedAtMillis - member.getSilentMillis() + last.session().delayMillis() / 2);
+        count(last, member.getRepeats());
         mailbox.onLeased();
-        return new LeaseGrants.Member(
-                member.groupId(),
-                member.memberId(),
-                (int) Math.max(0, endsMillis - arrivedAtMillis),
-                KeepAlives.intervalOf(pacer.pace(mailbox, last, true)));
+        return grant.setLeaseMillis((int) Math.max(0, endsMillis - arrivedAtMillis))
+                .setIntervalMillis(KeepAlives.intervalOf(pacer.pace(mailbox, last, true)))
+                .build();
     }
 
     private void count(CachedKeepAlive last, int heartbeats) {

@@ -10,6 +10,7 @@ import io.muster.core.message.Response;
 import io.muster.core.state.LeaderMemory;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
+import io.muster.rpc.proto.Wire;
 import io.muster.runtime.budget.NewGroupGate;
 import io.muster.runtime.budget.QueuedCommands;
 import io.muster.runtime.budget.ShardMemory;
@@ -20,8 +21,6 @@ import io.muster.runtime.log.TenantLimit;
 import io.muster.runtime.mailbox.GroupWatchers;
 import io.muster.runtime.mailbox.PendingCommand;
 import io.muster.runtime.mailbox.PendingReplies;
-import io.muster.runtime.port.LeaseGrants;
-import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.port.ShardPorts;
 import io.muster.runtime.port.TopicReport;
 import io.muster.runtime.query.ClaimCounts;
@@ -178,7 +177,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     }
 
     /** Answers on any thread, and only if this node leads. */
-    public void renewLeases(LeaseRenewals renewals, Consumer<LeaseGrants> answer) {
+    public void renewLeases(Wire.LeaseRenewals renewals, Consumer<Wire.LeaseGrants> answer) {
         long now = ports.clock().monotonicMillis();
         inbox.put(() -> active().ifPresent(current -> current.renewLeases(renewals, now, answer)));
     }

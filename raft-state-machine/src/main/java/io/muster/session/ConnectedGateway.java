@@ -4,7 +4,6 @@ import io.muster.core.collection.SafeCopies;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.value.claim.ClaimMarks;
 import io.muster.rpc.proto.Wire;
-import io.muster.runtime.port.LeaseGrants;
 import io.muster.runtime.port.Requester;
 import java.util.List;
 import java.util.Set;
@@ -44,7 +43,7 @@ public interface ConnectedGateway {
 
     void ownedGroups(OwnedChange change);
 
-    void grantLeases(LeaseGrants grants);
+    void grantLeases(Wire.LeaseGrants grants);
 
     /** The next heartbeats of the group's members must reach the leader. */
     void recallLeases(String groupId);

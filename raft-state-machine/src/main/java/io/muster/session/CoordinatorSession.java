@@ -6,7 +6,6 @@ import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.Wire;
-import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.port.TopicReport;
 import java.util.List;
 import java.util.Set;
@@ -117,7 +116,7 @@ public final class CoordinatorSession implements GatewayReports, AutoCloseable {
     }
 
     @Override
-    public void renewLeases(LeaseRenewals renewals) {
+    public void renewLeases(Wire.LeaseRenewals renewals) {
         shards.renewLeases(renewals, gateway::grantLeases);
     }
 

@@ -2,7 +2,6 @@ package io.muster.session;
 
 import io.muster.core.message.BrokerOutcome;
 import io.muster.rpc.proto.Wire;
-import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.port.TopicReport;
 import java.util.List;
 import java.util.Set;
@@ -34,5 +33,5 @@ public interface GatewayReports {
     void reach(Wire.ReachReport report);
 
     /** The shard's leader answers with grants, and any other node not at all. */
-    void renewLeases(LeaseRenewals renewals);
+    void renewLeases(Wire.LeaseRenewals renewals);
 }

@@ -4,8 +4,7 @@ import io.muster.capacity.MemoryPlan;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.claim.ClaimMarks;
-import io.muster.runtime.port.LeaseGrants;
-import io.muster.runtime.port.LeaseRenewals;
+import io.muster.rpc.proto.Wire;
 import io.muster.runtime.port.TopicReport;
 import io.muster.runtime.query.GroupSummary;
 import java.time.Duration;
@@ -34,7 +33,7 @@ public interface LocalShards {
     }
 
     /** Answers only if this node leads the shard. */
-    default void renewLeases(LeaseRenewals renewals, Consumer<LeaseGrants> answer) {}
+    default void renewLeases(Wire.LeaseRenewals renewals, Consumer<Wire.LeaseGrants> answer) {}
 
     /** How many requests of one gateway may be unanswered. */
     default int maxInFlight() {

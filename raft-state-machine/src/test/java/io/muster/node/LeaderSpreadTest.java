@@ -20,7 +20,6 @@ import io.muster.raft.apply.FatalHandler;
 import io.muster.raft.config.RaftConfig;
 import io.muster.raft.config.RaftMember;
 import io.muster.rpc.proto.Wire;
-import io.muster.runtime.port.LeaseGrants;
 import io.muster.session.ConnectedGateway;
 import io.muster.session.CoordinatorSession;
 import io.muster.session.GatewayPresence;
@@ -302,7 +301,7 @@ final class LeaderSpreadTest {
         public void ownedGroups(OwnedChange change) {}
 
         @Override
-        public void grantLeases(LeaseGrants grants) {}
+        public void grantLeases(Wire.LeaseGrants grants) {}
 
         @Override
         public void recallLeases(String groupId) {}

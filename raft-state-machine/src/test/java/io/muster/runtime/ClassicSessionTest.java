@@ -9,8 +9,8 @@ import io.muster.core.message.MemberRequest;
 import io.muster.core.message.Response;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.value.member.ClientInfo;
-import io.muster.runtime.port.LeaseGrants;
-import io.muster.runtime.port.LeaseRenewals;
+import io.muster.rpc.proto.Wire;
+import io.muster.runtime.port.LeaseProtocol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,13 +73,14 @@ final class ClassicSessionTest {
     }
 
     private void reportCommit() {
-        List<LeaseGrants> grants = new ArrayList<>();
+        List<Wire.LeaseGrants> grants = new ArrayList<>();
+        var member = LeaseProtocol.renewalByCommit("g", "c", 0);
         shard.leader()
-                .renewLeases(new LeaseRenewals(0, 0, List.of(LeaseRenewals.Member.ofCommit("g", "c", 0))), grants::add);
+                .renewLeases(Wire.LeaseRenewals.newBuilder().addMembers(member).build(), grants::add);
         shard.run(100);
         assertThat(grants)
                 .singleElement()
-                .satisfies(each -> assertThat(each.members()).isEmpty());
+                .satisfies(each -> assertThat(each.getMembersList()).isEmpty());
     }
 
     private Response.CommitAdmitted admitted(String groupId, String memberId, int epoch) {

@@ -8,8 +8,7 @@ import io.muster.core.message.CommitCommand;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.message.Response;
-import io.muster.runtime.port.LeaseGrants;
-import io.muster.runtime.port.LeaseRenewals;
+import io.muster.rpc.proto.Wire;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -83,7 +82,7 @@ final class SteadyMembersTest extends RunningGroupFixture {
 
         assertAdmitted(next);
         assertThat(claims.fenced()).hasSize(fences + 1);
-        assertThat(renew("one", epoch, 0).leaseMillis()).isPositive();
+        assertThat(renew("one", epoch, 0).getLeaseMillis()).isPositive();
     }
 
     @Test
@@ -91,7 +90,7 @@ final class SteadyMembersTest extends RunningGroupFixture {
         liveFor(10_000);
         shard.run(10_000);
 
-        assertThat(renew("one", epoch, 2_000).leaseMillis()).isEqualTo(SESSION_MILLIS / 2 - 2_000);
+        assertThat(renew("one", epoch, 2_000).getLeaseMillis()).isEqualTo(SESSION_MILLIS / 2 - 2_000);
 
         shard.run(SESSION_MILLIS - 2_100);
         assertThat(shard.members("g")).containsExactly("m");
@@ -102,21 +101,28 @@ final class SteadyMembersTest extends RunningGroupFixture {
     @Test
     void lease_isRefused_forAnotherConnectionOrEpoch_andAfterAChange() {
         liveFor(10_000);
-        assertThat(renew("two", epoch, 0).leaseMillis()).isZero();
-        assertThat(renew("one", epoch + 1, 0).leaseMillis()).isZero();
-        assertThat(renew("one", epoch, 0).leaseMillis()).isPositive();
+        assertThat(renew("two", epoch, 0).getLeaseMillis()).isZero();
+        assertThat(renew("one", epoch + 1, 0).getLeaseMillis()).isZero();
+        assertThat(renew("one", epoch, 0).getLeaseMillis()).isPositive();
 
         shard.joined("g", "n");
 
-        assertThat(renew("one", epoch, 0).leaseMillis()).isZero();
+        assertThat(renew("one", epoch, 0).getLeaseMillis()).isZero();
     }
 
-    private LeaseGrants.Member renew(String connectionId, int atEpoch, int silentMillis) {
-        List<LeaseGrants> grants = new ArrayList<>();
-        var member = new LeaseRenewals.Member("g", "m", connectionId, atEpoch, silentMillis, 1);
-        shard.leader().renewLeases(new LeaseRenewals(0, 0, List.of(member)), grants::add);
+    private Wire.LeaseGrants.Member renew(String connectionId, int atEpoch, int silentMillis) {
+        List<Wire.LeaseGrants> grants = new ArrayList<>();
+        var member = Wire.LeaseRenewals.Member.newBuilder()
+                .setGroupId("g")
+                .setMemberId("m")
+                .setConnectionId(connectionId)
+                .setEpoch(atEpoch)
+                .setSilentMillis(silentMillis)
+                .setRepeats(1);
+        shard.leader()
+                .renewLeases(Wire.LeaseRenewals.newBuilder().addMembers(member).build(), grants::add);
         shard.run(5);
-        return grants.get(0).members().get(0);
+        return grants.get(0).getMembers(0);
     }
 
     private void liveFor(int millis) {

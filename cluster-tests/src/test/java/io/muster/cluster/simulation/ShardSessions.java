@@ -10,8 +10,6 @@ import io.muster.raft.apply.StoredGroups;
 import io.muster.rpc.CoordinatorService;
 import io.muster.rpc.proto.Wire;
 import io.muster.runtime.InspectedLeader;
-import io.muster.runtime.port.LeaseGrants;
-import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.port.TopicReport;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.session.ConnectedGateways;
@@ -148,7 +146,7 @@ final class ShardSessions implements LocalShards, Executor {
     }
 
     @Override
-    public void renewLeases(LeaseRenewals renewals, Consumer<LeaseGrants> answer) {
+    public void renewLeases(Wire.LeaseRenewals renewals, Consumer<Wire.LeaseGrants> answer) {
         process.shard().renewLeases(renewals, answer);
     }
 

@@ -16,8 +16,7 @@ import io.muster.core.value.GroupError;
 import io.muster.core.value.member.ShardTime;
 import io.muster.gateway.coordinator.PendingRequest.Question;
 import io.muster.rpc.proto.Wire;
-import io.muster.runtime.port.LeaseGrants;
-import io.muster.runtime.port.LeaseRenewals;
+import io.muster.runtime.port.LeaseProtocol;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.OwnedChange;
@@ -100,7 +99,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         this.limits = new LimitReports(timer::nanoTime);
         this.leases = new HeartbeatLeases(timer::nanoTime);
         transport.connect(NodeEventListener::new);
-        timer.every(LeaseRenewals.PERIOD_MILLIS, leases::renew);
+        timer.every(LeaseProtocol.RENEWAL_PERIOD_MILLIS, leases::renew);
         timer.every(TICK_MILLIS, () -> routing.expire(timer.nanoTime()));
         timer.every(GatewayPresence.INTERVAL.toMillis(), this::report);
     }
@@ -435,7 +434,7 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         }
 
         @Override
-        public void grantLeases(LeaseGrants grants) {
+        public void grantLeases(Wire.LeaseGrants grants) {
             leases.onGrants(grants);
         }
 

@@ -5,8 +5,7 @@ import io.muster.core.message.Command;
 import io.muster.core.message.KeepAlives;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.message.Response;
-import io.muster.runtime.port.LeaseGrants;
-import io.muster.runtime.port.LeaseRenewals;
+import io.muster.rpc.proto.Wire;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -76,29 +75,30 @@ final class HeartbeatLease {
     }
 
     /** Null once the leader has confirmed the last heartbeat. That of an ended lease still counts for the session. */
-    synchronized LeaseRenewals.@Nullable Member takeRenewal(long nowNanos) {
+    synchronized Wire.LeaseRenewals.@Nullable Member takeRenewal(long nowNanos) {
         if (confirmedNanos - heartbeatNanos > 0) {
             return null;
         }
         int repeats = unreportedRepeats;
         unreportedRepeats = 0;
-        return new LeaseRenewals.Member(
-                keepAlive.groupId(),
-                KeepAlives.memberOf(keepAlive),
-                keepAlive.connection().id(),
-                KeepAlives.epochOf(keepAlive),
-                (int) silentMillis(nowNanos),
-                repeats);
+        return Wire.LeaseRenewals.Member.newBuilder()
+                .setGroupId(keepAlive.groupId())
+                .setMemberId(KeepAlives.memberOf(keepAlive))
+                .setConnectionId(keepAlive.connection().id())
+                .setEpoch(KeepAlives.epochOf(keepAlive))
+                .setSilentMillis((int) silentMillis(nowNanos))
+                .setRepeats(repeats)
+                .build();
     }
 
     /** Ignores the answers to older renewals, and so also those that were about an earlier response. */
-    synchronized void onGrant(LeaseGrants.Member grant, long askedAtNanos, long recalledNanos) {
+    synchronized void onGrant(Wire.LeaseGrants.Member grant, long askedAtNanos, long recalledNanos) {
         if (askedAtNanos - confirmedNanos <= 0) {
             return;
         }
         if (renewable) {
-            endsNanos = askedAtNanos + TimeUnit.MILLISECONDS.toNanos(grant.leaseMillis());
-            response = KeepAlives.withInterval(response, grant.intervalMillis());
+            endsNanos = askedAtNanos + TimeUnit.MILLISECONDS.toNanos(grant.getLeaseMillis());
+            response = KeepAlives.withInterval(response, grant.getIntervalMillis());
         } else if (recalledNanos - confirmedNanos >= 0) {
             endBy(askedAtNanos);
         }

@@ -5,8 +5,8 @@ import io.muster.core.message.KeepAlives;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.message.Response;
-import io.muster.runtime.port.LeaseGrants;
-import io.muster.runtime.port.LeaseRenewals;
+import io.muster.rpc.proto.Wire;
+import io.muster.runtime.port.LeaseProtocol;
 import io.muster.session.ShardLeadership;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -101,11 +101,11 @@ final class HeartbeatLeases {
     /** Sends the heartbeats that no leader has confirmed yet, and the commits that count as heartbeats. */
     void renew() {
         long now = nanoClock.getAsLong();
-        Map<Integer, List<LeaseRenewals.Member>> byShard = new TreeMap<>();
+        Map<Integer, List<Wire.LeaseRenewals.Member>> byShard = new TreeMap<>();
         Map<Integer, Leader> ready = new HashMap<>(leaders);
         ready.values().removeIf(leader -> !leader.session().isReady());
         leases.forEach((key, lease) -> {
-            LeaseRenewals.Member renewal = ready.containsKey(lease.shard()) ? lease.takeRenewal(now) : null;
+            Wire.LeaseRenewals.Member renewal = ready.containsKey(lease.shard()) ? lease.takeRenewal(now) : null;
             if (renewal != null) {
                 byShard.computeIfAbsent(lease.shard(), shard -> new ArrayList<>())
                         .add(renewal);
@@ -118,28 +118,30 @@ final class HeartbeatLeases {
             long silentMillis = Math.max(0, TimeUnit.NANOSECONDS.toMillis(now - commit.atNanos()));
             if (ready.containsKey(commit.shard())) {
                 byShard.computeIfAbsent(commit.shard(), shard -> new ArrayList<>())
-                        .add(LeaseRenewals.Member.ofCommit(key.groupId(), key.memberId(), (int) silentMillis));
+                        .add(LeaseProtocol.renewalByCommit(key.groupId(), key.memberId(), (int) silentMillis));
             }
             if (ready.containsKey(commit.shard()) || silentMillis > FORGET_AFTER_MILLIS) {
                 commits.remove(key, commit);
             }
         });
         ready.forEach((shard, leader) -> {
-            List<LeaseRenewals.Member> all = byShard.getOrDefault(shard, List.of());
+            List<Wire.LeaseRenewals.Member> all = byShard.getOrDefault(shard, List.of());
             for (int from = 0; from < all.size(); from += MAX_BATCH) {
-                leader.session()
-                        .reports()
-                        .renewLeases(new LeaseRenewals(
-                                shard, now, all.subList(from, Math.min(all.size(), from + MAX_BATCH))));
+                Wire.LeaseRenewals batch = Wire.LeaseRenewals.newBuilder()
+                        .setShard(shard)
+                        .setSentAtNanos(now)
+                        .addAllMembers(all.subList(from, Math.min(all.size(), from + MAX_BATCH)))
+                        .build();
+                leader.session().reports().renewLeases(batch);
             }
         });
     }
 
-    void onGrants(LeaseGrants grants) {
-        for (LeaseGrants.Member grant : grants.members()) {
-            HeartbeatLease lease = leases.get(new Key(grant.groupId(), grant.memberId()));
+    void onGrants(Wire.LeaseGrants grants) {
+        for (Wire.LeaseGrants.Member grant : grants.getMembersList()) {
+            HeartbeatLease lease = leases.get(new Key(grant.getGroupId(), grant.getMemberId()));
             if (lease != null) {
-                lease.onGrant(grant, grants.askedAtNanos(), recalledNanos.get(placeOf(grant.groupId())));
+                lease.onGrant(grant, grants.getAskedAtNanos(), recalledNanos.get(placeOf(grant.getGroupId())));
             }
         }
     }

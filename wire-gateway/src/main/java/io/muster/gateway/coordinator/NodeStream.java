@@ -10,7 +10,6 @@ import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.SendQueue;
-import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.port.TopicReport;
 import io.muster.security.RefusedPeerLog;
 import io.muster.session.GatewayPresence;
@@ -18,7 +17,6 @@ import io.muster.session.GatewayReports;
 import io.muster.session.GatewayWarning;
 import io.muster.session.RefusalTally;
 import io.muster.wire.InvalidFrameException;
-import io.muster.wire.LeaseCodec;
 import io.muster.wire.NodeFrames;
 import io.muster.wire.OperationCodec;
 import io.muster.wire.PresenceCodec;
@@ -187,8 +185,8 @@ final class NodeStream
     }
 
     @Override
-    public void renewLeases(LeaseRenewals renewals) {
-        send(emptyBatch().setLeaseRenewals(LeaseCodec.encode(renewals)));
+    public void renewLeases(Wire.LeaseRenewals renewals) {
+        send(emptyBatch().setLeaseRenewals(renewals));
     }
 
     @Override
@@ -269,7 +267,7 @@ final class NodeStream
             case NODES -> listener.onNodes(NodeFrames.decode(frame.getNodes()));
             case LIVE_GATEWAYS -> listener.liveGateways(PresenceCodec.decode(frame.getLiveGateways()));
             case OTHERS_REACH -> listener.othersReach(frame.getOthersReach());
-            case LEASE_GRANTS -> listener.grantLeases(LeaseCodec.decode(frame.getLeaseGrants()));
+            case LEASE_GRANTS -> listener.grantLeases(frame.getLeaseGrants());
             case FRAME_NOT_SET -> unknown.add(nodeId, "unknown kind of frame");
         }
     }

@@ -2,7 +2,8 @@ package io.muster.gateway.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.runtime.port.LeaseRenewals;
+import io.muster.rpc.proto.Wire;
+import io.muster.runtime.port.LeaseProtocol;
 import io.muster.session.ShardLeadership;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +26,7 @@ final class HeartbeatLeasesTest {
         leases.renew();
 
         assertThat(leader.renewals)
-                .flatMap(LeaseRenewals::members)
-                .containsExactly(LeaseRenewals.Member.ofCommit("g", "c", 2_000));
+                .flatMap(Wire.LeaseRenewals::getMembersList)
+                .containsExactly(LeaseProtocol.renewalByCommit("g", "c", 2_000));
     }
 }

@@ -2,7 +2,6 @@ package io.muster.gateway.coordinator;
 
 import io.muster.core.message.BrokerOutcome;
 import io.muster.rpc.proto.Wire;
-import io.muster.runtime.port.LeaseRenewals;
 import io.muster.runtime.port.TopicReport;
 import io.muster.session.GatewayPresence;
 import io.muster.session.GatewayReports;
@@ -19,7 +18,7 @@ final class ListeningNode implements NodeSession, GatewayReports {
     final List<Wire.Limits> limits = new ArrayList<>();
 
     final List<Wire.ReachReport> reaches = new ArrayList<>();
-    final List<LeaseRenewals> renewals = new ArrayList<>();
+    final List<Wire.LeaseRenewals> renewals = new ArrayList<>();
     int pings;
     boolean givenUp;
 
@@ -89,7 +88,7 @@ final class ListeningNode implements NodeSession, GatewayReports {
     }
 
     @Override
-    public void renewLeases(LeaseRenewals next) {
+    public void renewLeases(Wire.LeaseRenewals next) {
         renewals.add(next);
     }
 }
