@@ -71,7 +71,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     private final NodeIdentity node;
     private final int maxInFlight;
     private final SendQueue<PendingReply> pendingReplies;
-    private final SendQueue<OwnedChange> newGroups;
+    private final SendQueue<Wire.OwnedGroups> newGroups;
     private final SendQueue<String> recalls;
     private final Consumer<NodeDirectory> nodesListener = this::onNodesChanged;
     private final RefusedPeerLog unknownMessages =
@@ -153,12 +153,12 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     }
 
     @Override
-    public void ownedGroups(OwnedChange change) {
-        if (!change.snapshot() && change.removed().isEmpty()) {
+    public void ownedGroups(Wire.OwnedGroups change) {
+        if (!change.getSnapshot() && change.getRemovedCount() == 0) {
             newGroups.add(change);
             return;
         }
-        send(Wire.NodeFrame.newBuilder().setOwnedGroups(NodeFrames.encode(change)));
+        send(Wire.NodeFrame.newBuilder().setOwnedGroups(change));
     }
 
     @Override
@@ -223,19 +223,19 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
 
     /** A frame per group would fill the stream in a burst, and a gateway that falls behind is sent all groups again. */
     private synchronized void writeNewGroups() {
-        OwnedChange next = newGroups.poll();
+        Wire.OwnedGroups next = newGroups.poll();
         while (next != null) {
-            Wire.OwnedGroups.Builder frame = NodeFrames.encode(next).toBuilder();
+            Wire.OwnedGroups.Builder frame = next.toBuilder();
             for (next = newGroups.poll(); next != null && fits(next, frame); next = newGroups.poll()) {
-                frame.addAllAdded(next.added());
+                frame.addAllAdded(next.getAddedList());
             }
             writeIfOpen(Wire.NodeFrame.newBuilder().setOwnedGroups(frame).build());
         }
     }
 
-    private static boolean fits(OwnedChange change, Wire.OwnedGroups.Builder frame) {
-        return change.shard() == frame.getShard()
-                && change.term() == frame.getTerm()
+    private static boolean fits(Wire.OwnedGroups change, Wire.OwnedGroups.Builder frame) {
+        return change.getShard() == frame.getShard()
+                && change.getTerm() == frame.getTerm()
                 && frame.getAddedCount() < GROUPS_PER_FRAME;
     }
 

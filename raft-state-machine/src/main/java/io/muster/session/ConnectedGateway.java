@@ -41,7 +41,8 @@ public interface ConnectedGateway {
     /** Who leads a shard: for every shard at the start, then on each change. */
     void leadership(ShardLeadership leadership);
 
-    void ownedGroups(OwnedChange change);
+    /** The groups that a shard's leader owns. A snapshot may have several parts, and replaces the gateway's set once it is complete. */
+    void ownedGroups(Wire.OwnedGroups change);
 
     void grantLeases(Wire.LeaseGrants grants);
 
@@ -62,25 +63,6 @@ public interface ConnectedGateway {
 
     /** What the other gateways of its pool can serve. Answers each of its own reports. */
     void othersReach(Wire.Reach others);
-
-    /**
-     * The groups that a shard's leader owns. A snapshot may have several parts, and replaces the gateway's set once it is complete.
-     *
-     * @param snapshot whether it is part of a snapshot, else a change
-     */
-    record OwnedChange(
-            int shard,
-            long term,
-            boolean snapshot,
-            boolean first,
-            boolean last,
-            List<String> added,
-            List<String> removed) {
-        public OwnedChange {
-            added = List.copyOf(added);
-            removed = List.copyOf(removed);
-        }
-    }
 
     /**
      * A broker operation that the gateway executes upstream.

@@ -1,7 +1,7 @@
 package io.muster.session;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.muster.session.ConnectedGateway.OwnedChange;
+import io.muster.rpc.proto.Wire;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +35,12 @@ final class OwnedGroups {
         List<String> removed = exists ? List.of() : List.of(groupId);
         removed.forEach(known.groupIds()::remove);
         known.groupIds().addAll(added);
-        OwnedChange change = new OwnedChange(shard, known.term(), false, false, false, added, removed);
+        Wire.OwnedGroups change = Wire.OwnedGroups.newBuilder()
+                .setShard(shard)
+                .setTerm(known.term())
+                .addAllAdded(added)
+                .addAllRemoved(removed)
+                .build();
         for (ConnectedGateway gateway : gateways) {
             if (gateway.isReady() && !behind.getOrDefault(gateway, Set.of()).contains(shard)) {
                 gateway.ownedGroups(change);
@@ -74,8 +79,14 @@ final class OwnedGroups {
         int from = 0;
         do {
             int to = Math.min(all.size(), from + IDS_PER_FRAME);
-            gateway.ownedGroups(new OwnedChange(
-                    shard, known.term(), true, from == 0, to == all.size(), all.subList(from, to), List.of()));
+            gateway.ownedGroups(Wire.OwnedGroups.newBuilder()
+                    .setShard(shard)
+                    .setTerm(known.term())
+                    .setSnapshot(true)
+                    .setFirst(from == 0)
+                    .setLast(to == all.size())
+                    .addAllAdded(all.subList(from, to))
+                    .build());
             from = to;
         } while (from < all.size());
     }

@@ -10,7 +10,6 @@ import io.muster.rpc.proto.Wire;
 import io.muster.runtime.port.Requester;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.session.ConnectedGateway.LeasedWatch;
-import io.muster.session.ConnectedGateway.OwnedChange;
 import io.muster.session.ConnectedGateway.RequestedOperation;
 import io.muster.session.ConnectedGateway.TopicRefresh;
 import io.muster.session.NodeIdentity;
@@ -53,30 +52,6 @@ public final class NodeFrames {
                 message.getLeaderId(),
                 message.getHere(),
                 message.getRecordedAt());
-    }
-
-    public static Wire.OwnedGroups encode(OwnedChange change) {
-        return Wire.OwnedGroups.newBuilder()
-                .setShard(change.shard())
-                .setTerm(change.term())
-                .setSnapshot(change.snapshot())
-                .setFirst(change.first())
-                .setLast(change.last())
-                .addAllAdded(change.added())
-                .addAllRemoved(change.removed())
-                .build();
-    }
-
-    /** A change of what a shard owns. */
-    public static OwnedChange decode(Wire.OwnedGroups message) {
-        return new OwnedChange(
-                message.getShard(),
-                message.getTerm(),
-                message.getSnapshot(),
-                message.getFirst(),
-                message.getLast(),
-                message.getAddedList(),
-                message.getRemovedList());
     }
 
     public static Wire.ClaimRequest encode(RequestedOperation task) {

@@ -298,7 +298,7 @@ final class LeaderSpreadTest {
         }
 
         @Override
-        public void ownedGroups(OwnedChange change) {}
+        public void ownedGroups(Wire.OwnedGroups change) {}
 
         @Override
         public void grantLeases(Wire.LeaseGrants grants) {}

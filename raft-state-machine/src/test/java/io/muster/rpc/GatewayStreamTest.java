@@ -7,12 +7,10 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.Wire;
-import io.muster.session.ConnectedGateway.OwnedChange;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.OneShard;
 import io.muster.support.Scheduler;
 import io.muster.wire.CommandCodec;
-import io.muster.wire.NodeFrames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +44,7 @@ final class GatewayStreamTest {
 
     @Test
     void deletion_doesNotOvertakeTheCreation() {
-        List<OwnedChange> changes = List.of(
+        List<Wire.OwnedGroups> changes = List.of(
                 change(1, List.of("a"), List.of()),
                 change(1, List.of(), List.of("a")),
                 change(1, List.of("a"), List.of()));
@@ -85,13 +83,15 @@ final class GatewayStreamTest {
                 .containsExactly("GROUP_ID_NOT_FOUND", "COORDINATOR_NOT_AVAILABLE", "GROUP_ID_NOT_FOUND");
     }
 
-    private List<OwnedChange> sent() {
-        return out.frames.stream()
-                .map(frame -> NodeFrames.decode(frame.getOwnedGroups()))
-                .toList();
+    private List<Wire.OwnedGroups> sent() {
+        return out.frames.stream().map(Wire.NodeFrame::getOwnedGroups).toList();
     }
 
-    private static OwnedChange change(long term, List<String> added, List<String> removed) {
-        return new OwnedChange(0, term, false, false, false, added, removed);
+    private static Wire.OwnedGroups change(long term, List<String> added, List<String> removed) {
+        return Wire.OwnedGroups.newBuilder()
+                .setTerm(term)
+                .addAllAdded(added)
+                .addAllRemoved(removed)
+                .build();
     }
 }

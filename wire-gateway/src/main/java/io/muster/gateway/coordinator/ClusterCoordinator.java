@@ -19,7 +19,6 @@ import io.muster.rpc.proto.Wire;
 import io.muster.runtime.port.LeaseProtocol;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.session.ConnectedGateway.LeasedWatch;
-import io.muster.session.ConnectedGateway.OwnedChange;
 import io.muster.session.ConnectedGateway.RequestedOperation;
 import io.muster.session.ConnectedGateway.TopicRefresh;
 import io.muster.session.CoordinatorAnswer;
@@ -444,8 +443,8 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         }
 
         @Override
-        public void ownedGroups(OwnedChange change) {
-            change.removed().forEach(observed::released);
+        public void ownedGroups(Wire.OwnedGroups change) {
+            change.getRemovedList().forEach(observed::released);
             owned.accept(session, change);
         }
 

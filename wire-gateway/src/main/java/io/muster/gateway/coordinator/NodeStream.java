@@ -260,7 +260,7 @@ final class NodeStream
             case WELCOME -> onWelcome(frame.getWelcome());
             case REPLIES -> frame.getReplies().getRepliesList().forEach(this::onReply);
             case LEADERSHIP -> listener.leadership(NodeFrames.decode(frame.getLeadership()));
-            case OWNED_GROUPS -> listener.ownedGroups(NodeFrames.decode(frame.getOwnedGroups()));
+            case OWNED_GROUPS -> listener.ownedGroups(frame.getOwnedGroups());
             case CLAIM_REQUEST -> onClaimRequest(frame.getClaimRequest());
             case TOPIC_LEASE -> listener.topics(NodeFrames.decode(frame.getTopicLease()));
             case TOPIC_LOOK -> listener.refreshTopics(NodeFrames.decode(frame.getTopicLook()));

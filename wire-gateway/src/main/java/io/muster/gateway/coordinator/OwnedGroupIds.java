@@ -1,7 +1,7 @@
 package io.muster.gateway.coordinator;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.muster.session.ConnectedGateway.OwnedChange;
+import io.muster.rpc.proto.Wire;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -48,34 +48,34 @@ final class OwnedGroupIds {
         }
     }
 
-    synchronized void accept(NodeSession session, OwnedChange change) {
-        Shard known = shards.get(change.shard());
-        if (known != null && change.term() < known.term()) {
+    synchronized void accept(NodeSession session, Wire.OwnedGroups change) {
+        Shard known = shards.get(change.getShard());
+        if (known != null && change.getTerm() < known.term()) {
             return;
         }
-        if (!change.snapshot()) {
-            if (known != null && change.term() == known.term()) {
-                known.groupIds().addAll(change.added());
-                change.added().forEach(known.presumed()::remove);
-                change.removed().forEach(known.groupIds()::remove);
-                change.removed().forEach(known.presumed()::remove);
+        if (!change.getSnapshot()) {
+            if (known != null && change.getTerm() == known.term()) {
+                known.groupIds().addAll(change.getAddedList());
+                change.getAddedList().forEach(known.presumed()::remove);
+                change.getRemovedList().forEach(known.groupIds()::remove);
+                change.getRemovedList().forEach(known.presumed()::remove);
             }
             return;
         }
-        Source source = new Source(session, change.shard());
-        if (change.first()) {
+        Source source = new Source(session, change.getShard());
+        if (change.getFirst()) {
             incomplete.put(source, new HashSet<>());
         }
         Set<String> groupIds = incomplete.get(source);
         if (groupIds == null) {
             return;
         }
-        groupIds.addAll(change.added());
-        if (change.last()) {
+        groupIds.addAll(change.getAddedList());
+        if (change.getLast()) {
             incomplete.remove(source);
             Set<String> complete = ConcurrentHashMap.newKeySet();
             complete.addAll(groupIds);
-            shards.put(change.shard(), new Shard(change.term(), complete, ConcurrentHashMap.newKeySet()));
+            shards.put(change.getShard(), new Shard(change.getTerm(), complete, ConcurrentHashMap.newKeySet()));
         }
     }
 

@@ -2,17 +2,23 @@ package io.muster.gateway.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.session.ConnectedGateway.OwnedChange;
-import java.util.List;
+import io.muster.rpc.proto.Wire;
 import org.junit.jupiter.api.Test;
 
 class OwnedGroupIdsTest {
+    private static final Wire.OwnedGroups EMPTY_SNAPSHOT = Wire.OwnedGroups.newBuilder()
+            .setTerm(2)
+            .setSnapshot(true)
+            .setFirst(true)
+            .setLast(true)
+            .build();
+
     private final OwnedGroupIds owned = new OwnedGroupIds();
 
     @Test
     void group_thatALateQuestionAdded_goesWhenTheLeaderDoesNotKnowIt() {
         // Given
-        owned.accept(null, new OwnedChange(0, 2, true, true, true, List.of(), List.of()));
+        owned.accept(null, EMPTY_SNAPSHOT);
         owned.add(0, "g");
         assertThat(owned.contains(0, "g")).isTrue();
 
@@ -26,9 +32,10 @@ class OwnedGroupIdsTest {
     @Test
     void group_thatWasAnnounced_outlastsALateAnswerThatItIsUnknown() {
         // Given
-        owned.accept(null, new OwnedChange(0, 2, true, true, true, List.of(), List.of()));
+        owned.accept(null, EMPTY_SNAPSHOT);
         owned.add(0, "g");
-        owned.accept(null, new OwnedChange(0, 2, false, false, false, List.of("g"), List.of()));
+        owned.accept(
+                null, Wire.OwnedGroups.newBuilder().setTerm(2).addAdded("g").build());
 
         // When
         owned.notFound(0, "g");
