@@ -177,13 +177,13 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
     }
 
     @Override
-    public void topics(LeasedWatch watch) {
-        send(Wire.NodeFrame.newBuilder().setTopicLease(NodeFrames.encode(watch)));
+    public void topics(Wire.TopicLease watch) {
+        send(Wire.NodeFrame.newBuilder().setTopicLease(watch));
     }
 
     @Override
-    public void refreshTopics(TopicRefresh check) {
-        send(Wire.NodeFrame.newBuilder().setTopicLook(NodeFrames.encode(check)));
+    public void refreshTopics(Wire.TopicLook check) {
+        send(Wire.NodeFrame.newBuilder().setTopicLook(check));
     }
 
     @Override

@@ -1,12 +1,10 @@
 package io.muster.session;
 
-import io.muster.core.collection.SafeCopies;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.value.claim.ClaimMarks;
 import io.muster.rpc.proto.Wire;
 import io.muster.runtime.port.Requester;
 import java.util.List;
-import java.util.Set;
 
 /**
  * A node's view of a connected gateway, local or remote. Messages arrive in order. Thread-safe; no method blocks or calls back into the
@@ -53,10 +51,10 @@ public interface ConnectedGateway {
     void perform(RequestedOperation task);
 
     /** Starts, changes or ends the gateway's topic watch for a shard. */
-    void topics(LeasedWatch watch);
+    void topics(Wire.TopicLease watch);
 
     /** Asks the gateway to refresh some watched topics immediately. */
-    void refreshTopics(TopicRefresh refresh);
+    void refreshTopics(Wire.TopicLook refresh);
 
     /** The gateways that have announced themselves to this node lately. Sent only to a gateway that announces its own presence. */
     void liveGateways(List<GatewayPresence> gateways);
@@ -78,25 +76,4 @@ public interface ConnectedGateway {
             BrokerOperation operation,
             ClaimMarks marks,
             Requester requester) {}
-
-    /**
-     * A change of the topics that the gateway watches for a shard. A lease begins with none; a higher lease of a shard replaces all lower ones.
-     *
-     * @param version of the names within the lease, from 0
-     * @param ended whether the lease ended: no names then, and no reports
-     */
-    record LeasedWatch(int shard, long lease, long version, Set<String> added, Set<String> removed, boolean ended) {
-        public LeasedWatch {
-            added = SafeCopies.setOf(added);
-            removed = SafeCopies.setOf(removed);
-        }
-    }
-
-    /** @param deleted those of the names that a successful DeleteTopics named */
-    record TopicRefresh(int shard, long lease, Set<String> names, Set<String> deleted) {
-        public TopicRefresh {
-            names = SafeCopies.setOf(names);
-            deleted = SafeCopies.setOf(deleted);
-        }
-    }
 }

@@ -2,15 +2,15 @@ package io.muster.session;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.core.collection.NameSet;
-import io.muster.core.collection.SafeCopies;
+import io.muster.rpc.proto.Wire;
 import io.muster.runtime.port.TopicReport;
-import io.muster.session.ConnectedGateway.LeasedWatch;
-import io.muster.session.ConnectedGateway.TopicRefresh;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +67,11 @@ final class TopicLeases {
         ConnectedGateway holder = lease.holder;
         lease.holder = null;
         if (holder != null) {
-            holder.topics(new LeasedWatch(shard, lease.number, 0, Set.of(), Set.of(), true));
+            holder.topics(Wire.TopicLease.newBuilder()
+                    .setShard(shard)
+                    .setLease(lease.number)
+                    .setEnded(true)
+                    .build());
         }
     }
 
@@ -103,7 +107,7 @@ final class TopicLeases {
             TreeSet<String> deleted = new TreeSet<>(deletedOnes);
             deleted.retainAll(lease.names);
             if (lease.holder != null && !names.isEmpty()) {
-                lease.holder.refreshTopics(new TopicRefresh(shard, lease.number, names, deleted));
+                lease.holder.refreshTopics(refreshOf(shard, lease, names, deleted));
             }
         });
     }
@@ -143,19 +147,29 @@ final class TopicLeases {
             return;
         }
         lease.sent = true;
-        lease.holder.topics(new LeasedWatch(
-                shard,
-                lease.number,
-                lease.version,
-                SafeCopies.setOf(lease.names.notIn(lease.sentNames)),
-                SafeCopies.setOf(lease.sentNames.notIn(lease.names)),
-                false));
+        lease.holder.topics(Wire.TopicLease.newBuilder()
+                .setShard(shard)
+                .setLease(lease.number)
+                .setVersion(lease.version)
+                .addAllAdded(lease.names.notIn(lease.sentNames))
+                .addAllRemoved(lease.sentNames.notIn(lease.names))
+                .build());
         // The holder sees no change in a topic that was dropped and added again, but the shard forgot its report.
         lease.dropped.retainAll(lease.names);
         if (!lease.dropped.isEmpty()) {
-            lease.holder.refreshTopics(new TopicRefresh(shard, lease.number, lease.dropped, Set.of()));
+            lease.holder.refreshTopics(refreshOf(shard, lease, lease.dropped, Collections.emptySortedSet()));
         }
         lease.dropped.clear();
         lease.sentNames = lease.names;
+    }
+
+    private static Wire.TopicLook refreshOf(
+            int shard, Lease lease, SortedSet<String> names, SortedSet<String> deleted) {
+        return Wire.TopicLook.newBuilder()
+                .setShard(shard)
+                .setLease(lease.number)
+                .addAllNames(names)
+                .addAllDeleted(deleted)
+                .build();
     }
 }

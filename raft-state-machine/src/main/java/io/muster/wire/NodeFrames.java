@@ -5,17 +5,13 @@ import io.muster.codec.NodeDirectoryCodec;
 import io.muster.codec.UnknownRecordException;
 import io.muster.codec.ValueCodec;
 import io.muster.codec.proto.Values;
-import io.muster.core.collection.SafeCopies;
 import io.muster.rpc.proto.Wire;
 import io.muster.runtime.port.Requester;
 import io.muster.runtime.query.GroupSummary;
-import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.RequestedOperation;
-import io.muster.session.ConnectedGateway.TopicRefresh;
 import io.muster.session.NodeIdentity;
 import io.muster.session.ShardLeadership;
 import java.util.List;
-import java.util.TreeSet;
 
 /** Translates the messages from a node to a gateway. */
 public final class NodeFrames {
@@ -77,46 +73,6 @@ public final class NodeFrames {
                 OperationCodec.decode(message.getOperation()),
                 OperationCodec.decode(message.getMarks()),
                 new Requester(message.getTenant(), message.getRunning()));
-    }
-
-    public static Wire.TopicLease encode(LeasedWatch watch) {
-        return Wire.TopicLease.newBuilder()
-                .setShard(watch.shard())
-                .setLease(watch.lease())
-                .setVersion(watch.version())
-                .addAllAdded(new TreeSet<>(watch.added()))
-                .addAllRemoved(new TreeSet<>(watch.removed()))
-                .setEnded(watch.ended())
-                .build();
-    }
-
-    /** The topics that a gateway watches for a shard. */
-    public static LeasedWatch decode(Wire.TopicLease message) {
-        return new LeasedWatch(
-                message.getShard(),
-                message.getLease(),
-                message.getVersion(),
-                SafeCopies.setOf(message.getAddedList()),
-                SafeCopies.setOf(message.getRemovedList()),
-                message.getEnded());
-    }
-
-    public static Wire.TopicLook encode(TopicRefresh refresh) {
-        return Wire.TopicLook.newBuilder()
-                .setShard(refresh.shard())
-                .setLease(refresh.lease())
-                .addAllNames(new TreeSet<>(refresh.names()))
-                .addAllDeleted(new TreeSet<>(refresh.deleted()))
-                .build();
-    }
-
-    /** Topics to refresh. */
-    public static TopicRefresh decode(Wire.TopicLook message) {
-        return new TopicRefresh(
-                message.getShard(),
-                message.getLease(),
-                SafeCopies.setOf(message.getNamesList()),
-                SafeCopies.setOf(message.getDeletedList()));
     }
 
     /** How a node introduces itself to other nodes. */

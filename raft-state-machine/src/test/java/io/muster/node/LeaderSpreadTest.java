@@ -310,10 +310,10 @@ final class LeaderSpreadTest {
         public void perform(RequestedOperation task) {}
 
         @Override
-        public void topics(LeasedWatch watch) {}
+        public void topics(Wire.TopicLease watch) {}
 
         @Override
-        public void refreshTopics(TopicRefresh look) {}
+        public void refreshTopics(Wire.TopicLook look) {}
 
         @Override
         public void othersReach(Wire.Reach others) {}

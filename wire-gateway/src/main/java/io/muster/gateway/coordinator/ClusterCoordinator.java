@@ -18,9 +18,7 @@ import io.muster.gateway.coordinator.PendingRequest.Question;
 import io.muster.rpc.proto.Wire;
 import io.muster.runtime.port.LeaseProtocol;
 import io.muster.runtime.query.GroupSummary;
-import io.muster.session.ConnectedGateway.LeasedWatch;
 import io.muster.session.ConnectedGateway.RequestedOperation;
-import io.muster.session.ConnectedGateway.TopicRefresh;
 import io.muster.session.CoordinatorAnswer;
 import io.muster.session.GatewayPresence;
 import io.muster.session.GatewayWarning;
@@ -454,12 +452,12 @@ public final class ClusterCoordinator implements Coordinator, AutoCloseable {
         }
 
         @Override
-        public void topics(LeasedWatch watch) {
+        public void topics(Wire.TopicLease watch) {
             eventThread.execute(() -> topics.onLease(session, watch));
         }
 
         @Override
-        public void refreshTopics(TopicRefresh refresh) {
+        public void refreshTopics(Wire.TopicLook refresh) {
             eventThread.execute(() -> topics.refresh(session, refresh));
         }
 

@@ -2,8 +2,8 @@ package io.muster.gateway.coordinator;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.core.collection.NameSet;
-import io.muster.session.ConnectedGateway.LeasedWatch;
-import io.muster.session.ConnectedGateway.TopicRefresh;
+import io.muster.core.collection.SafeCopies;
+import io.muster.rpc.proto.Wire;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -22,28 +22,31 @@ final class LeasedTopics {
         this.watcher = watcher;
     }
 
-    synchronized void onLease(NodeSession session, LeasedWatch watch) {
-        Source source = new Source(session, watch.shard());
-        TopicLease lease = new TopicLease(session.nodeId(), watch.shard(), watch.lease());
+    synchronized void onLease(NodeSession session, Wire.TopicLease watch) {
+        Source source = new Source(session, watch.getShard());
+        TopicLease lease = new TopicLease(session.nodeId(), watch.getShard(), watch.getLease());
         Watched before = leases.remove(source);
         NameSet kept = NameSet.EMPTY;
-        if (before != null && (watch.ended() || !before.lease().equals(lease))) {
+        if (before != null && (watch.getEnded() || !before.lease().equals(lease))) {
             watcher.end(before.lease());
         } else if (before != null) {
-            kept = before.names().without(watch.removed());
+            kept = before.names().without(watch.getRemovedList());
         }
-        if (!watch.ended()) {
-            NameSet names = kept.with(watch.added());
+        if (!watch.getEnded()) {
+            NameSet names = kept.with(watch.getAddedList());
             leases.put(source, new Watched(lease, names));
             watcher.watch(
                     lease, names, report -> session.reports().topicsReported(lease.shard(), lease.number(), report));
         }
     }
 
-    synchronized void refresh(NodeSession session, TopicRefresh refresh) {
-        Watched watched = leases.get(new Source(session, refresh.shard()));
-        if (watched != null && watched.lease().number() == refresh.lease()) {
-            watcher.refresh(watched.lease(), refresh.names(), refresh.deleted());
+    synchronized void refresh(NodeSession session, Wire.TopicLook refresh) {
+        Watched watched = leases.get(new Source(session, refresh.getShard()));
+        if (watched != null && watched.lease().number() == refresh.getLease()) {
+            watcher.refresh(
+                    watched.lease(),
+                    SafeCopies.setOf(refresh.getNamesList()),
+                    SafeCopies.setOf(refresh.getDeletedList()));
         }
     }
 

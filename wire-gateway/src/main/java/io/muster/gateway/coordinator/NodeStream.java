@@ -262,8 +262,8 @@ final class NodeStream
             case LEADERSHIP -> listener.leadership(NodeFrames.decode(frame.getLeadership()));
             case OWNED_GROUPS -> listener.ownedGroups(frame.getOwnedGroups());
             case CLAIM_REQUEST -> onClaimRequest(frame.getClaimRequest());
-            case TOPIC_LEASE -> listener.topics(NodeFrames.decode(frame.getTopicLease()));
-            case TOPIC_LOOK -> listener.refreshTopics(NodeFrames.decode(frame.getTopicLook()));
+            case TOPIC_LEASE -> listener.topics(frame.getTopicLease());
+            case TOPIC_LOOK -> listener.refreshTopics(frame.getTopicLook());
             case NODES -> listener.onNodes(NodeFrames.decode(frame.getNodes()));
             case LIVE_GATEWAYS -> listener.liveGateways(PresenceCodec.decode(frame.getLiveGateways()));
             case OTHERS_REACH -> listener.othersReach(frame.getOthersReach());
