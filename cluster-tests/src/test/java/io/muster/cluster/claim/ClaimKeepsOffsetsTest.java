@@ -7,6 +7,7 @@ import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.core.value.claim.ClaimMarks;
 import java.io.IOException;
@@ -27,7 +28,6 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -162,18 +162,10 @@ class ClaimKeepsOffsetsTest {
 
         /** Automatic commits would renew the offsets that must outlive the retention. */
         private KafkaConsumer<String, String> join(String group, String protocol, String... topics) {
-            KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
-                    Map.of(
-                            "bootstrap.servers",
-                            gateway,
-                            "group.id",
-                            group,
-                            "group.protocol",
-                            protocol,
-                            "enable.auto.commit",
-                            "false"),
-                    new StringDeserializer(),
-                    new StringDeserializer());
+            KafkaConsumer<String, String> consumer = ClientSettings.at(gateway)
+                    .inGroup(group, protocol)
+                    .withoutAutoCommit()
+                    .newConsumer();
             consumers.add(consumer);
             consumer.subscribe(List.of(topics));
             return consumer;

@@ -2,6 +2,7 @@ package io.muster.cluster.claim;
 
 import static org.awaitility.Awaitility.await;
 
+import io.muster.cluster.kit.ClientSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,22 +71,15 @@ record Shop(String bootstrap, Map<String, String> login) {
     }
 
     KafkaProducer<Integer, Integer> producer(Map<String, Object> settings) {
-        return new KafkaProducer<>(with(settings), new IntegerSerializer(), new IntegerSerializer());
+        return ClientSettings.of(with(settings)).newProducer(new IntegerSerializer());
     }
 
     Reader reader(String groupId, String protocol, String topic) {
-        Map<String, Object> config = with(Map.of(
-                "group.id",
-                groupId,
-                "group.protocol",
-                protocol,
-                "auto.offset.reset",
-                "earliest",
-                "isolation.level",
-                "read_committed",
-                "enable.auto.commit",
-                false));
-        Reader reader = new Reader(new KafkaConsumer<>(config, new IntegerDeserializer(), new IntegerDeserializer()));
+        Reader reader = new Reader(ClientSettings.of(with(Map.of("isolation.level", "read_committed")))
+                .inGroup(groupId, protocol)
+                .fromEarliest()
+                .withoutAutoCommit()
+                .newConsumer(new IntegerDeserializer()));
         reader.consumer.subscribe(List.of(topic));
         return reader;
     }

@@ -8,6 +8,7 @@ import io.muster.cluster.clients.Librdkafka.Kind;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import io.muster.rpc.proto.AdminWire.Finding;
@@ -37,13 +38,10 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -218,10 +216,8 @@ class AssignmentByLoadTest {
 
     /** Writes to every partition five times a second. */
     private static final class Traffic implements AutoCloseable {
-        private final KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", KAFKA.brokers().bootstrap()),
-                new StringSerializer(),
-                new StringSerializer());
+        private final KafkaProducer<String, String> producer =
+                ClientSettings.at(KAFKA.brokers().bootstrap()).newProducer();
         private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
         private final Queue<Future<RecordMetadata>> sent = new ConcurrentLinkedQueue<>();
 
@@ -262,7 +258,7 @@ class AssignmentByLoadTest {
             Map<String, Object> settings = new HashMap<>(settings(group, clientId));
             settings.put("max.poll.records", 5);
             Runnable poll = () -> {
-                try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+                try (var consumer = ClientSettings.of(settings).newConsumer()) {
                     consumer.subscribe(List.of(group));
                     while (!closed) {
                         for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(100))) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import io.muster.cluster.nodes.OneClusterAtATime;
@@ -13,7 +14,6 @@ import io.muster.testing.SideBySide;
 import io.muster.testing.SideBySide.Scene;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -143,10 +142,9 @@ class ClientsThroughFaultsTest {
     void patternSubscription_getsTopicsAsTheyAppear() throws ExecutionException, InterruptedException {
         // Given
         NumberedTopic.create(muster.bootstrap(), "shelf-1", 2, 1);
-        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", muster.bootstrap(), "group.id", "shelves", "group.protocol", "consumer"),
-                new StringDeserializer(),
-                new StringDeserializer())) {
+        try (KafkaConsumer<String, String> consumer = ClientSettings.at(muster.bootstrap())
+                .inGroup("shelves", "consumer")
+                .newConsumer()) {
             consumer.subscribe(new SubscriptionPattern("shelf-.*"));
             awaitTopics(consumer, Set.of("shelf-1"));
 

@@ -7,6 +7,7 @@ import io.muster.cluster.clients.Librdkafka.Kind;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import java.time.Duration;
@@ -24,8 +25,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -124,19 +123,14 @@ class ClientsThroughPausesTest {
         private int produced;
 
         JavaCopier(String bootstrap) {
-            consumer = new KafkaConsumer<>(
-                    Map.of(
-                            "bootstrap.servers", bootstrap,
-                            "group.id", JAVA_COPY,
-                            "group.protocol", "consumer",
-                            "auto.offset.reset", "earliest",
-                            "enable.auto.commit", "false"),
-                    new StringDeserializer(),
-                    new StringDeserializer());
-            producer = new KafkaProducer<>(
-                    Map.of("bootstrap.servers", bootstrap, "transactional.id", JAVA_COPY),
-                    new StringSerializer(),
-                    new StringSerializer());
+            consumer = ClientSettings.at(bootstrap)
+                    .inGroup(JAVA_COPY, "consumer")
+                    .fromEarliest()
+                    .withoutAutoCommit()
+                    .newConsumer();
+            producer = ClientSettings.at(bootstrap)
+                    .with("transactional.id", JAVA_COPY)
+                    .newProducer();
             consumer.subscribe(List.of(INPUT));
             producer.initTransactions();
         }

@@ -1,8 +1,8 @@
 package io.muster.cluster.clients;
 
+import io.muster.cluster.kit.ClientSettings;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentMap;
@@ -14,7 +14,6 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.WakeupException;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.jspecify.annotations.Nullable;
 
 /** One ordinary consumer on a thread of its own, which commits after every poll. */
@@ -48,12 +47,11 @@ public final class ConsumingMember implements AutoCloseable {
     public ConsumingMember(
             Map<String, String> client, String group, String topic, ConcurrentMap<String, Integer> seen) {
         this.seen = seen;
-        Map<String, Object> config = new HashMap<>(client);
-        config.put("group.id", group);
-        config.putIfAbsent("group.protocol", "consumer");
-        config.put("auto.offset.reset", "earliest");
-        config.put("enable.auto.commit", "false");
-        this.consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+        this.consumer = ClientSettings.of(client)
+                .inGroup(group, client.getOrDefault("group.protocol", "consumer"))
+                .fromEarliest()
+                .withoutAutoCommit()
+                .newConsumer();
         this.thread = new Thread(() -> consume(topic), "consumer-" + group);
         thread.start();
     }

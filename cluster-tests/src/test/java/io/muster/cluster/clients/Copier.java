@@ -1,5 +1,6 @@
 package io.muster.cluster.clients;
 
+import io.muster.cluster.kit.ClientSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,8 +20,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /** A hand-written application on a topic of one partition that does one step at a time, on a thread of its own. */
 final class Copier implements AutoCloseable {
@@ -35,15 +34,11 @@ final class Copier implements AutoCloseable {
     Copier(String bootstrap, String group, String topic) {
         this.bootstrap = bootstrap;
         this.partition = new TopicPartition(topic, 0);
-        this.consumer = new KafkaConsumer<>(
-                Map.of(
-                        "bootstrap.servers", bootstrap,
-                        "group.id", group,
-                        "group.protocol", "consumer",
-                        "auto.offset.reset", "earliest",
-                        "enable.auto.commit", "false"),
-                new StringDeserializer(),
-                new StringDeserializer());
+        this.consumer = ClientSettings.at(bootstrap)
+                .inGroup(group, "consumer")
+                .fromEarliest()
+                .withoutAutoCommit()
+                .newConsumer();
     }
 
     /** Subscribes; the next {@link #read} waits for the partition. */
@@ -68,14 +63,9 @@ final class Copier implements AutoCloseable {
     /** Writes what it read to another topic and commits it, all or nothing. */
     Future<?> copyInTransaction(String to) {
         Callable<Boolean> copy = () -> {
-            try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-                    Map.of(
-                            "bootstrap.servers",
-                            bootstrap,
-                            "transactional.id",
-                            UUID.randomUUID().toString()),
-                    new StringSerializer(),
-                    new StringSerializer())) {
+            try (KafkaProducer<String, String> producer = ClientSettings.at(bootstrap)
+                    .with("transactional.id", UUID.randomUUID().toString())
+                    .newProducer()) {
                 producer.initTransactions();
                 producer.beginTransaction();
                 List<Future<RecordMetadata>> sent = new ArrayList<>();

@@ -8,6 +8,7 @@ import io.muster.cluster.kafka.ChildProcess;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import java.io.UncheckedIOException;
@@ -21,9 +22,7 @@ import java.util.concurrent.ConcurrentMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -135,18 +134,11 @@ class CrashedMembersTest {
 
     /** A consumer joins that closes its idle connection between any two heartbeats. */
     private static void assertThatHangingUpRemovesNobody(MusterCluster muster) {
-        Map<String, Object> config = Map.of(
-                "bootstrap.servers",
-                muster.bootstrap(),
-                "group.id",
-                GROUP,
-                "group.protocol",
-                "consumer",
-                "enable.auto.commit",
-                false,
-                "connections.max.idle.ms",
-                400);
-        try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+        ClientSettings config = ClientSettings.at(muster.bootstrap())
+                .inGroup(GROUP, "consumer")
+                .withoutAutoCommit()
+                .with("connections.max.idle.ms", 400);
+        try (var consumer = config.newConsumer()) {
             consumer.subscribe(List.of(GROUP));
             ConditionFactory polling = await().atMost(LIMIT)
                     .pollInSameThread()

@@ -6,6 +6,7 @@ import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import io.muster.gateway.message.KafkaFrames;
@@ -16,8 +17,6 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -97,10 +96,10 @@ class CrowdedGatewayTest {
 
     /** Nothing is retried, so a closed connection or a request that the crowd holds up fails the test. */
     private Duration writeAndRead() throws Exception {
-        Map<String, Object> config = Map.of("bootstrap.servers", muster.bootstrap(), "retries", 0);
+        ClientSettings config = ClientSettings.at(muster.bootstrap()).with("retries", 0);
         long startNanos = System.nanoTime();
         RawKafka reader = connect();
-        try (var producer = new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer())) {
+        try (var producer = config.newProducer(new ByteArraySerializer())) {
             for (int i = 0; i < RECORDS; i++) {
                 long offset = producer.send(new ProducerRecord<>(TOPIC, new byte[RECORD_BYTES]))
                         .get()

@@ -7,6 +7,7 @@ import io.muster.cluster.kafka.ChildProcess;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.MusterCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,6 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -115,8 +115,7 @@ class DirectConnectionsTest {
 
     private static void writeTable(String brokers) throws ExecutionException, InterruptedException {
         NumberedTopic.create(brokers, TABLE, 1, 1);
-        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", brokers), new StringSerializer(), new StringSerializer())) {
+        try (KafkaProducer<String, String> producer = ClientSettings.at(brokers).newProducer()) {
             for (int digit = 0; digit < DIGITS; digit++) {
                 producer.send(new ProducerRecord<>(TABLE, Integer.toString(digit), " ".repeat(ROW_BYTES)))
                         .get();

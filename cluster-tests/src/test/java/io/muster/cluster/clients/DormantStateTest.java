@@ -6,6 +6,7 @@ import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.MusterCluster;
 import java.time.Duration;
 import java.util.HashMap;
@@ -27,7 +28,6 @@ import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.TopicInf
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -97,9 +97,8 @@ class DormantStateTest {
     }
 
     private static void fillChangelogs() {
-        Map<String, Object> config = Map.of("bootstrap.servers", KAFKA.brokers().bootstrap());
         try (KafkaProducer<String, String> producer =
-                new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+                ClientSettings.at(KAFKA.brokers().bootstrap()).newProducer()) {
             for (int i = 0; i < RECORDS * PARTITIONS; i++) {
                 var unused = producer.send(new ProducerRecord<>(CHANGELOG, i % PARTITIONS, "k", "v"));
             }

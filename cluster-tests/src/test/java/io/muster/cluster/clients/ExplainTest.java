@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import io.muster.cluster.nodes.OneClusterAtATime;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,8 +26,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InconsistentGroupProtocolException;
 import org.apache.kafka.common.errors.OffsetMetadataTooLarge;
 import org.apache.kafka.common.errors.UnsupportedAssignorException;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
@@ -124,10 +122,9 @@ class ExplainTest {
     }
 
     private static KafkaProducer<String, String> transactionalProducer(MusterCluster muster) {
-        KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", muster.bootstrap(), "transactional.id", "explained"),
-                new StringSerializer(),
-                new StringSerializer());
+        KafkaProducer<String, String> producer = ClientSettings.at(muster.bootstrap())
+                .with("transactional.id", "explained")
+                .newProducer();
         producer.initTransactions();
         return producer;
     }
@@ -207,18 +204,11 @@ class ExplainTest {
 
     private static KafkaConsumer<String, String> consumer(
             MusterCluster muster, String group, Map<String, Object> more) {
-        Map<String, Object> config = new HashMap<>(Map.of(
-                "bootstrap.servers",
-                muster.bootstrap(),
-                "group.id",
-                group,
-                "group.protocol",
-                "consumer",
-                "enable.auto.commit",
-                false));
-        config.putAll(more);
-        KafkaConsumer<String, String> consumer =
-                new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+        KafkaConsumer<String, String> consumer = ClientSettings.at(muster.bootstrap())
+                .inGroup(group, "consumer")
+                .withoutAutoCommit()
+                .withAll(more)
+                .newConsumer();
         consumer.subscribe(List.of(TOPIC));
         return consumer;
     }

@@ -7,6 +7,7 @@ import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.order.GroupConnection;
 import java.nio.file.Path;
@@ -18,8 +19,6 @@ import java.util.Properties;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.UnreleasedInstanceIdException;
@@ -30,8 +29,6 @@ import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.Serdes;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.StreamsConfig;
@@ -149,18 +146,11 @@ class FailingInstancesTest {
             assertThat(joinAsTwin(id)).isEqualTo(Errors.UNRELEASED_INSTANCE_ID);
         }
         await().untilAsserted(() -> assertThat(joinAsTwin(id)).isNotEqualTo(Errors.UNRELEASED_INSTANCE_ID));
-        Map<String, Object> config = Map.of(
-                "bootstrap.servers",
-                muster.bootstrap(),
-                "group.protocol",
-                "consumer",
-                "group.id",
-                id,
-                "group.instance.id",
-                "pod");
+        ClientSettings config =
+                ClientSettings.at(muster.bootstrap()).inGroup(id, "consumer").with("group.instance.id", "pod");
 
         // When
-        try (var restarted = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+        try (var restarted = config.newConsumer()) {
             restarted.subscribe(List.of(id));
 
             // Then
@@ -278,8 +268,7 @@ class FailingInstancesTest {
 
     private void failOnce(String topic) {
         failsNext.set(true);
-        Map<String, Object> config = Map.of("bootstrap.servers", KAFKA.brokers().bootstrap());
-        try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+        try (var producer = ClientSettings.at(KAFKA.brokers().bootstrap()).newProducer()) {
             var unused = producer.send(new ProducerRecord<>(topic, "key", "value"));
         }
     }

@@ -8,6 +8,7 @@ import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
@@ -19,7 +20,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,8 +41,6 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.Assignment;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.Serdes;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.StreamsConfig;
@@ -309,10 +307,10 @@ class GroupHealthTest {
     }
 
     private static KafkaProducer<String, String> transactionalProducer(String brokers, String id) {
-        KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", brokers, "transactional.id", id, "transaction.timeout.ms", 300_000),
-                new StringSerializer(),
-                new StringSerializer());
+        KafkaProducer<String, String> producer = ClientSettings.at(brokers)
+                .with("transactional.id", id)
+                .with("transaction.timeout.ms", 300_000)
+                .newProducer();
         producer.initTransactions();
         return producer;
     }
@@ -357,14 +355,12 @@ class GroupHealthTest {
 
     private static KafkaConsumer<String, String> consumer(
             MusterCluster muster, String group, String topic, Map<String, Object> more) {
-        Map<String, Object> config = new HashMap<>(more);
-        config.put("bootstrap.servers", muster.bootstrap());
-        config.put("group.id", group);
-        config.putIfAbsent("group.protocol", "consumer");
-        config.put("enable.auto.commit", false);
-        config.put("allow.auto.create.topics", false);
-        KafkaConsumer<String, String> consumer =
-                new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+        KafkaConsumer<String, String> consumer = ClientSettings.at(muster.bootstrap())
+                .inGroup(group, "consumer")
+                .withoutAutoCommit()
+                .with("allow.auto.create.topics", false)
+                .withAll(more)
+                .newConsumer();
         consumer.subscribe(List.of(topic));
         return consumer;
     }

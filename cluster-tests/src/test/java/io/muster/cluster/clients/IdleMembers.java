@@ -1,9 +1,9 @@
 package io.muster.cluster.clients;
 
+import io.muster.cluster.kit.ClientSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Properties;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -20,10 +20,8 @@ final class IdleMembers {
 
     /** Returns once it has partitions. It sends heartbeats without being polled. */
     static KafkaConsumer<byte[], byte[]> consumer(String bootstrap, String group, String topic) {
-        KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", bootstrap, "group.id", group, "group.protocol", "consumer"),
-                new ByteArrayDeserializer(),
-                new ByteArrayDeserializer());
+        KafkaConsumer<byte[], byte[]> consumer =
+                ClientSettings.at(bootstrap).inGroup(group, "consumer").newConsumer(new ByteArrayDeserializer());
         consumer.subscribe(List.of(topic));
         Awaitility.await().atMost(LIMIT).pollInSameThread().until(() -> {
             consumer.poll(Duration.ofMillis(100));

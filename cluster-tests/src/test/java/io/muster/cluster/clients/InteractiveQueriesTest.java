@@ -6,14 +6,12 @@ import io.muster.cluster.kafka.ChildProcess;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.MusterCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -64,8 +62,7 @@ class InteractiveQueriesTest {
         String brokers = KAFKA.brokers().bootstrap();
         NumberedTopic.create(brokers, id, QueryScenarios.PARTITIONS, 1);
         NumberedTopic.create(brokers, id + "-single", 1, 1);
-        try (var producer = new KafkaProducer<>(
-                Map.<String, Object>of("bootstrap.servers", brokers), new StringSerializer(), new StringSerializer())) {
+        try (var producer = ClientSettings.at(brokers).newProducer()) {
             for (String key : QueryScenarios.KEYS) {
                 var unused = producer.send(new ProducerRecord<>(id, key, "value"));
             }

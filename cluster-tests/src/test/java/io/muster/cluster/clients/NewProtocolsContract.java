@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 import io.muster.cluster.kafka.KafkaBrokers;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.MusterCluster;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -32,7 +33,6 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.streams.KeyQueryMetadata;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.errors.InvalidStateStoreException;
@@ -121,14 +121,12 @@ abstract class NewProtocolsContract {
 
     @Test
     void commitSync_afterItsTopicWasCreatedAgain_succeeds_andTheNewTopicIsRead() throws Exception {
-        Map<String, Object> settings = Map.of(
-                "bootstrap.servers", muster.bootstrap(),
-                "group.id", "recreated",
-                "group.protocol", "consumer",
-                "auto.offset.reset", "earliest",
-                "allow.auto.create.topics", "false",
-                "enable.auto.commit", "false");
-        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+        ClientSettings settings = ClientSettings.at(muster.bootstrap())
+                .inGroup("recreated", "consumer")
+                .fromEarliest()
+                .with("allow.auto.create.topics", "false")
+                .withoutAutoCommit();
+        try (var consumer = settings.newConsumer()) {
             // Given
             createWithRecords("recreated", RECORDS);
             consumer.subscribe(List.of("recreated"));
@@ -165,13 +163,11 @@ abstract class NewProtocolsContract {
 
     /** Of a consumer that never commits, and fails wherever it has no usable offset. */
     private Map<String, Long> firstPositions(String... topics) {
-        Map<String, Object> settings = Map.of(
-                "bootstrap.servers", muster.bootstrap(),
-                "group.id", "starts",
-                "group.protocol", "consumer",
-                "auto.offset.reset", "none",
-                "enable.auto.commit", "false");
-        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+        ClientSettings settings = ClientSettings.at(muster.bootstrap())
+                .inGroup("starts", "consumer")
+                .with("auto.offset.reset", "none")
+                .withoutAutoCommit();
+        try (var consumer = settings.newConsumer()) {
             consumer.subscribe(List.of(topics));
             await().pollInSameThread().until(() -> {
                 consumer.poll(Duration.ofMillis(50));
@@ -257,18 +253,11 @@ abstract class NewProtocolsContract {
     @Test
     void consumer_withAPattern_findsItsTopic() throws Exception {
         // Given
-        Map<String, Object> config = Map.of(
-                "bootstrap.servers",
-                muster.bootstrap(),
-                "group.id",
-                "matchers",
-                "group.protocol",
-                "consumer",
-                "auto.offset.reset",
-                "earliest");
+        ClientSettings config = ClientSettings.at(muster.bootstrap())
+                .inGroup("matchers", "consumer")
+                .fromEarliest();
         try (NumberedTopic numbers = topic("matched-1");
-                KafkaConsumer<String, String> consumer =
-                        new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+                KafkaConsumer<String, String> consumer = config.newConsumer()) {
             numbers.write(1);
 
             // When

@@ -1,5 +1,6 @@
 package io.muster.cluster.clients;
 
+import io.muster.cluster.kit.ClientSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,6 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 
 /** A topic whose records are the numbers from 0, so that a reader can be asked which of them it saw, and how often. */
@@ -41,10 +41,11 @@ public final class NumberedTopic implements AutoCloseable {
         this.name = name;
         create(client, name, partitions, replicas);
         // One batch at a time, because the first may also meet a change of leader.
-        Map<String, Object> settings = ShortTimeouts.shortened(client);
-        settings.put("acks", "all");
-        settings.put("max.in.flight.requests.per.connection", 1);
-        this.producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+        this.producer = ClientSettings.of(client)
+                .withShortTimeouts()
+                .with("acks", "all")
+                .with("max.in.flight.requests.per.connection", 1)
+                .newProducer();
     }
 
     /**

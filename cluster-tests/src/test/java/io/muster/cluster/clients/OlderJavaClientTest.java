@@ -6,14 +6,13 @@ import io.muster.cluster.kafka.ChildProcess;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.MusterCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -60,16 +59,9 @@ class OlderJavaClientTest {
         private Application() {}
 
         public static void main(String[] args) {
-            Map<String, Object> settings = Map.of(
-                    "bootstrap.servers",
-                    args[0],
-                    "group.id",
-                    TOPIC,
-                    "group.protocol",
-                    "consumer",
-                    "auto.offset.reset",
-                    "earliest");
-            try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            ClientSettings settings =
+                    ClientSettings.at(args[0]).inGroup(TOPIC, "consumer").fromEarliest();
+            try (var consumer = settings.newConsumer()) {
                 consumer.subscribe(List.of(TOPIC));
                 int read = 0;
                 while (read < RECORDS) {

@@ -8,6 +8,7 @@ import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import java.time.Duration;
@@ -28,8 +29,6 @@ import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -102,10 +101,7 @@ class PausedGatewayTest {
     }
 
     private static KafkaProducer<String, String> producer(String brokers) {
-        return new KafkaProducer<>(
-                Map.of("bootstrap.servers", brokers, "transactional.id", NAME),
-                new StringSerializer(),
-                new StringSerializer());
+        return ClientSettings.at(brokers).with("transactional.id", NAME).newProducer();
     }
 
     private static void write(KafkaProducer<String, String> producer, String value)
@@ -115,18 +111,10 @@ class PausedGatewayTest {
     }
 
     private static KafkaConsumer<String, String> classicMember(String brokers) {
-        KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
-                Map.of(
-                        "bootstrap.servers",
-                        brokers,
-                        "group.id",
-                        NAME,
-                        "group.protocol",
-                        "classic",
-                        "enable.auto.commit",
-                        false),
-                new StringDeserializer(),
-                new StringDeserializer());
+        KafkaConsumer<String, String> consumer = ClientSettings.at(brokers)
+                .inGroup(NAME, "classic")
+                .withoutAutoCommit()
+                .newConsumer();
         consumer.subscribe(List.of(NAME));
         await().atMost(LIMIT).pollInSameThread().until(() -> {
             var unused = consumer.poll(Duration.ofMillis(100));

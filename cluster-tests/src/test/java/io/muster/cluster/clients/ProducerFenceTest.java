@@ -9,6 +9,7 @@ import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.nodes.MusterCluster;
 import java.time.Duration;
@@ -33,7 +34,6 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -211,16 +211,10 @@ class ProducerFenceTest {
 
         /** Its transactions do not time out during the test. */
         private KafkaProducer<String, String> newProducer() {
-            var next = new KafkaProducer<>(
-                    Map.of(
-                            "bootstrap.servers",
-                            muster.bootstrap(),
-                            "transactional.id",
-                            transactionalId,
-                            "transaction.timeout.ms",
-                            600_000),
-                    new StringSerializer(),
-                    new StringSerializer());
+            var next = ClientSettings.at(muster.bootstrap())
+                    .with("transactional.id", transactionalId)
+                    .with("transaction.timeout.ms", 600_000)
+                    .newProducer();
             next.initTransactions();
             return next;
         }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.rpc.proto.AdminWire.GroupHistoryEntry;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
@@ -21,7 +22,6 @@ import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -93,16 +93,10 @@ class RackAwareTest {
     }
 
     private static KafkaConsumer<String, String> consumer(MusterCluster muster, String rack) {
-        Map<String, Object> config = Map.of(
-                "bootstrap.servers",
-                muster.bootstrap(),
-                "group.id",
-                "racks",
-                "group.protocol",
-                "consumer",
-                "client.rack",
-                rack);
-        return new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+        return ClientSettings.at(muster.bootstrap())
+                .inGroup("racks", "consumer")
+                .with("client.rack", rack)
+                .newConsumer();
     }
 
     private static void awaitPartitions(List<KafkaConsumer<String, String>> consumers, List<Set<Integer>> expected) {

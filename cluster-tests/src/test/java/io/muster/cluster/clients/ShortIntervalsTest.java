@@ -9,6 +9,7 @@ import io.muster.cluster.kafka.ChildProcess;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import io.muster.cluster.nodes.OneClusterAtATime;
@@ -21,9 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,10 +61,9 @@ class ShortIntervalsTest {
                 Map.of("bootstrap.servers", muster.bootstrap(), "group.id", librdkafka, "group.protocol", "consumer");
         try (NumberedTopic topic = new NumberedTopic(KAFKA.brokers().bootstrap(), java, PARTITIONS);
                 Librdkafka owner = Librdkafka.ordinary(topic.name(), settings);
-                var idle = new KafkaConsumer<>(
-                        Map.of("bootstrap.servers", muster.bootstrap(), "group.id", java, "group.protocol", "consumer"),
-                        new StringDeserializer(),
-                        new StringDeserializer())) {
+                var idle = ClientSettings.at(muster.bootstrap())
+                        .inGroup(java, "consumer")
+                        .newConsumer()) {
             // Given a Java consumer that gives nothing up until it polls again, and a librdkafka consumer that stands
             // still
             idle.subscribe(List.of(topic.name()), new LossCounter());

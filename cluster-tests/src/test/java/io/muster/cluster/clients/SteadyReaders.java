@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.muster.cluster.kafka.KafkaBrokers;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.MusterCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,12 +22,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * Writes to each partition of a topic ten times a second, directly on the brokers, and reads it through Muster. A Java consumer with
@@ -54,10 +52,7 @@ final class SteadyReaders implements AutoCloseable {
         this.topic = topic;
         this.brokers = brokers.bootstrap();
         NumberedTopic.create(brokers.bootstrap(), topic, PARTITIONS, 1);
-        this.producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", brokers.bootstrap(), "acks", "1"),
-                new StringSerializer(),
-                new StringSerializer());
+        this.producer = ClientSettings.at(brokers.bootstrap()).with("acks", "1").newProducer();
         var unused = threads.scheduleWithFixedDelay(this::write, 0, PERIOD.toMillis(), TimeUnit.MILLISECONDS);
         startJava(muster.bootstrap(), topic + "-java");
         for (OtherClient client : others) {
@@ -116,7 +111,7 @@ final class SteadyReaders implements AutoCloseable {
         Map<String, Object> config =
                 Map.of("bootstrap.servers", bootstrap, "group.id", group, "group.protocol", "consumer");
         start(group, gaps -> {
-            try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+            try (var consumer = ClientSettings.of(config).newConsumer()) {
                 consumer.subscribe(List.of(topic));
                 while (!closed) {
                     consumer.poll(PERIOD).forEach(record -> gaps.read(record.partition()));

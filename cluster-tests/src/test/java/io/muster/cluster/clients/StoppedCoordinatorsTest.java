@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
@@ -21,13 +22,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -136,16 +133,14 @@ class StoppedCoordinatorsTest {
 
     /** New clients, and a new classic group. */
     private static void copyInATransaction(String bootstrap) {
-        Map<String, Object> reading = Map.of(
-                "bootstrap.servers", bootstrap,
-                "group.protocol", "classic",
-                "group.id", "stopped-copier",
-                "enable.auto.commit", false,
-                "auto.offset.reset", "earliest");
-        Map<String, Object> writing = Map.of("bootstrap.servers", bootstrap, "transactional.id", "stopped-copier");
+        ClientSettings reading = ClientSettings.at(bootstrap)
+                .inGroup("stopped-copier", "classic")
+                .withoutAutoCommit()
+                .fromEarliest();
+        ClientSettings writing = ClientSettings.at(bootstrap).with("transactional.id", "stopped-copier");
         TopicPartition partition = new TopicPartition(TOPIC, 0);
-        try (var consumer = new KafkaConsumer<>(reading, new StringDeserializer(), new StringDeserializer());
-                var producer = new KafkaProducer<>(writing, new StringSerializer(), new StringSerializer())) {
+        try (var consumer = reading.newConsumer();
+                var producer = writing.newProducer()) {
             producer.initTransactions();
             consumer.subscribe(List.of(TOPIC));
             assertThat(consumer.poll(LIMIT)).isNotEmpty();

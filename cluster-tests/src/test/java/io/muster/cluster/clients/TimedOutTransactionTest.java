@@ -7,6 +7,7 @@ import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.MusterCluster;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +39,6 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.Serdes;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.StreamsConfig;
@@ -159,10 +159,9 @@ class TimedOutTransactionTest {
     /** A producer that has written each key to the topic, whose name is also its transactional id. */
     private static Producer<String, String> inTransaction(String topic)
             throws ExecutionException, InterruptedException {
-        Producer<String, String> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", KAFKA.brokers().bootstrap(), "transactional.id", topic),
-                new StringSerializer(),
-                new StringSerializer());
+        Producer<String, String> producer = ClientSettings.at(KAFKA.brokers().bootstrap())
+                .with("transactional.id", topic)
+                .newProducer();
         producer.initTransactions();
         producer.beginTransaction();
         for (String key : KEYS) {

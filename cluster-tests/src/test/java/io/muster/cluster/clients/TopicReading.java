@@ -1,5 +1,6 @@
 package io.muster.cluster.clients;
 
+import io.muster.cluster.kit.ClientSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -7,7 +8,6 @@ import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** Reads a topic once, from its beginning to where committed records end. */
 final class TopicReading {
@@ -17,10 +17,10 @@ final class TopicReading {
 
     /** Hands over every record that no open or aborted transaction hides. */
     static void committed(String bootstrap, String topic, Consumer<ConsumerRecord<String, String>> reader) {
-        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
-                ShortTimeouts.shortened(Map.of("bootstrap.servers", bootstrap, "isolation.level", "read_committed")),
-                new StringDeserializer(),
-                new StringDeserializer())) {
+        try (KafkaConsumer<String, String> consumer = ClientSettings.at(bootstrap)
+                .withShortTimeouts()
+                .with("isolation.level", "read_committed")
+                .newConsumer()) {
             List<TopicPartition> partitions = consumer.partitionsFor(topic).stream()
                     .map(info -> new TopicPartition(topic, info.partition()))
                     .toList();

@@ -4,14 +4,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.RawKafka;
+import io.muster.cluster.kit.ClientSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -25,8 +24,6 @@ import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.core.ConditionFactory;
 
 /** A consumer group and a Streams group, each with one static member that has its assignment and then falls silent. */
@@ -50,9 +47,10 @@ record SampleGroups(int gatewayPort) {
 
     /** A classic consumer that does not use the gateway. */
     static Consumer<String, String> consumerAt(KafkaBrokers brokers) {
-        Map<String, Object> config =
-                Map.of("bootstrap.servers", brokers.bootstrap(), "group.id", WATCHED, "enable.auto.commit", false);
-        return new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+        return ClientSettings.at(brokers.bootstrap())
+                .with("group.id", WATCHED)
+                .withoutAutoCommit()
+                .newConsumer();
     }
 
     /** It joins, and then a record arrives that it does not read. */
@@ -62,9 +60,8 @@ record SampleGroups(int gatewayPort) {
             consumer.poll(Duration.ofMillis(100));
             return !consumer.assignment().isEmpty();
         });
-        Map<String, Object> config = Map.of("bootstrap.servers", brokers.bootstrap());
         try (Producer<String, String> producer =
-                new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+                ClientSettings.at(brokers.bootstrap()).newProducer()) {
             producer.send(new ProducerRecord<>(TOPIC, "value")).get();
         }
     }

@@ -9,6 +9,7 @@ import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
@@ -43,8 +44,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
@@ -242,10 +241,10 @@ class ConsoleTest {
         awaitText("#load", "The number of members needed is not known yet");
         assertThat(shown.run("groups what-if skewed --by-load").output()).contains("has not been measured yet");
 
-        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", KAFKA.brokers().bootstrap(), "enable.idempotence", false),
-                new StringSerializer(),
-                new StringSerializer())) {
+        try (KafkaProducer<String, String> producer = ClientSettings.at(
+                        KAFKA.brokers().bootstrap())
+                .with("enable.idempotence", false)
+                .newProducer()) {
             // When one member gets ten times the other's records, and handles seven in ten
             AtomicLong rounds = new AtomicLong();
             Runnable round = () -> {
@@ -635,9 +634,7 @@ class ConsoleTest {
     }
 
     private KafkaConsumer<String, String> classicConsumer(String groupId) {
-        Map<String, Object> settings =
-                Map.of("bootstrap.servers", muster.bootstrap(), "group.id", groupId, "group.protocol", "classic");
-        return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
+        return ClientSettings.at(muster.bootstrap()).inGroup(groupId, "classic").newConsumer();
     }
 
     private boolean isDark() {

@@ -3,8 +3,8 @@ package io.muster.cluster.deploys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cluster.clients.ReadGaps;
+import io.muster.cluster.kit.ClientSettings;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -19,8 +19,6 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * Feeds an application and follows its committed output, both directly on the brokers. The input comes in
@@ -115,13 +113,10 @@ final class Load implements AutoCloseable {
     }
 
     private void read() {
-        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
-                Map.of(
-                        "bootstrap.servers", brokers,
-                        "isolation.level", "read_committed",
-                        "auto.offset.reset", "earliest"),
-                new StringDeserializer(),
-                new StringDeserializer())) {
+        try (KafkaConsumer<String, String> consumer = ClientSettings.at(brokers)
+                .with("isolation.level", "read_committed")
+                .fromEarliest()
+                .newConsumer()) {
             consumer.assign(IntStream.range(0, Release.PARTITIONS)
                     .mapToObj(partition -> new TopicPartition(topics.output(), partition))
                     .toList());
@@ -138,10 +133,10 @@ final class Load implements AutoCloseable {
 
     /** One batch at a time, because a broker may refuse the first one of a new topic. */
     private KafkaProducer<String, String> producer(Map<String, String> more) {
-        Map<String, Object> settings = new HashMap<>(more);
-        settings.put("bootstrap.servers", brokers);
-        settings.put("max.in.flight.requests.per.connection", 1);
-        return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+        return ClientSettings.at(brokers)
+                .with("max.in.flight.requests.per.connection", 1)
+                .withAll(more)
+                .newProducer();
     }
 
     @Override

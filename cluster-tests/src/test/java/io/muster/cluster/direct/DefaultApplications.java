@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.muster.cluster.clients.CopyApplication;
 import io.muster.cluster.kafka.DirectKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.support.Scheduler;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +26,6 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.core.ConditionFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,8 +77,7 @@ final class DefaultApplications implements AutoCloseable {
             consumers.put(group, new ArrayDeque<>(List.of(start(group, bootstrap))));
         }
         counter = startCounter(bootstrap);
-        producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", kafka.bootstrap()), new StringSerializer(), new StringSerializer());
+        producer = ClientSettings.at(kafka.bootstrap()).newProducer();
         writer.every(100, this::write);
     }
 

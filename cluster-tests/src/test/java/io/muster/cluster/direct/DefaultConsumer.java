@@ -1,6 +1,7 @@
 package io.muster.cluster.direct;
 
 import io.muster.cluster.clients.Librdkafka;
+import io.muster.cluster.kit.ClientSettings;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -12,10 +13,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** A consumer with automatic commits and {@code auto.offset.reset=latest}, as both clients have by default. */
 interface DefaultConsumer extends AutoCloseable {
@@ -91,7 +90,7 @@ interface DefaultConsumer extends AutoCloseable {
         }
 
         private void consume(String topic, Map<String, Object> config) {
-            try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+            try (var consumer = ClientSettings.of(config).newConsumer()) {
                 consumer.subscribe(List.of(topic), this);
                 while (!closed) {
                     consumer.poll(Duration.ofMillis(200))

@@ -11,6 +11,7 @@ import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.Users;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
@@ -25,7 +26,6 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -34,7 +34,6 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,7 +129,7 @@ class DirectSetUpTest {
                 Users.ADMINISTRATOR,
                 "sasl.password",
                 Users.ADMINISTRATOR));
-        try (var producer = new KafkaProducer<>(ofJava, new StringSerializer(), new StringSerializer());
+        try (var producer = ClientSettings.of(ofJava).newProducer();
                 DefaultConsumer java = new DefaultConsumer.OnJava(TOPIC, ofJava);
                 DefaultConsumer librdkafka = DefaultConsumer.OnLibrdkafka.start(TOPIC, ofLibrdkafka)) {
             for (int partition = 0; partition < 2; partition++) {

@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import io.muster.cluster.gateway.SecuredKafka.Listener;
 import io.muster.cluster.kafka.ChildProcess;
 import io.muster.cluster.kafka.RawKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.gateway.config.TlsConfig.ClientCertificates;
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.config.UpstreamConfig.SharedRight;
@@ -27,14 +28,10 @@ import java.util.Properties;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.token.delegation.DelegationToken;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -185,7 +182,7 @@ class ClientCertificatesTest extends SecuredGatewayFixture {
                 .mapToObj(i -> UUID.randomUUID().toString().repeat(25_000))
                 .toList();
 
-        try (var producer = new KafkaProducer<>(alice, new StringSerializer(), new StringSerializer())) {
+        try (var producer = ClientSettings.of(alice).newProducer()) {
             for (String value : sent) {
                 producer.send(new ProducerRecord<>("large", value)).get();
             }
@@ -193,7 +190,7 @@ class ClientCertificatesTest extends SecuredGatewayFixture {
 
         List<String> read = new ArrayList<>();
         alice.putAll(Map.of("auto.offset.reset", "earliest", "max.partition.fetch.bytes", 10_000_000));
-        try (var consumer = new KafkaConsumer<>(alice, new StringDeserializer(), new StringDeserializer())) {
+        try (var consumer = ClientSettings.of(alice).newConsumer()) {
             consumer.assign(List.of(new TopicPartition("large", 0)));
             await().untilAsserted(() -> {
                 consumer.poll(Duration.ofMillis(200)).forEach(one -> read.add(one.value()));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.Gateway;
 import io.muster.gateway.broker.BrokerClient;
@@ -21,7 +22,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
@@ -36,8 +36,6 @@ import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -216,23 +214,20 @@ class GatewayBeforeKafkaTest {
     }
 
     private KafkaProducer<String, String> producer(String acks) {
-        Properties properties = properties();
-        properties.put("acks", acks);
-        properties.put("enable.idempotence", acks.equals("all"));
-        return new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer());
+        return ClientSettings.of(properties())
+                .with("acks", acks)
+                .with("enable.idempotence", acks.equals("all"))
+                .newProducer();
     }
 
     private KafkaConsumer<String, String> classicConsumer(String groupId) {
-        Properties properties = properties();
-        properties.put("group.id", groupId);
-        properties.put("group.protocol", "classic");
-        properties.put("auto.offset.reset", "earliest");
-        return new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer());
+        return ClientSettings.of(properties())
+                .inGroup(groupId, "classic")
+                .fromEarliest()
+                .newConsumer();
     }
 
-    private Properties properties() {
-        Properties properties = new Properties();
-        properties.put("bootstrap.servers", "127.0.0.1:" + port);
-        return properties;
+    private Map<String, Object> properties() {
+        return Map.of("bootstrap.servers", "127.0.0.1:" + port);
     }
 }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.clients.OtherClient;
 import io.muster.cluster.kafka.ChildProcess;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.testing.TestPorts;
 import io.netty.pkitesting.X509Bundle;
 import java.io.BufferedReader;
@@ -42,10 +43,9 @@ class SecuredClientsTest {
         assumeFalse(clients.isEmpty(), "no other client is named, see docs/testing.md");
         try (SecuredKafka kafka = new SecuredKafka();
                 ChildProcess node = startNode(kafka);
-                var producer = new KafkaProducer<>(
-                        Map.of("bootstrap.servers", kafka.plainAddress(), "acks", "1"),
-                        new ByteArraySerializer(),
-                        new ByteArraySerializer())) {
+                var producer = ClientSettings.at(kafka.plainAddress())
+                        .with("acks", "1")
+                        .newProducer(new ByteArraySerializer())) {
             NumberedTopic.create(kafka.plainAddress(), TOPIC, 1, 1);
             node.awaitLine("Muster is ready", SecuredKafka.LIMIT);
             for (String mechanism : List.of("PLAIN", "SCRAM-SHA-512")) {

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.muster.cluster.gateway.SecuredKafka.Listener;
 import io.muster.cluster.kafka.RawKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.BrokerConnection;
 import io.muster.gateway.broker.ClusterView;
@@ -36,7 +37,6 @@ import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,8 +64,7 @@ class SecuredGatewayTest extends SecuredGatewayFixture {
         start(Listener.SASL, Optional.empty());
         Map<String, Object> properties = client(SecuredKafka.withSasl(kafka.authority.trusting(), mechanism, ALICE));
         properties.putAll(Map.of("group.id", ScriptedGroups.OWNED, "group.protocol", "consumer"));
-        KafkaConsumer<String, String> alice =
-                new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer());
+        KafkaConsumer<String, String> alice = ClientSettings.of(properties).newConsumer();
 
         try {
             alice.subscribe(List.of("orders"));

@@ -2,6 +2,7 @@ package io.muster.cluster.hosts;
 
 import io.muster.cluster.hosts.ClientEvent.Kind;
 import io.muster.cluster.hosts.ClientPlan.Step;
+import io.muster.cluster.kit.ClientSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,9 +17,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,9 +68,10 @@ final class BrokerObserver {
     }
 
     private void watchRecords() {
-        Map<String, Object> config = new HashMap<>(CONNECTION);
-        config.putAll(Map.of("isolation.level", "read_committed", "auto.offset.reset", "earliest"));
-        try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+        try (var consumer = ClientSettings.of(CONNECTION)
+                .with("isolation.level", "read_committed")
+                .fromEarliest()
+                .newConsumer()) {
             consumer.assign(Stream.concat(
                             ClientPlan.PARTITIONS.stream()
                                     .map(partition -> new TopicPartition(plan.name("sent"), partition)),

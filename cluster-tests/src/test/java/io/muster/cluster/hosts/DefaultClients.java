@@ -2,6 +2,7 @@ package io.muster.cluster.hosts;
 
 import io.muster.cluster.hosts.ClientEvent.Kind;
 import io.muster.cluster.hosts.ClientPlan.Step;
+import io.muster.cluster.kit.ClientSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,11 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /** The process of the Java clients. Those under test have Kafka's default timeouts and intervals. */
 public final class DefaultClients {
@@ -79,10 +77,10 @@ public final class DefaultClients {
     }
 
     private void produce(Map<String, Object> servers, String topic, Kind acknowledged) {
-        Map<String, Object> config = new HashMap<>(servers);
-        config.put("client.id", Thread.currentThread().getName());
+        ClientSettings settings = ClientSettings.of(servers)
+                .with("client.id", Thread.currentThread().getName());
         long count = 0;
-        try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+        try (var producer = settings.newProducer()) {
             while (!plan.reached(Step.STOP_PRODUCING)) {
                 String value = Long.toString(count++);
                 for (int partition : ClientPlan.PARTITIONS) {
@@ -122,17 +120,11 @@ public final class DefaultClients {
     }
 
     private KafkaConsumer<String, String> member(String group, String clientId) {
-        Map<String, Object> config = new HashMap<>(connection);
-        config.putAll(Map.of(
-                "group.protocol",
-                "consumer",
-                "group.id",
-                group,
-                "client.id",
-                clientId,
-                "auto.offset.reset",
-                "earliest"));
-        var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+        var consumer = ClientSettings.of(connection)
+                .inGroup(group, "consumer")
+                .with("client.id", clientId)
+                .fromEarliest()
+                .newConsumer();
         consumer.subscribe(List.of(plan.name("in")));
         return consumer;
     }

@@ -2,6 +2,7 @@ package io.muster.cluster.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.cluster.kit.ClientSettings;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,7 +15,6 @@ import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.slf4j.LoggerFactory;
 
 /** A Java consumer on a thread of its own. It commits after each poll, and before it gives partitions up. */
@@ -27,7 +27,7 @@ final class JavaReader implements GroupReader {
     private volatile boolean closing;
 
     private JavaReader(MigratingGroup group, Map<String, Object> config) {
-        this.consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+        this.consumer = ClientSettings.of(config).newConsumer();
         new Thread(() -> consume(group), "reader-" + group.id()).start();
     }
 

@@ -2,15 +2,14 @@ package io.muster.cluster.migration;
 
 import static org.awaitility.Awaitility.await;
 
+import io.muster.cluster.kit.ClientSettings;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Writes to the {@link #PARTITIONS} partitions of a topic in turn, directly on the brokers. */
 final class SteadyWriter implements AutoCloseable {
@@ -31,10 +30,7 @@ final class SteadyWriter implements AutoCloseable {
     SteadyWriter(String brokers, String topic, int recordsPerTick, Duration tick) {
         this.topic = topic;
         this.recordsPerTick = recordsPerTick;
-        this.producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", brokers, "max.in.flight.requests.per.connection", "1"),
-                new StringSerializer(),
-                new StringSerializer());
+        this.producer = ClientSettings.at(brokers).with("max.in.flight.requests.per.connection", "1").newProducer();
         var unused = thread.scheduleAtFixedRate(this::write, 0, tick.toMillis(), TimeUnit.MILLISECONDS);
     }
 

@@ -6,6 +6,7 @@ import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.Users;
+import io.muster.cluster.kit.ClientSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,8 +35,6 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.Serdes;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.StreamsConfig;
@@ -204,7 +203,7 @@ class FirstLookTest {
                 .all()
                 .get();
         try (KafkaProducer<String, String> producer =
-                new KafkaProducer<>(client(Map.of()), new StringSerializer(), new StringSerializer())) {
+                ClientSettings.of(client(Map.of())).newProducer()) {
             for (int i = 0; i < 10; i++) {
                 producer.send(new ProducerRecord<>(TOPIC, "x")).get();
             }
@@ -250,18 +249,10 @@ class FirstLookTest {
     }
 
     private KafkaConsumer<String, String> member(String groupId, String protocol, String topic, String servers) {
-        KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
-                client(Map.of(
-                        "bootstrap.servers",
-                        servers,
-                        "group.id",
-                        groupId,
-                        "group.protocol",
-                        protocol,
-                        "enable.auto.commit",
-                        false)),
-                new StringDeserializer(),
-                new StringDeserializer());
+        KafkaConsumer<String, String> consumer = ClientSettings.of(client(Map.of("bootstrap.servers", servers)))
+                .inGroup(groupId, protocol)
+                .withoutAutoCommit()
+                .newConsumer();
         consumer.subscribe(List.of(topic));
         Awaitility.await().pollInSameThread().atMost(LIMIT).until(() -> {
             consumer.poll(Duration.ofMillis(100));

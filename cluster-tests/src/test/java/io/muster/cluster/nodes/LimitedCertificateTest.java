@@ -21,6 +21,7 @@ import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
@@ -50,7 +51,6 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -408,18 +408,10 @@ class LimitedCertificateTest {
     }
 
     private KafkaConsumer<String, String> consumer(String group, String clientId) {
-        KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
-                Map.of(
-                        "bootstrap.servers",
-                        muster.bootstrap(),
-                        "group.protocol",
-                        "consumer",
-                        "group.id",
-                        group,
-                        "client.id",
-                        clientId),
-                new StringDeserializer(),
-                new StringDeserializer());
+        KafkaConsumer<String, String> consumer = ClientSettings.at(muster.bootstrap())
+                .inGroup(group, "consumer")
+                .with("client.id", clientId)
+                .newConsumer();
         consumer.subscribe(List.of(group));
         return consumer;
     }

@@ -1,5 +1,6 @@
 package io.muster.cluster.order;
 
+import io.muster.cluster.kit.ClientSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +13,6 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 
 /** Kafka's own clients: they make topics of one partition and write records at the brokers, and read in groups through Muster. */
@@ -53,8 +52,7 @@ final class OrdinaryClients implements AutoCloseable {
 
     /** Writes records, and returns when they are there. */
     void write(String topic, int records) {
-        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", brokers), new StringSerializer(), new StringSerializer())) {
+        try (KafkaProducer<String, String> producer = ClientSettings.at(brokers).newProducer()) {
             for (int i = 0; i < records; i++) {
                 var unused = producer.send(new ProducerRecord<>(topic, "a record"));
             }
@@ -89,20 +87,11 @@ final class OrdinaryClients implements AutoCloseable {
     }
 
     KafkaConsumer<String, String> consumer(String group, boolean autoCommit) {
-        return new KafkaConsumer<>(
-                Map.of(
-                        "bootstrap.servers",
-                        muster,
-                        "group.id",
-                        group,
-                        "group.protocol",
-                        "consumer",
-                        "auto.offset.reset",
-                        "earliest",
-                        "enable.auto.commit",
-                        autoCommit),
-                new StringDeserializer(),
-                new StringDeserializer());
+        return ClientSettings.at(muster)
+                .inGroup(group, "consumer")
+                .fromEarliest()
+                .with("enable.auto.commit", autoCommit)
+                .newConsumer();
     }
 
     @Override

@@ -2,13 +2,12 @@ package io.muster.cluster.releases;
 
 import static org.awaitility.Awaitility.await;
 
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.releases.FixtureMember.OfConsumerGroup;
 import java.time.Duration;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Writes records to an empty topic, and commits as if two members read them at different speeds. */
 final class FixtureTraffic implements AutoCloseable {
@@ -17,8 +16,7 @@ final class FixtureTraffic implements AutoCloseable {
     private long rounds;
 
     FixtureTraffic(String brokers, String topic) {
-        Map<String, Object> config = Map.of("bootstrap.servers", brokers);
-        this.producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
+        this.producer = ClientSettings.at(brokers).newProducer();
         this.topic = topic;
     }
 

@@ -1,5 +1,6 @@
 package io.muster.cluster.soak;
 
+import io.muster.cluster.kit.ClientSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,6 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** The only member of a classic group, which the brokers coordinate. It commits ever higher offsets, so a late commit would take one back. */
 final class ClassicCommits {
@@ -42,7 +42,7 @@ final class ClassicCommits {
         settings.put("max.poll.interval.ms", 30_000);
         settings.put("enable.auto.commit", false);
         settings.put("auto.offset.reset", "earliest");
-        return new Member(new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer()));
+        return new Member(ClientSettings.of(settings).newConsumer());
     }
 
     private final class Member implements ShortTimeoutClient.Steps {

@@ -3,6 +3,7 @@ package io.muster.cluster.soak;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cluster.clients.CopyApplication;
+import io.muster.cluster.kit.ClientSettings;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
@@ -14,7 +15,6 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 
 /**
@@ -49,7 +49,7 @@ final class Transactions {
         settings.put("transaction.timeout.ms", TIMEOUT_MILLIS);
         settings.put("delivery.timeout.ms", TIMEOUT_MILLIS);
         settings.put("max.block.ms", TIMEOUT_MILLIS);
-        return new Producer(new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer()));
+        return new Producer(ClientSettings.of(settings).newProducer());
     }
 
     /** Waits until {@code read_committed} shows all that is committed by now. It must show each once, and nothing aborted. */

@@ -1,5 +1,6 @@
 package io.muster.cluster.steering;
 
+import io.muster.cluster.kit.ClientSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,7 +11,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /** A topic that knows which records a group must handle. It is written directly on the brokers. */
 final class AccountedTopic implements AutoCloseable {
@@ -50,7 +50,7 @@ final class AccountedTopic implements AutoCloseable {
         if (layout == Layout.TRANSACTIONAL) {
             config.put("transactional.id", name);
         }
-        producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
+        producer = ClientSettings.of(config).newProducer();
         if (layout == Layout.TRANSACTIONAL) {
             producer.initTransactions();
         }

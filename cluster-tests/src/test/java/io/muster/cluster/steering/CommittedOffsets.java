@@ -1,5 +1,6 @@
 package io.muster.cluster.steering;
 
+import io.muster.cluster.kit.ClientSettings;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -7,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -28,8 +28,9 @@ final class CommittedOffsets {
     /** Only of these groups, because other tests reset theirs at the same brokers. */
     static List<StepBack> stepsBack(String brokers, List<String> groupIds) {
         CommittedOffsets offsets = new CommittedOffsets();
-        Map<String, Object> config = Map.of("bootstrap.servers", brokers, "isolation.level", "read_committed");
-        try (var consumer = new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+        try (var consumer = ClientSettings.at(brokers)
+                .with("isolation.level", "read_committed")
+                .newConsumer(new ByteArrayDeserializer())) {
             List<TopicPartition> partitions = consumer.partitionsFor(Topic.GROUP_METADATA_TOPIC_NAME).stream()
                     .map(each -> new TopicPartition(each.topic(), each.partition()))
                     .toList();

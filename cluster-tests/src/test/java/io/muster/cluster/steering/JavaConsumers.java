@@ -1,5 +1,6 @@
 package io.muster.cluster.steering;
 
+import io.muster.cluster.kit.ClientSettings;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -13,7 +14,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** Two Java consumers that commit automatically. One that meets the poison record stays before it, and goes on with its other partitions. */
 final class JavaConsumers implements Application, ConsumerRebalanceListener {
@@ -48,7 +48,7 @@ final class JavaConsumers implements Application, ConsumerRebalanceListener {
     }
 
     private void consume(Map<String, Object> config) {
-        try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+        try (var consumer = ClientSettings.of(config).newConsumer()) {
             consumer.subscribe(Traffic.TOPICS, this);
             while (!closed.isDone()) {
                 ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(100));

@@ -1,5 +1,6 @@
 package io.muster.cluster.steering;
 
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.steering.AccountedTopic.Place;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +14,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +38,7 @@ final class OrdinaryJavaConsumer implements OrdinaryConsumer {
     }
 
     private void consumeUntilCrash(String topic, Map<String, Object> config) {
-        try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+        try (var consumer = ClientSettings.of(config).newConsumer()) {
             consumer.subscribe(List.of(topic));
             while (!closed) {
                 for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(200))) {

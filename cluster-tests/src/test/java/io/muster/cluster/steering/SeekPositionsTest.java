@@ -6,6 +6,7 @@ import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
@@ -19,8 +20,6 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -91,8 +90,7 @@ class SeekPositionsTest {
     private void write() throws ExecutionException, InterruptedException {
         String brokers = KAFKA.brokers().bootstrap();
         NumberedTopic.create(brokers, NAME, 1, 1);
-        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", brokers), new StringSerializer(), new StringSerializer())) {
+        try (KafkaProducer<String, String> producer = ClientSettings.at(brokers).newProducer()) {
             for (int offset = 0; offset < RECORDS; offset++) {
                 producer.send(new ProducerRecord<>(
                                 NAME, 0, start.plusSeconds(offset).toEpochMilli(), "", ""))
@@ -102,18 +100,10 @@ class SeekPositionsTest {
     }
 
     private static KafkaConsumer<String, String> assignedConsumer(String bootstrap) {
-        KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
-                Map.of(
-                        "bootstrap.servers",
-                        bootstrap,
-                        "group.id",
-                        NAME,
-                        "group.protocol",
-                        "consumer",
-                        "enable.auto.commit",
-                        false),
-                new StringDeserializer(),
-                new StringDeserializer());
+        KafkaConsumer<String, String> consumer = ClientSettings.at(bootstrap)
+                .inGroup(NAME, "consumer")
+                .withoutAutoCommit()
+                .newConsumer();
         consumer.subscribe(List.of(NAME));
         Awaitility.await().atMost(Duration.ofSeconds(60)).pollInSameThread().until(() -> {
             consumer.poll(Duration.ofMillis(100));

@@ -6,6 +6,7 @@ import io.muster.cluster.clients.Librdkafka;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.steering.AccountedGroup.Client;
 import io.muster.cluster.steering.AccountedGroup.Commits;
@@ -20,10 +21,8 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.Serdes;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
@@ -163,10 +162,9 @@ class SkipTest {
         String brokers = KAFKA.brokers().bootstrap();
         Variant variant = new Variant(Client.JAVA, Commits.AUTOMATIC, Reset.EARLIEST, Layout.PLAIN);
         try (AccountedGroup group = new AccountedGroup(brokers, muster, "skip-streams", variant, 1);
-                var producer = new KafkaProducer<>(
-                        Map.of("bootstrap.servers", brokers, "max.in.flight.requests.per.connection", 1),
-                        new StringSerializer(),
-                        new StringSerializer())) {
+                var producer = ClientSettings.at(brokers)
+                        .with("max.in.flight.requests.per.connection", 1)
+                        .newProducer()) {
             // Given
             for (int offset = 0; offset <= 25; offset++) {
                 var unused = producer.send(

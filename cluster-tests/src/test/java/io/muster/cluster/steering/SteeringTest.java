@@ -6,6 +6,7 @@ import io.muster.cluster.clients.Librdkafka;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
@@ -24,7 +25,6 @@ import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -245,16 +245,11 @@ class SteeringTest {
 
     @SuppressWarnings("removal") // The producer is no member of the groups.
     private KafkaProducer<String, String> openTransaction() {
-        KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of(
-                        "bootstrap.servers",
-                        KAFKA.brokers().bootstrap(),
-                        "transactional.id",
-                        "steered",
-                        "transaction.timeout.ms",
-                        300_000),
-                new StringSerializer(),
-                new StringSerializer());
+        KafkaProducer<String, String> producer = ClientSettings.at(
+                        KAFKA.brokers().bootstrap())
+                .with("transactional.id", "steered")
+                .with("transaction.timeout.ms", 300_000)
+                .newProducer();
         producer.initTransactions();
         producer.beginTransaction();
         all.forEach(each -> producer.sendOffsetsToTransaction(

@@ -1,6 +1,7 @@
 package io.muster.cluster.steering;
 
 import io.muster.cluster.clients.NumberedTopic;
+import io.muster.cluster.kit.ClientSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,6 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 
 /** Writes to each partition of two topics twenty times a second, directly on the brokers. */
@@ -33,8 +33,7 @@ final class Traffic implements AutoCloseable {
         for (String topic : TOPICS) {
             NumberedTopic.create(brokers, topic, 2, 1);
         }
-        producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", brokers), new StringSerializer(), new StringSerializer());
+        producer = ClientSettings.at(brokers).newProducer();
         var unused = thread.scheduleWithFixedDelay(this::writeToAll, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 

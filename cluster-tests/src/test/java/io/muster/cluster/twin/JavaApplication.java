@@ -1,5 +1,6 @@
 package io.muster.cluster.twin;
 
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.twin.Fact.Kind;
 import java.time.Duration;
 import java.util.Collection;
@@ -10,7 +11,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** A poll loop in this JVM. Without automatic commits, it commits after each batch. It crashes by closing at once, without leaving. */
 final class JavaApplication implements ConsumerRebalanceListener {
@@ -25,7 +25,7 @@ final class JavaApplication implements ConsumerRebalanceListener {
     }
 
     static void run(Member member) {
-        var consumer = new KafkaConsumer<>(member.settings(), new StringDeserializer(), new StringDeserializer());
+        var consumer = ClientSettings.of(member.settings()).newConsumer();
         JavaApplication application = new JavaApplication(member);
         try {
             application.consume(consumer);

@@ -1,5 +1,6 @@
 package io.muster.cluster.twin;
 
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.twin.Fact.Kind;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -23,16 +24,10 @@ final class Observer implements AutoCloseable {
     /** @param outputs topics of one partition, each with the name of its twin */
     Observer(String bootstrap, Map<String, TwinJournal> journals, List<String> outputs) {
         this.journals = journals;
-        this.consumer = new KafkaConsumer<>(
-                Map.of(
-                        "bootstrap.servers",
-                        bootstrap,
-                        "isolation.level",
-                        "read_committed",
-                        "auto.offset.reset",
-                        "earliest"),
-                new ByteBufferDeserializer(),
-                new ByteBufferDeserializer());
+        this.consumer = ClientSettings.at(bootstrap)
+                .with("isolation.level", "read_committed")
+                .fromEarliest()
+                .newConsumer(new ByteBufferDeserializer());
         consumer.assign(Stream.concat(
                         Stream.of(Servers.OFFSETS), outputs.stream().map(topic -> new TopicPartition(topic, 0)))
                 .toList());

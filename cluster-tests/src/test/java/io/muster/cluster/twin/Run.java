@@ -1,5 +1,6 @@
 package io.muster.cluster.twin;
 
+import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.twin.Fact.Kind;
 import io.muster.cluster.twin.Life.Step;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Gives a life to new groups, while each of their partitions gets a record a second. */
 final class Run implements AutoCloseable {
@@ -41,8 +41,7 @@ final class Run implements AutoCloseable {
         this.life = life;
         this.servers = servers;
         directory = Files.createTempDirectory(Files.createDirectories(DIRECTORY), life.seed() + "-");
-        producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", servers.kafka.bootstrap()), new StringSerializer(), new StringSerializer());
+        producer = ClientSettings.at(servers.kafka.bootstrap()).newProducer();
         life.groups()
                 .forEach((name, client) -> groups.put(
                         name, new TwinPair("s" + life.seed() + "-" + name, client, servers, producer, directory)));
