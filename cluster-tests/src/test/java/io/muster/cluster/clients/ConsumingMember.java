@@ -1,12 +1,12 @@
 package io.muster.cluster.clients;
 
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.PollLoop;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
@@ -24,8 +24,8 @@ public final class ConsumingMember implements AutoCloseable {
     private final ConcurrentMap<String, Integer> seen;
     private final AtomicInteger timesLost = new AtomicInteger();
     private final AtomicInteger timesLate = new AtomicInteger();
-    private final AtomicBoolean closing = new AtomicBoolean();
-    private final Thread thread;
+    private final String name;
+    private final PollLoop loop;
     private final ThreadFailure failure = new ThreadFailure();
     private volatile int partitions;
     private volatile boolean mayBeFenced;
@@ -52,8 +52,11 @@ public final class ConsumingMember implements AutoCloseable {
                 .fromEarliest()
                 .withoutAutoCommit()
                 .newConsumer();
-        this.thread = new Thread(() -> consume(topic), "consumer-" + group);
-        thread.start();
+        this.name = "consumer-" + group;
+        this.loop = PollLoop.start(
+                        name, () -> consumer, own -> own.subscribe(List.of(topic), new Losses()), own -> poll())
+                .catching(WakeupException.class, fromClose -> {})
+                .catching(Throwable.class, failure::set);
     }
 
     /** From now on a commit that is refused because it is no member any more does not end it. */
@@ -86,21 +89,10 @@ public final class ConsumingMember implements AutoCloseable {
         return failure.expect();
     }
 
-    private void consume(String topic) {
-        try (consumer) {
-            consumer.subscribe(List.of(topic), new Losses());
-            while (!closing.get()) {
-                consumer.poll(POLL).forEach(record -> seen.merge(record.value(), 1, Integer::sum));
-                commit();
-                partitions = consumer.assignment().size();
-            }
-        } catch (WakeupException closed) {
-            if (!closing.get()) {
-                failure.set(closed);
-            }
-        } catch (RuntimeException | Error e) {
-            failure.set(e);
-        }
+    private void poll() {
+        consumer.poll(POLL).forEach(record -> seen.merge(record.value(), 1, Integer::sum));
+        commit();
+        partitions = consumer.assignment().size();
     }
 
     private void commit() {
@@ -117,14 +109,10 @@ public final class ConsumingMember implements AutoCloseable {
 
     @Override
     public void close() {
-        closing.set(true);
+        loop.stop();
         consumer.wakeup();
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        failure.assertNone(thread.getName());
+        loop.close();
+        failure.assertNone(name);
     }
 
     private final class Losses implements ConsumerRebalanceListener {
