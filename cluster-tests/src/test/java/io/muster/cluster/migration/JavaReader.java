@@ -3,12 +3,12 @@ package io.muster.cluster.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.PollLoop;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
@@ -22,55 +22,51 @@ final class JavaReader implements GroupReader {
     private static final Duration POLL = Duration.ofMillis(250);
 
     private final KafkaConsumer<String, String> consumer;
-    private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final List<TopicPartition> lost = new CopyOnWriteArrayList<>();
-    private volatile boolean closing;
+    private final PollLoop loop;
 
-    private JavaReader(MigratingGroup group, Map<String, Object> config) {
-        this.consumer = ClientSettings.of(config).newConsumer();
-        new Thread(() -> consume(group), "reader-" + group.id()).start();
+    private JavaReader(MigratingGroup group, ClientSettings settings) {
+        this.consumer = settings.newConsumer();
+        this.loop = PollLoop.start(
+                "reader-" + group.id(),
+                () -> consumer,
+                own -> own.subscribe(List.of(group.topic()), new Listener(group)),
+                own -> pollUntilCommitted(group));
     }
 
     /** @param settings over the defaults; {@code {place}} in a value stands for the member's place */
     static Kind with(Map<String, String> settings) {
         return (group, place) -> {
-            Map<String, Object> config = new HashMap<>(Map.of(
-                    "bootstrap.servers", group.bootstrap(),
-                    "group.id", group.id(),
-                    "auto.offset.reset", "earliest",
-                    "max.poll.records", "100000",
-                    "fetch.min.bytes", "100000",
-                    "fetch.max.wait.ms", "250",
-                    "enable.auto.commit", "false"));
-            settings.forEach((key, value) -> config.put(key, value.replace("{place}", Integer.toString(place))));
-            return new JavaReader(group, config);
+            Map<String, String> placed = new HashMap<>(settings);
+            placed.replaceAll((key, value) -> value.replace("{place}", Integer.toString(place)));
+            return new JavaReader(
+                    group,
+                    ClientSettings.at(group.bootstrap())
+                            .with("group.id", group.id())
+                            .fromEarliest()
+                            .withoutAutoCommit()
+                            .with("max.poll.records", "100000")
+                            .with("fetch.min.bytes", "100000")
+                            .with("fetch.max.wait.ms", "250")
+                            .withAll(placed));
         };
     }
 
     @Override
     public void assertWell() {
-        ended.getNow(null);
+        loop.assertNotFailed();
         assertThat(lost).as("lost partitions").isEmpty();
     }
 
     @Override
     public void close() {
-        closing = true;
-        ended.join();
+        loop.close();
     }
 
-    private void consume(MigratingGroup group) {
-        try (consumer) {
-            consumer.subscribe(List.of(group.topic()), new Listener(group));
-            boolean committed = true;
-            while (!closing || !committed) {
-                consumer.poll(POLL).forEach(record -> group.read().add(this, record.partition(), record.offset()));
-                committed = commit(group);
-            }
-        } catch (RuntimeException | AssertionError e) {
-            ended.completeExceptionally(e);
-        }
-        ended.complete(null);
+    private void pollUntilCommitted(MigratingGroup group) {
+        do {
+            consumer.poll(POLL).forEach(record -> group.read().add(this, record.partition(), record.offset()));
+        } while (!commit(group));
     }
 
     /** A cooperative classic member cannot commit while it rejoins; its next commit makes up for that, and it does not close before. */

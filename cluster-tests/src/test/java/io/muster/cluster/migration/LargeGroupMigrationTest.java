@@ -8,6 +8,7 @@ import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.PollLoop;
 import io.muster.cluster.nodes.MusterCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +16,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -56,14 +56,15 @@ class LargeGroupMigrationTest {
                 // When
                 members.add(new Member(muster.bootstrap(), "consumer"));
                 awaitSharedBy(members, "upgrade");
-                members.remove(MEMBERS).stop().join();
+                members.remove(MEMBERS).loop.close();
                 awaitSharedBy(members, "downgrade");
 
                 // Then
                 awaitOnTheBroker(brokers);
                 assertThat(faults).isEmpty();
             } finally {
-                members.stream().map(Member::stop).toList().forEach(CompletableFuture::join);
+                members.forEach(member -> member.loop.stop());
+                members.forEach(member -> member.loop.close());
             }
         }
     }
@@ -92,36 +93,17 @@ class LargeGroupMigrationTest {
 
     /** A consumer on a thread of its own, which notes the partitions that it owns. */
     private final class Member implements ConsumerRebalanceListener {
-        private final CompletableFuture<Void> ended;
-        private volatile boolean stopping;
+        private final PollLoop loop;
 
         Member(String bootstrap, String protocol) {
-            Map<String, Object> config = Map.of(
-                    "bootstrap.servers",
-                    bootstrap,
-                    "group.id",
-                    NAME,
-                    "group.protocol",
-                    protocol,
-                    "fetch.max.wait.ms",
-                    "5000");
-            this.ended = CompletableFuture.runAsync(() -> consume(config), task -> new Thread(task, NAME).start());
-        }
-
-        CompletableFuture<Void> stop() {
-            stopping = true;
-            return ended;
-        }
-
-        private void consume(Map<String, Object> config) {
-            try (var consumer = ClientSettings.of(config).newConsumer()) {
-                consumer.subscribe(List.of(NAME), this);
-                while (!stopping) {
-                    consumer.poll(Duration.ofSeconds(1));
-                }
-            } catch (RuntimeException e) {
-                faults.add(e.toString());
-            }
+            ClientSettings settings =
+                    ClientSettings.at(bootstrap).inGroup(NAME, protocol).with("fetch.max.wait.ms", "5000");
+            this.loop = PollLoop.start(
+                            NAME,
+                            settings::newConsumer,
+                            consumer -> consumer.subscribe(List.of(NAME), this),
+                            consumer -> consumer.poll(Duration.ofSeconds(1)))
+                    .catching(RuntimeException.class, e -> faults.add(e.toString()));
         }
 
         @Override
