@@ -1,10 +1,10 @@
 package io.muster.cluster.steering;
 
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.PollLoop;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -24,37 +24,28 @@ final class JavaConsumers implements Application, ConsumerRebalanceListener {
     private final Queue<Processed> processed = new ConcurrentLinkedQueue<>();
     private final Queue<TopicPartition> revoked = new ConcurrentLinkedQueue<>();
     private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
-    private final List<CompletableFuture<Void>> members;
+    private final List<PollLoop> members;
     private volatile boolean poisoned;
     private volatile boolean hanging;
 
     JavaConsumers(String bootstrap, String groupId) {
         this.groupId = groupId;
-        Map<String, Object> config = Map.of(
-                "bootstrap.servers",
-                bootstrap,
-                "group.id",
-                groupId,
-                "group.protocol",
-                "consumer",
-                "auto.offset.reset",
-                "earliest",
-                "auto.commit.interval.ms",
-                200);
+        ClientSettings settings = ClientSettings.at(bootstrap)
+                .inGroup(groupId, "consumer")
+                .fromEarliest()
+                .with("auto.commit.interval.ms", 200);
         this.members = IntStream.range(0, 2)
-                .mapToObj(number -> CompletableFuture.runAsync(
-                        () -> consume(config), task -> new Thread(task, groupId + "-" + number).start()))
+                .mapToObj(number -> PollLoop.start(
+                        groupId + "-" + number,
+                        settings::newConsumer,
+                        consumer -> consumer.subscribe(Traffic.TOPICS, this),
+                        this::poll))
                 .toList();
     }
 
-    private void consume(Map<String, Object> config) {
-        try (var consumer = ClientSettings.of(config).newConsumer()) {
-            consumer.subscribe(Traffic.TOPICS, this);
-            while (!closed.isDone()) {
-                ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(100));
-                records.partitions().forEach(partition -> process(consumer, partition, records.records(partition)));
-            }
-        }
+    private void poll(KafkaConsumer<String, String> consumer) {
+        ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(100));
+        records.partitions().forEach(partition -> process(consumer, partition, records.records(partition)));
     }
 
     private void process(
@@ -95,7 +86,7 @@ final class JavaConsumers implements Application, ConsumerRebalanceListener {
 
     @Override
     public List<Processed> processed() {
-        members.forEach(member -> member.getNow(null));
+        members.forEach(PollLoop::assertNotFailed);
         return List.copyOf(processed);
     }
 
@@ -111,7 +102,8 @@ final class JavaConsumers implements Application, ConsumerRebalanceListener {
 
     @Override
     public void close() {
+        members.forEach(PollLoop::stop);
         closed.complete(true);
-        members.forEach(CompletableFuture::join);
+        members.forEach(PollLoop::close);
     }
 }

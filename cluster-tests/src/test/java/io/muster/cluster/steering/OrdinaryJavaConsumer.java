@@ -1,6 +1,7 @@
 package io.muster.cluster.steering;
 
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.PollLoop;
 import io.muster.cluster.steering.AccountedTopic.Place;
 import java.time.Duration;
 import java.util.List;
@@ -24,33 +25,28 @@ final class OrdinaryJavaConsumer implements OrdinaryConsumer {
     private final Queue<Place> handled = new ConcurrentLinkedQueue<>();
     private final AtomicInteger poisonings = new AtomicInteger();
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
-    private final CompletableFuture<Void> running;
-    private volatile boolean closed;
+    private final PollLoop loop;
 
     OrdinaryJavaConsumer(String topic, Map<String, Object> config) {
-        running = CompletableFuture.runAsync(
-                () -> {
-                    while (!closed) {
-                        consumeUntilCrash(topic, config);
-                    }
-                },
-                task -> new Thread(task, topic).start());
+        boolean commits = "false".equals(config.get("enable.auto.commit"));
+        loop = PollLoop.startRestarting(
+                topic,
+                ClientSettings.of(config)::newConsumer,
+                consumer -> consumer.subscribe(List.of(topic)),
+                consumer -> poll(consumer, commits));
     }
 
-    private void consumeUntilCrash(String topic, Map<String, Object> config) {
-        try (var consumer = ClientSettings.of(config).newConsumer()) {
-            consumer.subscribe(List.of(topic));
-            while (!closed) {
-                for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(200))) {
-                    if (!handle(record)) {
-                        return;
-                    }
-                    if ("false".equals(config.get("enable.auto.commit"))) {
-                        commit(consumer, record);
-                    }
-                }
+    /** Returns false if the application crashes. */
+    private boolean poll(KafkaConsumer<String, String> consumer, boolean commits) {
+        for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(200))) {
+            if (!handle(record)) {
+                return false;
+            }
+            if (commits) {
+                commit(consumer, record);
             }
         }
+        return true;
     }
 
     private boolean handle(ConsumerRecord<String, String> record) {
@@ -76,7 +72,7 @@ final class OrdinaryJavaConsumer implements OrdinaryConsumer {
 
     @Override
     public List<Place> handled() {
-        running.getNow(null);
+        loop.assertNotFailed();
         return List.copyOf(handled);
     }
 
@@ -92,8 +88,8 @@ final class OrdinaryJavaConsumer implements OrdinaryConsumer {
 
     @Override
     public void close() {
-        closed = true;
+        loop.stop();
         released.complete(false);
-        running.join();
+        loop.close();
     }
 }
