@@ -9,6 +9,7 @@ import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.PollLoop;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import io.muster.rpc.proto.AdminWire.Finding;
@@ -21,11 +22,9 @@ import io.muster.testing.SideBySide;
 import io.muster.testing.SideBySide.Scene;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -91,9 +90,9 @@ class AssignmentByLoadTest {
         String group = "load-java";
         NumberedTopic.create(KAFKA.brokers().bootstrap(), group, PARTITIONS, 1);
         Queue<String> read = new ConcurrentLinkedQueue<>();
-        try (JavaMember slow = new JavaMember(group, "busy", Duration.ofMillis(20), read);
-                JavaMember fast = new JavaMember(group, "other-1", Duration.ofMillis(1), read);
-                JavaMember another = new JavaMember(group, "other-2", Duration.ofMillis(1), read)) {
+        try (PollLoop slow = javaMember(group, "busy", Duration.ofMillis(20), read);
+                PollLoop fast = javaMember(group, "other-1", Duration.ofMillis(1), read);
+                PollLoop another = javaMember(group, "other-2", Duration.ofMillis(1), read)) {
             isAdvisedAndThenRelieved(group, 3, 4, 4, () -> List.copyOf(read));
         }
     }
@@ -249,32 +248,15 @@ class AssignmentByLoadTest {
         }
     }
 
-    /** A poll loop that takes a fixed time for each record. */
-    private static final class JavaMember implements AutoCloseable {
-        private final CompletableFuture<Void> loop;
-        private volatile boolean closed;
-
-        JavaMember(String group, String clientId, Duration work, Queue<String> read) {
-            Map<String, Object> settings = new HashMap<>(settings(group, clientId));
-            settings.put("max.poll.records", 5);
-            Runnable poll = () -> {
-                try (var consumer = ClientSettings.of(settings).newConsumer()) {
-                    consumer.subscribe(List.of(group));
-                    while (!closed) {
-                        for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(100))) {
-                            LockSupport.parkNanos(work.toNanos());
-                            read.add(record.partition() + " " + record.offset());
-                        }
+    /** A consumer that takes a fixed time for each record. */
+    private static PollLoop javaMember(String group, String clientId, Duration work, Queue<String> read) {
+        ClientSettings settings = ClientSettings.of(settings(group, clientId)).with("max.poll.records", 5);
+        return PollLoop.start(
+                clientId, settings::newConsumer, consumer -> consumer.subscribe(List.of(group)), consumer -> {
+                    for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(100))) {
+                        LockSupport.parkNanos(work.toNanos());
+                        read.add(record.partition() + " " + record.offset());
                     }
-                }
-            };
-            loop = CompletableFuture.runAsync(poll, task -> new Thread(task, clientId).start());
-        }
-
-        @Override
-        public void close() {
-            closed = true;
-            loop.join();
-        }
+                });
     }
 }

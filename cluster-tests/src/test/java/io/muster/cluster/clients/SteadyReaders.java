@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.PollLoop;
 import io.muster.cluster.nodes.MusterCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +21,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -40,12 +40,12 @@ final class SteadyReaders implements AutoCloseable {
     private final String topic;
     private final String brokers;
     private final KafkaProducer<String, String> producer;
-    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(2 + others.size());
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(1 + others.size());
     private final Set<String> modernGroups = new TreeSet<>();
     private final Map<String, ReadGaps> groups = new TreeMap<>();
     private final List<CompletableFuture<Void>> readers = new ArrayList<>();
     private final List<Process> processes = new ArrayList<>();
-    private volatile boolean closed;
+    private final PollLoop javaReader;
 
     SteadyReaders(KafkaBrokers brokers, MusterCluster muster, String topic)
             throws ExecutionException, InterruptedException, IOException {
@@ -54,7 +54,7 @@ final class SteadyReaders implements AutoCloseable {
         NumberedTopic.create(brokers.bootstrap(), topic, PARTITIONS, 1);
         this.producer = ClientSettings.at(brokers.bootstrap()).with("acks", "1").newProducer();
         var unused = threads.scheduleWithFixedDelay(this::write, 0, PERIOD.toMillis(), TimeUnit.MILLISECONDS);
-        startJava(muster.bootstrap(), topic + "-java");
+        this.javaReader = startJava(muster.bootstrap(), topic + "-java");
         for (OtherClient client : others) {
             startOther(client, muster.bootstrap());
         }
@@ -72,6 +72,7 @@ final class SteadyReaders implements AutoCloseable {
                 .atMost(LIMIT)
                 .failFast(() -> {
                     assertThat(processes).allMatch(Process::isAlive);
+                    javaReader.assertNotFailed();
                     readers.stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);
                 })
                 .untilAsserted(() -> groups.forEach((group, gaps) ->
@@ -106,18 +107,14 @@ final class SteadyReaders implements AutoCloseable {
         }
     }
 
-    private void startJava(String bootstrap, String group) {
+    private PollLoop startJava(String bootstrap, String group) {
         modernGroups.add(group);
-        Map<String, Object> config =
-                Map.of("bootstrap.servers", bootstrap, "group.id", group, "group.protocol", "consumer");
-        start(group, gaps -> {
-            try (var consumer = ClientSettings.of(config).newConsumer()) {
-                consumer.subscribe(List.of(topic));
-                while (!closed) {
-                    consumer.poll(PERIOD).forEach(record -> gaps.read(record.partition()));
-                }
-            }
-        });
+        ReadGaps gaps = addGroup(group);
+        return PollLoop.start(
+                group,
+                ClientSettings.at(bootstrap).inGroup(group, "consumer")::newConsumer,
+                consumer -> consumer.subscribe(List.of(topic)),
+                consumer -> consumer.poll(PERIOD).forEach(record -> gaps.read(record.partition())));
     }
 
     private void startOther(OtherClient client, String bootstrap) throws IOException {
@@ -127,26 +124,27 @@ final class SteadyReaders implements AutoCloseable {
         }
         Process process = client.process(bootstrap, group, topic).start();
         processes.add(process);
-        start(
-                group,
-                gaps -> process.inputReader(StandardCharsets.UTF_8).lines().forEach(line -> {
+        ReadGaps gaps = addGroup(group);
+        readers.add(CompletableFuture.runAsync(
+                () -> process.inputReader(StandardCharsets.UTF_8).lines().forEach(line -> {
                     assertThat(line).as("what %s has polled", client.name()).containsOnlyDigits();
                     gaps.read(Integer.parseInt(line));
-                }));
+                }),
+                threads));
     }
 
-    private void start(String group, Consumer<ReadGaps> reader) {
+    private ReadGaps addGroup(String group) {
         ReadGaps gaps = new ReadGaps();
         groups.put(group, gaps);
-        readers.add(CompletableFuture.runAsync(() -> reader.accept(gaps), threads));
+        return gaps;
     }
 
     @Override
     public void close() {
-        closed = true;
+        javaReader.stop();
         processes.forEach(Process::destroyForcibly);
         threads.shutdown();
-        await("the readers have ended").atMost(LIMIT).until(threads::isTerminated);
+        await("the readers have ended").atMost(LIMIT).until(() -> threads.isTerminated() && javaReader.hasEnded());
         producer.close();
     }
 }

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cluster.clients.ReadGaps;
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.PollLoop;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -14,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -30,9 +30,9 @@ final class Load implements AutoCloseable {
     private final String brokers;
     private final Release.Topics topics;
     private final KafkaProducer<String, String> producer;
-    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(2);
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private final ScheduledFuture<?> writing;
-    private final CompletableFuture<Void> reading;
+    private final PollLoop reading;
     private final AtomicInteger rounds = new AtomicInteger();
     private final Counts counts = new Counts(KEYS);
     private final ReadGaps gaps = new ReadGaps();
@@ -43,8 +43,8 @@ final class Load implements AutoCloseable {
         this.brokers = brokers;
         this.topics = topics;
         this.producer = producer(Map.of());
-        this.writing = threads.scheduleWithFixedDelay(this::write, 0, roundMillis, TimeUnit.MILLISECONDS);
-        this.reading = CompletableFuture.runAsync(this::read, threads);
+        this.writing = thread.scheduleWithFixedDelay(this::write, 0, roundMillis, TimeUnit.MILLISECONDS);
+        this.reading = startReading();
     }
 
     /** How many rounds have been written. */
@@ -80,9 +80,7 @@ final class Load implements AutoCloseable {
 
     /** Whether every key has an output for each round up to this one. */
     boolean hasReached(int round) {
-        if (reading.isDone()) {
-            reading.join();
-        }
+        reading.assertNotFailed();
         assertThat(writing.isDone()).as("the writer has failed").isFalse();
         return counts.hasReached(round);
     }
@@ -112,18 +110,18 @@ final class Load implements AutoCloseable {
         }
     }
 
-    private void read() {
-        try (KafkaConsumer<String, String> consumer = ClientSettings.at(brokers)
+    private PollLoop startReading() {
+        ClientSettings settings = ClientSettings.at(brokers)
                 .with("isolation.level", "read_committed")
-                .fromEarliest()
-                .newConsumer()) {
-            consumer.assign(IntStream.range(0, Release.PARTITIONS)
-                    .mapToObj(partition -> new TopicPartition(topics.output(), partition))
-                    .toList());
-            while (!threads.isShutdown()) {
-                consumer.poll(Duration.ofMillis(100)).forEach(this::onOutput);
-            }
-        }
+                .fromEarliest();
+        List<TopicPartition> output = IntStream.range(0, Release.PARTITIONS)
+                .mapToObj(partition -> new TopicPartition(topics.output(), partition))
+                .toList();
+        return PollLoop.start(
+                topics.output(),
+                settings::newConsumer,
+                consumer -> consumer.assign(output),
+                consumer -> consumer.poll(Duration.ofMillis(100)).forEach(this::onOutput));
     }
 
     private void onOutput(ConsumerRecord<String, String> record) {
@@ -142,8 +140,9 @@ final class Load implements AutoCloseable {
     @Override
     public void close() {
         pause();
-        threads.shutdown();
+        thread.shutdown();
+        reading.stop();
         producer.close();
-        reading.join();
+        reading.close();
     }
 }

@@ -2,13 +2,13 @@ package io.muster.cluster.direct;
 
 import io.muster.cluster.clients.Librdkafka;
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.PollLoop;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -82,23 +82,16 @@ interface DefaultConsumer extends AutoCloseable {
         private final Queue<String> read = new ConcurrentLinkedQueue<>();
         private final List<String> failures = new CopyOnWriteArrayList<>();
         private final AtomicInteger lost = new AtomicInteger();
-        private final CompletableFuture<Void> running;
-        private volatile boolean closed;
+        private final PollLoop loop;
 
         OnJava(String topic, Map<String, Object> config) {
-            running = CompletableFuture.runAsync(() -> consume(topic, config), task -> new Thread(task, topic).start());
-        }
-
-        private void consume(String topic, Map<String, Object> config) {
-            try (var consumer = ClientSettings.of(config).newConsumer()) {
-                consumer.subscribe(List.of(topic), this);
-                while (!closed) {
-                    consumer.poll(Duration.ofMillis(200))
-                            .forEach(each -> read.add(each.partition() + " " + each.offset()));
-                }
-            } catch (KafkaException e) {
-                failures.add(e.toString());
-            }
+            loop = PollLoop.start(
+                            topic,
+                            ClientSettings.of(config)::newConsumer,
+                            consumer -> consumer.subscribe(List.of(topic), this),
+                            consumer -> consumer.poll(Duration.ofMillis(200))
+                                    .forEach(each -> read.add(each.partition() + " " + each.offset())))
+                    .catching(KafkaException.class, e -> failures.add(e.toString()));
         }
 
         @Override
@@ -129,8 +122,7 @@ interface DefaultConsumer extends AutoCloseable {
 
         @Override
         public void close() {
-            closed = true;
-            running.join();
+            loop.close();
         }
     }
 }
