@@ -143,7 +143,7 @@ class MigrationBesideKafkaTest {
         private void run(String topic, List<Protocols> kinds, Runnable midway) throws Exception {
             create(new NewTopic(
                     topic,
-                    IntStream.range(0, SteadyWriter.PARTITIONS)
+                    IntStream.range(0, MigrationRun.PARTITIONS)
                             .boxed()
                             .collect(Collectors.toMap(
                                     partition -> partition, partition -> List.of(partition % COORDINATOR)))));

@@ -2,6 +2,8 @@ package io.muster.cluster.migration;
 
 import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.kafka.KafkaBrokers;
+import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.SteadyProducer;
 import io.muster.cluster.soak.OffsetWatch;
 import io.muster.cluster.soak.Violations;
 import java.time.Duration;
@@ -9,11 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /** Groups that read one topic at 2,000 records a second, while their committed offsets are watched on the brokers. */
 final class MigrationRun implements AutoCloseable {
-    private final SteadyWriter writer;
+    static final int PARTITIONS = 6;
+
+    private final SteadyProducer writer;
     private final List<MigratingGroup> groups;
     private final Violations violations = new Violations();
     private final OffsetWatch offsets;
@@ -22,13 +27,13 @@ final class MigrationRun implements AutoCloseable {
     static MigrationRun onNewTopic(
             KafkaBrokers brokers, String bootstrap, String topic, List<MigratingGroup.Protocols> kinds)
             throws ExecutionException, InterruptedException {
-        NumberedTopic.create(brokers.bootstrap(), topic, SteadyWriter.PARTITIONS, 1);
+        NumberedTopic.create(brokers.bootstrap(), topic, PARTITIONS, 1);
         return new MigrationRun(brokers, bootstrap, topic, kinds);
     }
 
     /** @param bootstrap where the groups' members connect */
     MigrationRun(KafkaBrokers brokers, String bootstrap, String topic, List<MigratingGroup.Protocols> kinds) {
-        this.writer = new SteadyWriter(brokers.bootstrap(), topic);
+        this.writer = startWriter(brokers, topic, 200, Duration.ofMillis(100));
         this.groups = kinds.stream()
                 .map(kind -> new MigratingGroup(bootstrap, topic, kind))
                 .toList();
@@ -40,6 +45,18 @@ final class MigrationRun implements AutoCloseable {
                 groups.stream().map(MigratingGroup::id).toList(),
                 violations,
                 /* requireStable= */ true);
+    }
+
+    /** Writes to the {@link #PARTITIONS} partitions of a topic in turn, directly on the brokers. */
+    static SteadyProducer startWriter(KafkaBrokers brokers, String topic, int recordsPerRound, Duration period) {
+        ClientSettings settings =
+                ClientSettings.at(brokers.bootstrap()).with("max.in.flight.requests.per.connection", 1);
+        AtomicInteger next = new AtomicInteger();
+        return SteadyProducer.atFixedRate(settings, period, producer -> {
+            for (int i = 0; i < recordsPerRound; i++) {
+                producer.send(topic, next.getAndIncrement() % PARTITIONS, "", "");
+            }
+        });
     }
 
     List<MigratingGroup> groups() {

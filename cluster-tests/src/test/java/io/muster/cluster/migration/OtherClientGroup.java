@@ -210,7 +210,7 @@ class OtherClientGroup implements AutoCloseable {
         Map<TopicPartition, Long> before = until("has offsets").until(this::committed, offsets -> true);
         until("commits")
                 .untilAsserted(() -> assertThat(committed())
-                        .hasSize(SteadyWriter.PARTITIONS)
+                        .hasSize(MigrationRun.PARTITIONS)
                         .allSatisfy((partition, offset) ->
                                 assertThat(offset).isGreaterThan(before.getOrDefault(partition, -1L))));
     }

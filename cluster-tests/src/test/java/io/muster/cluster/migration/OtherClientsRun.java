@@ -7,6 +7,7 @@ import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.clients.OtherClient;
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.RawKafka;
+import io.muster.cluster.kit.SteadyProducer;
 import io.muster.cluster.nodes.MusterNode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ final class OtherClientsRun implements AutoCloseable {
     private final String bootstrap;
     private final List<Integer> ports;
     private final Admin admin;
-    private final SteadyWriter writer;
+    private final SteadyProducer writer;
     private final List<OtherClientGroup> groups = new ArrayList<>();
     private final SoftAssertions failures = new SoftAssertions();
 
@@ -40,14 +41,14 @@ final class OtherClientsRun implements AutoCloseable {
      */
     OtherClientsRun(KafkaBrokers brokers, String bootstrap, List<Integer> ports)
             throws ExecutionException, InterruptedException {
-        NumberedTopic.create(brokers.bootstrap(), TOPIC, SteadyWriter.PARTITIONS, brokers.count());
+        NumberedTopic.create(brokers.bootstrap(), TOPIC, MigrationRun.PARTITIONS, brokers.count());
         this.bootstrap = bootstrap;
         this.ports = ports;
         this.admin = Admin.create(Map.of("bootstrap.servers", bootstrap));
         for (OtherClient client : OtherClient.atDefaults()) {
             groups.add(new OtherClientGroup(client, bootstrap, groupAt(ports, client.name()), TOPIC, admin));
         }
-        this.writer = new SteadyWriter(brokers.bootstrap(), TOPIC, SteadyWriter.PARTITIONS, Duration.ofMillis(500));
+        this.writer = MigrationRun.startWriter(brokers, TOPIC, MigrationRun.PARTITIONS, Duration.ofMillis(500));
     }
 
     /** Adds groups that an operator has Muster adopt, with commands at this node. */
@@ -101,8 +102,8 @@ final class OtherClientsRun implements AutoCloseable {
         startServer.run();
         inEach("migration", OtherClientGroup::migrate);
         long written = writer.finish();
-        assertThat(written % SteadyWriter.PARTITIONS).isZero();
-        inEach("end", group -> group.assertNothingIsLost(written / SteadyWriter.PARTITIONS));
+        assertThat(written % MigrationRun.PARTITIONS).isZero();
+        inEach("end", group -> group.assertNothingIsLost(written / MigrationRun.PARTITIONS));
         failures.assertAll();
     }
 

@@ -51,7 +51,7 @@ final class ReadRecords {
                         .map(reader -> shares.getOrDefault(reader, 0L))
                         .toList())
                 .as("the partitions of each reader of %s", groupId)
-                .allMatch(share -> share == SteadyWriter.PARTITIONS / readers.size(), "an equal share");
+                .allMatch(share -> share == MigrationRun.PARTITIONS / readers.size(), "an equal share");
     }
 
     synchronized long distinct() {
