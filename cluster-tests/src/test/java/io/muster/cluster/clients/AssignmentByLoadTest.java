@@ -10,6 +10,7 @@ import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.kit.PollLoop;
+import io.muster.cluster.kit.SteadyProducer;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import io.muster.rpc.proto.AdminWire.Finding;
@@ -26,19 +27,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.config.ConfigResource;
 import org.awaitility.Awaitility;
@@ -133,7 +130,8 @@ class AssignmentByLoadTest {
                 .findFirst()
                 .orElseThrow();
         List<Integer> hot = busy.getCurrent().getPartitions(0).getPartitionsList();
-        Traffic traffic = new Traffic(group, hot, ofBusy, ofOther);
+        Queue<Future<RecordMetadata>> sent = new ConcurrentLinkedQueue<>();
+        SteadyProducer traffic = startTraffic(group, partition -> hot.contains(partition) ? ofBusy : ofOther, sent);
         try (traffic;
                 Admin admin = Admin.create(Map.of("bootstrap.servers", muster.bootstrap()))) {
             await().untilAsserted(() -> assertThat(explain(node, request).getFindingsList())
@@ -170,7 +168,10 @@ class AssignmentByLoadTest {
             assertThat(health.get("membersNeeded").asInt()).as("%s", health).isPositive();
             assertThat(health.get("loadMoves").asInt()).as("%s", health).isPositive();
         }
-        List<String> written = traffic.written();
+        List<String> written = new ArrayList<>();
+        for (Future<RecordMetadata> each : sent) {
+            written.add(each.get().partition() + " " + each.get().offset());
+        }
         await().until(() -> read.get().size() >= written.size());
         assertThat(read.get().stream().sorted())
                 .isEqualTo(written.stream().sorted().toList());
@@ -214,38 +215,16 @@ class AssignmentByLoadTest {
     }
 
     /** Writes to every partition five times a second. */
-    private static final class Traffic implements AutoCloseable {
-        private final KafkaProducer<String, String> producer =
-                ClientSettings.at(KAFKA.brokers().bootstrap()).newProducer();
-        private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
-        private final Queue<Future<RecordMetadata>> sent = new ConcurrentLinkedQueue<>();
-
-        Traffic(String topic, List<Integer> hot, int ofHot, int ofOthers) {
-            Runnable write = () -> {
-                for (int partition = 0; partition < PARTITIONS; partition++) {
-                    for (int i = 0; i < (hot.contains(partition) ? ofHot : ofOthers); i++) {
-                        sent.add(producer.send(new ProducerRecord<>(topic, partition, "", "work")));
-                    }
+    private static SteadyProducer startTraffic(
+            String topic, IntUnaryOperator recordsOfPartition, Queue<Future<RecordMetadata>> sent) {
+        ClientSettings settings = ClientSettings.at(KAFKA.brokers().bootstrap());
+        return SteadyProducer.atFixedRate(settings, Duration.ofMillis(200), producer -> {
+            for (int partition = 0; partition < PARTITIONS; partition++) {
+                for (int i = 0; i < recordsOfPartition.applyAsInt(partition); i++) {
+                    sent.add(producer.send(topic, partition, "", "work"));
                 }
-            };
-            var unused = thread.scheduleAtFixedRate(write, 0, 200, TimeUnit.MILLISECONDS);
-        }
-
-        /** The partition and offset of each record. */
-        List<String> written() throws Exception {
-            List<String> written = new ArrayList<>();
-            for (Future<RecordMetadata> each : sent) {
-                written.add(each.get().partition() + " " + each.get().offset());
             }
-            return written;
-        }
-
-        @Override
-        public void close() {
-            thread.shutdown();
-            Awaitility.await().until(thread::isTerminated);
-            producer.close();
-        }
+        });
     }
 
     /** A consumer that takes a fixed time for each record. */

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.kit.PollLoop;
+import io.muster.cluster.kit.SteadyProducer;
 import io.muster.cluster.nodes.MusterCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,13 +19,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
  * Writes to each partition of a topic ten times a second, directly on the brokers, and reads it through Muster. A Java consumer with
@@ -39,8 +37,8 @@ final class SteadyReaders implements AutoCloseable {
     private final List<OtherClient> others = OtherClient.installed();
     private final String topic;
     private final String brokers;
-    private final KafkaProducer<String, String> producer;
-    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(1 + others.size());
+    private final SteadyProducer producer;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Set<String> modernGroups = new TreeSet<>();
     private final Map<String, ReadGaps> groups = new TreeMap<>();
     private final List<CompletableFuture<Void>> readers = new ArrayList<>();
@@ -52,8 +50,8 @@ final class SteadyReaders implements AutoCloseable {
         this.topic = topic;
         this.brokers = brokers.bootstrap();
         NumberedTopic.create(brokers.bootstrap(), topic, PARTITIONS, 1);
-        this.producer = ClientSettings.at(brokers.bootstrap()).with("acks", "1").newProducer();
-        var unused = threads.scheduleWithFixedDelay(this::write, 0, PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+        this.producer = SteadyProducer.withFixedDelay(
+                ClientSettings.at(brokers.bootstrap()).with("acks", "1"), PERIOD, this::write);
         this.javaReader = startJava(muster.bootstrap(), topic + "-java");
         for (OtherClient client : others) {
             startOther(client, muster.bootstrap());
@@ -101,9 +99,9 @@ final class SteadyReaders implements AutoCloseable {
                 .sum();
     }
 
-    private void write() {
+    private void write(SteadyProducer steady) {
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            var unused = producer.send(new ProducerRecord<>(topic, partition, "", ""));
+            steady.send(topic, partition, "", "");
         }
     }
 
@@ -144,7 +142,7 @@ final class SteadyReaders implements AutoCloseable {
         javaReader.stop();
         processes.forEach(Process::destroyForcibly);
         threads.shutdown();
-        await("the readers have ended").atMost(LIMIT).until(() -> threads.isTerminated() && javaReader.hasEnded());
         producer.close();
+        await("the readers have ended").atMost(LIMIT).until(() -> threads.isTerminated() && javaReader.hasEnded());
     }
 }
