@@ -3,18 +3,18 @@ package io.muster.core.load;
 import static io.muster.core.load.Measures.CATCH_UP;
 import static io.muster.core.load.Measures.SETTLING;
 
-/** The mean of what has arrived since the traffic last changed by more than its usual noise, in offsets per interval. Not thread-safe. */
+/** Estimates a unit's traffic, in offsets per sample interval, as the mean since the rate last changed by more than its noise. Not thread-safe. */
 final class ArrivalRate {
     private double recent;
     private double mean;
     private double meanAge;
-    /** The usual difference between two samples in a row. It is large if producers write in batches. */
+    /** The average difference between two consecutive rates. The noise is large if producers write in batches. */
     private double noise;
 
     private double last;
     private double peak;
     private double age;
-    /** The time since anything arrived; NaN until it first does. A batch is spread over the silence before it. */
+    /** The time since records last arrived, or NaN before the first ones. A batch's rate is its size divided by the silence before it. */
     private double silence = Double.NaN;
 
     private double lastSilence = 1;
@@ -31,7 +31,7 @@ final class ArrivalRate {
 
     private void add(double seen, double elapsed) {
         lastSilence = elapsed;
-        // A burst counts as a backlog, and as traffic only once it comes again.
+        // The rate is capped at twice the recent peak, so a burst counts as traffic only if it repeats.
         double rate = age == 0 ? seen : Math.min(seen, 2 * peak);
         peak = Math.max(seen, peak * Math.exp(-elapsed / CATCH_UP));
         noise += age == 0 ? 0 : share(elapsed, age, CATCH_UP) * (Math.abs(rate - last) - noise);
@@ -46,12 +46,12 @@ final class ArrivalRate {
         }
     }
 
-    /** Gives a plain mean while that is younger than the time constant. */
+    /** Returns a new sample's weight in a moving average. An average that is younger than its time constant is a plain mean. */
     private static double share(double elapsed, double age, double timeConstant) {
         return Math.min(1, elapsed / Math.min(age, timeConstant));
     }
 
-    /** Falls once the silence is too long for a gap between batches, or between rare records. */
+    /** Returns the rate, which decays once the silence is more than twice the usual gap between batches or between rare records. */
     double get() {
         double usual = 2 * Math.max(lastSilence, 1 / mean);
         return silence > usual ? mean * Math.exp(1 - silence / usual) : mean;

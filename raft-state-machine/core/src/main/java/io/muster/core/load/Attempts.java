@@ -10,28 +10,28 @@ import io.muster.core.value.load.LoadWeights;
 import java.util.List;
 
 /**
- * The rounds of moves against one overload. Offsets are not work, and a capacity may be a guess, so each round is compared with the best
- * assignment before it. Times are in sample intervals. Not thread-safe.
+ * Tracks the rounds of moves that try to end one overload. A round can fail, because offsets do not measure work and a capacity may be a guess. Each round is
+ * therefore compared with the best assignment before it. Times are in sample intervals. Not thread-safe.
  */
 final class Attempts {
-    /** A round that has failed has taught a capacity or a cost, so there are more. */
+    /** Several rounds may fail, because a failed round reveals a capacity or a topic's cost that improves the next plan. */
     private static final int MAX_FAILURES = 4;
 
     private final TopicCosts costs;
     private final LoadWeights weights;
-    /** The group before the first round. */
+    /** The group's measures before the first round. */
     private final Measures first;
 
     private final double firstRoundAt;
-    /** The group under the assignment to go back to. */
+    /** The group's measures under the best assignment so far, which an undo restores. */
     private Measures best;
 
     private double lastRoundAt;
     private int failures;
-    /** A unit that stayed as far behind whoever owned it, and whatever else its owner read. */
+    /** A unit whose backlog the moves did not affect, as when a consumer has one thread per partition. No further round is planned once one is found. */
     private int selfLimited = NOBODY;
 
-    /** Begins with the first round. The measures and weights are from before it. */
+    /** Records the first round. The measures and weights are those from before its moves. */
     Attempts(double now, Measures measures, LoadWeights weights, TopicCosts costs) {
         this.costs = costs;
         this.weights = weights;
@@ -41,11 +41,12 @@ final class Attempts {
         lastRoundAt = now;
     }
 
-    /** @param measures from before the round */
+    /** Records a later round. The measures are those from before its moves. */
     void onRound(double now, Measures measures, Verdict verdict) {
         Comparison comparison = compare(now, measures);
         failures += comparison.hasFailed() ? 1 : 0;
-        // What seemed the best may have been judged too early, so it must stand against the start again.
+        // An undo restores an assignment that may have been rated best too early, so the next comparison is with the
+        // original assignment.
         best = verdict == Verdict.UNDO
                 ? first
                 : comparison.hasFailed()
@@ -54,7 +55,7 @@ final class Attempts {
         lastRoundAt = now;
     }
 
-    /** Whether what these rounds have shown no longer counts, because the load or the members have changed. */
+    /** Whether the weights, members or units have changed since the first round, which makes the results of these rounds meaningless. */
     boolean isOutdated(Measures measures, LoadWeights present) {
         return present.differsFrom(weights) || !ids(measures.layout()).equals(ids(first.layout()));
     }
@@ -65,7 +66,7 @@ final class Attempts {
                 layout.units().stream().map(Layout.Unit::id).toList());
     }
 
-    /** Some member must be overloaded. */
+    /** Decides whether to wait for the last round's effect, plan another round, undo the moves or give up. Some member must be overloaded. */
     Outcome next(double now, Measures measures) {
         lastRoundAt = measures.layout().awaitsWarmUps() ? now : lastRoundAt;
         Comparison comparison = compare(now, measures);

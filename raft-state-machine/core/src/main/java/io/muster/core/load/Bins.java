@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/** Units with weights on members with capacities, by their index in a {@link Layout}. */
+/** A mutable assignment of weighted units to members with capacities. Units and members are indexes into a {@link Layout}. */
 final class Bins {
     final double[] weights;
     final double[] capacities;
     final int[] owners;
 
-    /** The members, the least busy first. */
+    /** The members, ordered from the least busy to the busiest. */
     final NavigableSet<Integer> byBusy;
 
     private final double[] loads;
     private final List<NavigableSet<Integer>> units = new ArrayList<>();
 
-    /** @param capacities each above 0 */
+    /** @param capacities the capacity of each member, which must be above 0 */
     Bins(double[] weights, double[] capacities, int[] owners) {
         this.weights = weights;
         this.capacities = capacities;
@@ -42,7 +42,7 @@ final class Bins {
         }
     }
 
-    /** The member's load as a share of its capacity. */
+    /** Returns the member's load as a share of its capacity. */
     double busy(int member) {
         return loads[member] / capacities[member];
     }
@@ -55,7 +55,7 @@ final class Bins {
         return (loads[member] - weights[unit]) / capacities[member];
     }
 
-    /** The heaviest first. */
+    /** Returns the member's units, heaviest first. */
     NavigableSet<Integer> unitsOf(int member) {
         return units.get(member);
     }

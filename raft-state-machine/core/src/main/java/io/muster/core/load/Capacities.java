@@ -9,14 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** Guesses what members can handle. Only one with a backlog shows its capacity; of the others, a lower bound is known. */
+/** Guesses the members' capacities. Only a member with a backlog shows its capacity; for the others, only a lower bound is known. */
 final class Capacities {
-    /** How many times their load the others are taken to handle if the overloaded are slow: enough for a second unit beside one. */
+    /** If the overloaded members are slow, the others are assumed to handle this many times their load, which lets a member with one unit take a second. */
     static final double ROOM = 2.3;
 
     private Capacities() {}
 
-    /** Each above 0; the most careful guess first, which is that the members are alike. Some member must be overloaded. */
+    /**
+     * Returns one or two guesses, each with a capacity above 0 for every member. The first guess is cautious, and assumes that the members are alike. The
+     * second assumes that the overloaded members are slower than the rest. Some member must be overloaded.
+     */
     static List<double[]> guesses(Measures measures) {
         double measured = measures.median(member -> member.capacity() > 0, OfMember::capacity);
         double alike = Math.max(measured, measures.max(OfMember::isKnown, OfMember::proven));
@@ -24,7 +27,7 @@ final class Capacities {
         List<double[]> guesses = new ArrayList<>();
         guesses.add(assumed(measures, member -> alike * Math.min(1, member.storedCapacity())));
         double handled = measures.median(OfMember::keepsUp, OfMember::handled);
-        // Once several members that are not slow have shown their capacity, that says more than a guess.
+        // The optimistic guess is dropped once more than two members that are not slow have a measured capacity.
         if (mayBeSlow(measures) && measures.count(member -> member.capacity() > handled) <= 2) {
             guesses.add(assumed(
                     measures,
@@ -34,8 +37,8 @@ final class Capacities {
     }
 
     /**
-     * Whether an overloaded member is slower than one that keeps up, or has been one of few for a while. Otherwise all may be waiting
-     * for the same thing, such as a database, and those that keep up have no room either.
+     * Whether an overloaded member is measurably slower than one that keeps up, or the overload has lasted long enough to assume so. Otherwise all members may
+     * be waiting for the same resource, such as a database, and those that keep up have no spare capacity either.
      */
     private static boolean mayBeSlow(Measures measures) {
         double proven = measures.max(OfMember::keepsUp, OfMember::proven);
@@ -55,12 +58,12 @@ final class Capacities {
         return measures.count(member -> member.isOverloaded() && member.capacity() < MARGIN * handled) > 0;
     }
 
-    /** Whether the next samples will tell a slow member from a slowdown of all. */
+    /** Whether planning should wait, because further samples will show whether a few members are slow or the whole group has slowed down. */
     static boolean areUndecided(Measures measures) {
         return areFew(measures) && seemSlow(measures) && !mayBeSlow(measures);
     }
 
-    /** A member that works off a backlog may get more, so its measure counts without its error. */
+    /** Prefers measured capacities to the guess. A member that is catching up may be given more units, so its timing error is deducted. */
     private static double[] assumed(Measures measures, ToDoubleFunction<OfMember> guess) {
         return measures.members().stream()
                 .mapToDouble(member -> member.isMeasuredNow() && !member.isOverloaded() && member.capacity() > 0

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 
-/** A member's commits since it last fell behind or caught up, and the one before. Units are those of {@link Measures}. Not thread-safe. */
+/** A member's commits since it last fell behind or caught up, plus the commit before. Times and rates are as in {@link Measures}. Not thread-safe. */
 final class CommitSeries {
-    /** Fewer show neither a pace nor a trend. */
+    /** Fewer commits than this show neither a pace nor a trend. */
     private static final int MIN_COMMITS = 3;
 
     private static final int MAX_COMMITS = 24;
@@ -22,11 +22,11 @@ final class CommitSeries {
     /**
      * A sample in which the member had committed, or had nothing to commit.
      *
-     * @param pause the time since it last committed anything; 0 if that is not known
-     * @param processed in all
-     * @param lag all that has arrived, less all that it has processed
-     * @param backlog 0 if it keeps up
-     * @param age as in {@link UnitRate.Step}
+     * @param pause the time since the member's previous commit, or 0 if that is unknown or the member had nothing to commit
+     * @param processed the running total of the offsets that the member has committed
+     * @param lag the running total of the offsets that have arrived, minus those processed
+     * @param backlog the offsets that the commit left behind, or 0 if the member keeps up
+     * @param age the age of the oldest record left behind, as in {@link UnitRate.Step}
      */
     record Commit(double at, double pause, long processed, long lag, long backlog, double age) {}
 
@@ -42,7 +42,7 @@ final class CommitSeries {
         }
     }
 
-    /** Older commits are kept further apart, because a slight overload takes long to show. */
+    /** Returns the index of the commit to drop. Old commits are thinned out instead of expired, because a slight overload takes long to show. */
     private int leastMissed() {
         return IntStream.range(2, commits.size() - MIN_COMMITS)
                 .boxed()
@@ -67,7 +67,7 @@ final class CommitSeries {
         return commits.isEmpty() ? 0 : latest().backlog();
     }
 
-    /** Whether the commits are too few or too old to say how the member is doing. */
+    /** Whether the commits are too few or too old to show how the member is doing. */
     boolean isStale(double now) {
         return commits.size() < 2 || now - latest().at() > 2 * Math.max(1, longestPause()) + MARGIN;
     }
@@ -76,7 +76,7 @@ final class CommitSeries {
         return commits.stream().mapToDouble(Commit::pause).max().orElse(0);
     }
 
-    /** 0 if none is known. */
+    /** Returns the shortest time between two commits, or 0 if none is known. */
     double shortestPause() {
         return commits.stream()
                 .mapToDouble(Commit::pause)
@@ -85,7 +85,10 @@ final class CommitSeries {
                 .orElse(0);
     }
 
-    /** Goes back for as long as one pace explains all commits, each of which was seen up to one interval late. Empty if they are too few. */
+    /**
+     * Returns the commit from which the member's pace has been constant, or empty if there are too few commits. The search goes back for as long as one pace
+     * explains all commits, given that a sample sees each commit up to one interval late.
+     */
     Optional<Commit> startOfPresentPace() {
         int first = backlog() > 0 && commits.get(0).backlog() == 0 ? 1 : 0;
         int last = commits.size() - MIN_COMMITS;
@@ -95,7 +98,7 @@ final class CommitSeries {
             double done = (double) (latest().processed() - commits.get(index).processed());
             double elapsed = since(commits.get(index));
             if (done / elapsed < least || done / elapsed > most) {
-                // The pace changed some time before that shows.
+                // A change of pace shows late, so only the newer half of the span is used.
                 return Optional.of(commits.get((index + last + 1) / 2));
             }
             least = Math.max(least, done / (elapsed + 1));
@@ -105,8 +108,9 @@ final class CommitSeries {
     }
 
     /**
-     * How fast the backlog has lately grown at most, or shrunk at least if below 0. Empty if it is level. A trend must show in both halves
-     * of a span, so that one burst is none, and also in the age, because a retry topic holds more records when more arrive.
+     * Returns the backlog's recent growth in offsets per interval (negative if it shrinks), or empty if it is steady. Of several spans, the highest value
+     * counts. A trend must show in both halves of a span, to rule out a single burst, and in the records' age, because a retry topic holds more records when
+     * more arrive.
      */
     OptionalDouble trend(double lagError, double ageError) {
         double growth = Double.NEGATIVE_INFINITY;

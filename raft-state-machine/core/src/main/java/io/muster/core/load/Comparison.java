@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.stream.IntStream;
 
-/** A group's present assignment against an earlier one of the same members and units, both with the present traffic. */
+/** Compares a group's current assignment with an earlier one of the same members and units. Both are evaluated with the current traffic. */
 final class Comparison {
     private final Measures earlier;
     private final Measures measures;
@@ -20,7 +20,7 @@ final class Comparison {
     private final Outlook undone;
     private final boolean isLongAgo;
 
-    /** @param isLongAgo whether a member's pace may have changed for other reasons than the moves */
+    /** @param isLongAgo whether the moves are so old that a member's pace may have changed for other reasons */
     Comparison(Measures earlier, Measures measures, boolean isLongAgo) {
         this.earlier = earlier;
         this.isLongAgo = isLongAgo;
@@ -43,7 +43,10 @@ final class Comparison {
         undone = Outlook.of(measures, then, undoneOwners, affected);
     }
 
-    /** The capacities under one assignment. A member that kept up with it had room, whatever it handled of other records. */
+    /**
+     * Returns the members' capacities under the first argument's assignment. A member that kept up with that assignment is assumed to have had spare capacity,
+     * even if it was slower under the other one, where it read other records.
+     */
     private double[] shown(Measures one, Measures other) {
         double[] rates = measures.rates(one.owners());
         return IntStream.range(0, rates.length)
@@ -58,7 +61,7 @@ final class Comparison {
                 .toArray();
     }
 
-    /** Whether all members that gave or got a unit have shown their new pace. */
+    /** Whether every member that lost or gained a unit has shown its new pace. */
     boolean isMeasured() {
         return affected.stream()
                 .allMatch(member -> measures.members().get(member).isKnown());
@@ -68,7 +71,7 @@ final class Comparison {
         return !affected.isEmpty() && !present.isBetterThan(undone);
     }
 
-    /** If each is better in one respect, the earlier one wins only at first. */
+    /** Whether the moves should be undone. If each assignment is worse in one respect, the earlier one wins only while the moves are recent. */
     boolean isWorse() {
         return present.isWorseThan(undone) && !(isLongAgo && undone.isWorseThan(present));
     }
@@ -79,8 +82,8 @@ final class Comparison {
     }
 
     /**
-     * A unit that was behind beside others that were not, if the moves have changed neither which units are behind nor how fast they
-     * fall back. That is how a thread for each partition shows. {@link Layout#NOBODY} otherwise.
+     * Returns a unit that no move can speed up, or {@link Layout#NOBODY}. Such a unit was behind while others of the same member kept up, and the moves changed
+     * neither which units are behind nor how fast they fall back. A consumer with one thread per partition behaves like this.
      */
     int selfLimited() {
         int[] owners = earlier.owners();

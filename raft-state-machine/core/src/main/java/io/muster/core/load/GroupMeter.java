@@ -19,7 +19,7 @@ import java.util.function.Function;
 
 /** Turns samples of a group's offsets into {@link Measures}. Not thread-safe. */
 final class GroupMeter {
-    /** Fewer offsets than this are no backlog. */
+    /** A member has a backlog only if its commits leave at least this many offsets behind. */
     private static final int MIN_BACKLOG = 5;
 
     final TopicCosts costs = new TopicCosts();
@@ -32,10 +32,10 @@ final class GroupMeter {
         this.intervalMillis = intervalMillis;
     }
 
-    /** One member's units in one sample. */
+    /** The totals of one member's units in one sample. */
     private static final class Share {
         Step step = Step.NOTHING;
-        /** A partition that stands still while the others are read to their end says nothing of the member's pace. */
+        /** The backlog of only those units that had a commit. A partition that stands still while the others are drained says nothing about the pace. */
         long waitingAfterCommit;
 
         final Map<String, Double> processedByKey = new HashMap<>();
@@ -43,7 +43,7 @@ final class GroupMeter {
         boolean hasStuck;
     }
 
-    /** @param restedAt when the group was last without an overload and its aftermath */
+    /** @param restedAt when the group was last at rest: all members kept up, and no backlog had been measured for {@link Measures#CATCH_UP} */
     Measures onSample(
             double now,
             Layout layout,
@@ -107,7 +107,7 @@ final class GroupMeter {
         return units;
     }
 
-    /** Adds the unit's step to its reader's share, and returns what waits in it. */
+    /** Adds the unit's progress to the totals of the member that reads it, and returns the number of offsets that wait in the unit. */
     private long read(
             double now,
             Layout layout,
@@ -144,7 +144,8 @@ final class GroupMeter {
             pace.restart();
             return;
         }
-        // The records that a new leader finds waiting have no known age. Few are held for so long, or in such numbers.
+        // A new leader does not know the age of the records that it finds waiting. Applications rarely hold records
+        // this long or in such numbers on purpose, so the backlog counts as real.
         double leastAge = Math.max(now, (double) step.waiting() / Math.max(share.rate, pace.handled()));
         if (Double.isNaN(step.age()) && leastAge > 2 * CATCH_UP) {
             step = new Step(

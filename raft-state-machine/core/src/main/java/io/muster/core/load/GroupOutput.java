@@ -7,9 +7,9 @@ import io.muster.core.load.Measures.OfUnit;
 import java.util.Arrays;
 
 /**
- * What an overloaded group gets done at one size. Units are those of {@link Measures}.
+ * The throughput of an overloaded group at one size. Times and rates are as in {@link Measures}.
  *
- * @param capacity of a typical member, so one that is known to be slow counts for more than it shows
+ * @param capacity the capacity of a typical member; the measurement of a member that is known to be slow is scaled up
  */
 record GroupOutput(double at, int size, double throughput, double capacity, int behind, double backlog) {
     static GroupOutput of(double now, Measures measures) {
@@ -23,7 +23,7 @@ record GroupOutput(double at, int size, double throughput, double capacity, int 
                     ? member.handled()
                     : member.keepsUp() ? rates[index] : Math.min(capacity, rates[index]);
         }
-        // The new members of a frozen group get nothing to do.
+        // Only owners count while moves are blocked, because the new members of a frozen group get no units.
         long working = measures.layout().obstacle().isEmpty()
                 ? rates.length
                 : Arrays.stream(measures.owners())
@@ -39,7 +39,7 @@ record GroupOutput(double at, int size, double throughput, double capacity, int 
                 measures.total(OfUnit::backlog));
     }
 
-    /** Whether members were added, have left the throughput as it was, and have relieved none without slowing the rest. */
+    /** Whether the group grew in vain: its throughput is about the same, and either no fewer members are behind or the typical member has slowed down. */
     boolean isCappedLike(GroupOutput before) {
         double gain = Math.cbrt((double) size / before.size);
         return size > before.size

@@ -15,64 +15,64 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds how many members a group needs, as a loop with an autoscaler. The number rises while the group is overloaded and the last step
- * has helped, and falls while all keep up. A measured capacity sizes the steps. Without one, only a trial can shrink the group, or the return from steps that gained nothing.
- * Units are those of {@link Measures}. Not thread-safe.
+ * Computes how many members a group needs, in a feedback loop with an autoscaler. The recommendation rises while the group is overloaded and the last increase
+ * has helped, and falls while all members keep up. A measured capacity determines the size of each step. Without one, the group shrinks only to try a smaller
+ * size, or to take back an increase that gained nothing. Times and rates are as in {@link Measures}. Not thread-safe.
  */
 final class GroupSize {
-    /** Without a capacity, the group tries to do with this share of its members. */
+    /** If no capacity is known, a trial shrinks the group to this share of its members, or further if the units fit. */
     private static final double TRIAL = 2.0 / 3;
-    /** By Kubernetes' default, a rolling restart makes a group up to this many times as large. */
+    /** With Kubernetes' default {@code maxSurge}, a rolling restart makes a group up to this many times as large. */
     private static final double SURGE = 1.25;
-    /** Members are added to work a backlog off in this time. */
+    /** An increase adds enough members to work off the backlog in this time. */
     private static final double DRAIN = 9;
-    /** The wait until a failed step is tried again grows fourfold with each failure, up to a day at the default interval. */
+    /** The longest wait before a failed step is retried: a day at the default interval. The wait grows fourfold with each failure. */
     private static final double MAX_WAIT = 24 * Measures.HORIZON;
 
-    /** Otherwise only a measurement takes the number below the present size. */
+    /** Whether trials are allowed. Without them, only a measured capacity or an increase that gained nothing can shrink the group. */
     boolean triesSmallerSizes;
 
     private int needed;
-    /** When the number last rested on evidence. Without any, it returns to the present size. */
+    /** When evidence last supported the recommendation. After {@link Measures#CATCH_UP} without any, it returns to the group's settled size. */
     private double concludedAt = Double.NEGATIVE_INFINITY;
-    /** When the members last changed or did not all keep up, and when they last did. */
+    /** When the membership last changed or the group was last not calm. A group is calm if all members keep up and nearly all traffic is being read. */
     private double unsettledAt;
 
     private double calmAt;
     private List<String> memberIds = List.of();
     private double changedAt;
-    /** Without the members that a rolling restart adds or takes for a moment. */
+    /** The group's size, ignoring the members that a rolling restart adds or removes for a moment. */
     private int settledSize;
-    /** Whether members have only joined since the first sample, which may have come while they were starting. */
+    /** Whether the group may still be starting: since the first sample, members have only joined, and the membership has never settled. */
     private boolean isStarting = true;
 
     private int firstSize;
-    /** Whether the size has ever changed to the number, which suggests an autoscaler. */
+    /** Whether the group's size has ever changed to the recommendation, which suggests that an autoscaler follows it. */
     private boolean isFollowed;
 
-    /** Of a typical member; 0 if it is not known. */
+    /** The capacity of a typical member, or 0 if it is unknown. */
     private double capacity;
-    /** By what share it may be too low. A group that has not been overloaded gets the benefit of that doubt. */
+    /** The share by which the capacity may be too low. A group that has not been overloaded grows only if the higher capacity would not suffice. */
     private double doubt;
-    /** The most that a member has handled. A capacity below it comes from a slowdown, which may soon pass. */
+    /** The highest pace that any member has shown. A capacity below the peak indicates a slowdown, which may soon pass. */
     private double peak;
-    /** The rate per member that the group last could not handle. */
+    /** The rate per member at which the group last failed to keep up. */
     private double tooMuch = Double.POSITIVE_INFINITY;
-    /** What a member must have handled for the last overload to end when it did. */
+    /** The pace that the average member must have had for the last overload to end when it did. */
     private double drainPace;
 
-    /** Whether the known capacity is being put to the test. */
+    /** Whether the recommendation is deliberately too low for the known capacity, to test whether that capacity still holds. */
     private boolean isTrial;
 
     private double wait = 2 * CATCH_UP;
     private double retryAt;
-    /** The overloaded group at the last decision, before it last grew, and before it grew for nothing. */
+    /** The overloaded group at the last decision. The next two fields hold it before its last increase, and before an increase that gained nothing. */
     private @Nullable GroupOutput last;
 
     private @Nullable GroupOutput beforeStep;
     private @Nullable GroupOutput cap;
 
-    /** The size before the group grew for nothing, until it is back there or that is long ago; otherwise 0. */
+    /** The size before an increase that gained nothing. The value is 0 if there was none, the group is back at that size, or the increase was long ago. */
     private int sizeToRestore;
 
     void onSample(double now, Measures measures, Outcome outcome, double targetBusy) {
@@ -89,7 +89,7 @@ final class GroupSize {
         boolean hasGrown = isStarting && size > Math.ceil(SURGE * firstSize);
         settledSize = settledSize == 0 || isSettled || hasGrown ? size : settledSize;
         if (measures.layout().awaitsWarmUps() && last != null) {
-            // The last step has yet to take effect.
+            // The last step takes effect only when the warm-ups finish.
             changedAt = now;
             concludedAt = now;
             return;
@@ -117,7 +117,7 @@ final class GroupSize {
         sizeToRestore = size > sizeToRestore && now < retryAt + 2 * CATCH_UP ? sizeToRestore : 0;
         boolean keepsSize = !triesSmallerSizes && !isMeasured() && sizeToRestore == 0;
         if (keepsSize || (cap == null && now - calmAt >= SETTLING)) {
-            // A group that is behind, stuck or paused keeps its members even with a known capacity.
+            // A group that is behind, stuck or paused keeps its members, even if its capacity is known.
             needed = Math.max(needed, Math.min(size, settledSize));
         }
         int most = Math.max(measures.units().size(), keepsSize ? settledSize : 0);
@@ -135,10 +135,10 @@ final class GroupSize {
             wait = Math.min(MAX_WAIT, 4 * wait);
         }
         GroupOutput before = beforeStep != null && output.isCappedLike(beforeStep) ? beforeStep : output;
-        // One added member proves little, because records may have become costlier at the same time.
+        // One added member does not prove a cap, because records may have become costlier at the same time.
         cap = output.size() > before.size() + 1 ? before : null;
         boolean hasMoves = outcome.verdict() == LoadAdvice.Verdict.MOVE;
-        // An autoscaler must not wait for moves that are off or blocked.
+        // An autoscaler must not wait forever for moves that are disabled or blocked.
         boolean isUnheeded =
                 hasMoves && isFollowed && measures.max(OfMember::isOverloaded, OfMember::overloadedFor) > CATCH_UP / 2;
         boolean canBeSplit = Packing.canBeSplit(measures, hasMoves && !isUnheeded);
@@ -164,13 +164,13 @@ final class GroupSize {
         tooMuch = rate > output.throughput() ? rate / output.size() : tooMuch;
         capacity = Math.max(output.capacity(), measures.max(OfMember::isKnown, OfMember::proven));
         int toDrain = Packing.loosely(measures, unit -> unit.rate() + unit.backlog() / DRAIN, capacity);
-        // Kubernetes ignores a change of a tenth.
+        // The step must exceed 10%, because Kubernetes' autoscaler ignores smaller changes.
         needed = Math.max(
                 (int) (MARGIN * output.size()) + 1,
                 Math.max(toDrain, Packing.atTarget(measures, capacity, targetBusy)));
     }
 
-    /** A slow member says nothing about the others. */
+    /** Whether a measured capacity can stand for all members. A capacity that is not clearly above what others handle may be that of a slow member. */
     private static boolean isTypical(double measured, Measures measures) {
         return measured > MARGIN * measures.max(OfMember::keepsUp, OfMember::handled);
     }
@@ -183,7 +183,7 @@ final class GroupSize {
         cap = null;
     }
 
-    /** Forgets a capacity that members have exceeded, and takes one from those that work off a burst in their only topic. */
+    /** Discards a capacity that the members have exceeded, and measures a new one from members that are working off a burst in a single topic. */
     private void reviseCapacity(double now, Measures measures) {
         if (Math.max(drainPace, measures.max(OfMember::isKnown, OfMember::proven)) > MARGIN * capacity) {
             capacity = 0;
@@ -203,10 +203,10 @@ final class GroupSize {
         int size = measures.members().size();
         double rate = measures.total(OfUnit::arrivals);
         double calmFor = now - unsettledAt;
-        // Records may have become cheaper, and only a size that should be too small can show it.
+        // Records may have become cheaper to process, which shows only at a size that should be too small.
         int tooFew = capacity == 0 ? 0 : (int) (rate / capacity / MARGIN);
         if (isTrial && size > tooFew && now - retryAt > 2 * CATCH_UP) {
-            // The autoscaler does not go so low.
+            // The autoscaler has not followed the trial, probably because of its minimum size.
             retryAt = now + MAX_WAIT;
         }
         isTrial = triesSmallerSizes && isFollowed && now >= retryAt && tooFew > 0;
@@ -214,7 +214,7 @@ final class GroupSize {
             needed = tooFew;
             capacity = size <= tooFew && calmFor >= CATCH_UP ? 0 : capacity;
         } else if (capacity > 0) {
-            // In the middle of an overload, only its rules add or remove members.
+            // Until the overload has ended, only onOverload may add or remove members.
             int most = Math.max(
                     settledSize,
                     last != null ? needed : Packing.atTarget(measures, capacity / (1 - doubt), targetBusy));
@@ -235,7 +235,7 @@ final class GroupSize {
         concludedAt = capacity > 0 || calmFor >= SETTLING ? now : concludedAt;
     }
 
-    /** Empty before the first sample. */
+    /** Returns the recommended number of members, or empty before the first sample. */
     OptionalInt needed() {
         return needed == 0 ? OptionalInt.empty() : OptionalInt.of(needed);
     }
@@ -244,7 +244,7 @@ final class GroupSize {
         return capacity > 0 && !isTrial;
     }
 
-    /** Whether the members wait for something that they share, so that moves would gain nothing either. */
+    /** Whether more members have failed to raise the throughput. The members then wait for a shared resource, so moves would not help either. */
     boolean isCapped() {
         return cap != null;
     }

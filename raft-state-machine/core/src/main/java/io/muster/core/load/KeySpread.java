@@ -14,16 +14,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes which units a placement moves, and where to, so that each key is spread by itself. An exchange lowers the sum of the squares
- * of each member's load in each key. Costs O(units log units).
+ * Adjusts which units a placement moves, and where to, so that each key (a topic or subtopology) is spread evenly by itself. Exchanges of units lower the sum
+ * of the squares of each member's load in each key. The cost is O(units log units).
  */
 final class KeySpread {
-    /** What the total counts beside one key. It only breaks near ties, so that a hot unit does not push other keys away. */
+    /** The weight of a member's total load, relative to one key. The total only breaks near ties, so that a hot unit does not push other keys away. */
     private static final double TOTAL_WEIGHT = 0.1;
 
     private static final int MAX_ROUNDS = 4;
 
-    /** The moving units of a round share these tries for each kind of partner, so a small group tries all partners. */
+    /** The number of partners of each kind that one round tries, divided among the moving units. A small group therefore tries every partner. */
     private static final int SHARED_TRIES = 5_000;
 
     private final Layout layout;
@@ -36,7 +36,7 @@ final class KeySpread {
     private double newcomerWeight;
     private long cursor;
 
-    /** The unit goes to a member, and the partner takes its place. A unit that moves alone is its own partner. */
+    /** A move of a unit to another member, in which the partner goes to the unit's former owner. A unit that moves alone is its own partner. */
     private record Exchange(int unit, int to, int partner, double gain) {}
 
     private KeySpread(Layout layout, Bins bins, int[] before, Layout.Fit takes) {
@@ -55,18 +55,19 @@ final class KeySpread {
 
     /**
      * @param before the owners before the placement
-     * @param takes whether the member may take the unit although it had an owner
+     * @param takes whether a member may take a unit that had another owner before the placement
      */
     static void improve(Layout layout, Bins bins, int[] before, Layout.Fit takes) {
         if (layout.units().stream().map(unit -> unit.id().key()).distinct().count() > 1) {
             KeySpread spread = new KeySpread(layout, bins, before, takes);
-            // Two old members can trade keys only through a newcomer, which is uneven in between.
+            // Two existing members can trade keys only through a new member, which is uneven in the meantime. The first
+            // pass therefore gives new members less weight.
             spread.exchangeAll(0.25);
             spread.exchangeAll(1);
         }
     }
 
-    /** @param newcomerWeight what the squares of a newcomer count */
+    /** @param newcomerWeight the weight, in the sum of squares, of a member that had no units before */
     private void exchangeAll(double newcomerWeight) {
         this.newcomerWeight = newcomerWeight;
         List<Integer> all = owned().boxed().toList();
@@ -86,7 +87,7 @@ final class KeySpread {
         }
     }
 
-    /** Makes the best exchange with one of the partners, if any gains. A prime stride scatters the tries. */
+    /** Makes the best exchange with one of the partners, and returns whether there was one with a gain. A prime stride scatters the tries over the list. */
     private boolean exchange(int unit, List<Integer> partners, int tries) {
         Exchange best = null;
         for (int left = Math.min(tries, partners.size()); left > 0; left--) {
@@ -112,14 +113,14 @@ final class KeySpread {
         }
         boolean needsWarmUp =
                 !layout.keepsPreference(unit, from, to) || !layout.keepsPreference(partner, bins.owners[partner], from);
-        // A further move, or a warm-up, must gain half of what evening out two average units does.
+        // An extra move or a warm-up costs 1, which is half the gain of evening out two average units.
         double gain = gain(unit, to, partner) - (needsWarmUp || moves(unit, to) + moves(partner, from) > 0 ? 1 : 0);
         return gain > (best == null ? 0 : best.gain) + EPSILON && fits(unit, to) && fits(partner, from)
                 ? new Exchange(unit, to, partner, gain)
                 : best;
     }
 
-    /** What the sum of squares loses. It is 0 if both the totals and the counts get less even, so equal weights keep even counts. */
+    /** Returns how much the exchange lowers the sum of squares, or 0 if both total loads and unit counts get less even. Equal weights thus keep even counts. */
     private double gain(int unit, int to, int partner) {
         int from = bins.owners[unit];
         int other = bins.owners[partner];
@@ -146,7 +147,7 @@ final class KeySpread {
             peakBefore = Math.max(peakBefore, load / capacity);
             peakAfter = Math.max(peakAfter, (load + added) / capacity);
         }
-        // The squares alone would overfill a slow member by up to half a unit.
+        // The sum of squares alone would overfill a slow member by up to half a unit.
         boolean isEven = Math.min(totals, counts) <= EPSILON && (!isOneKey || peakAfter <= peakBefore + EPSILON);
         return isEven ? -keys - TOTAL_WEIGHT * totals : 0;
     }
@@ -167,7 +168,7 @@ final class KeySpread {
         return to == bins.owners[unit] || to == before[unit] || before[unit] == NOBODY || takes.allows(unit, to);
     }
 
-    /** A task may leave its state only if it has an owner to run it during the warm-up. */
+    /** Whether the member may take the unit. A task may move away from its state only if a previous owner can run it during the warm-up. */
     private boolean fits(int unit, int to) {
         int from = bins.owners[unit];
         boolean canWarmUp = !layout.fit().isPreferenceLasting() && before[unit] != NOBODY;
@@ -185,7 +186,7 @@ final class KeySpread {
         return layout.units().get(unit).id().key();
     }
 
-    /** What the member has of the unit's key beyond its share. */
+    /** Returns the member's load in the unit's key, minus its fair share of that key. */
     private double surplus(int member, int unit) {
         Double load = keyLoads.get(member).get(key(unit));
         return (load == null ? 0 : load) - Objects.requireNonNull(keyLevels.get(key(unit))) * bins.capacities[member];

@@ -6,8 +6,8 @@ import java.util.List;
 /**
  * A group of any type as assignment by load sees it. Members and units are referred to by their index.
  *
- * @param obstacle why nothing may be moved now, as in {@code the group is frozen}; empty if something may
- * @param awaitsWarmUps whether the obstacle is that moves or new members have yet to take effect
+ * @param obstacle why no unit may move now, such as {@code the group is frozen}; empty if moves are allowed
+ * @param awaitsWarmUps whether the obstacle is that earlier moves or new members have yet to take effect
  */
 public record Layout(List<Member> members, List<Unit> units, Fit fit, String obstacle, boolean awaitsWarmUps) {
     public static final int NOBODY = -1;
@@ -22,15 +22,15 @@ public record Layout(List<Member> members, List<Unit> units, Fit fit, String obs
     }
 
     /**
-     * @param stableId what names it across a restart, as far as anything does
-     * @param takesNew false if it is drained or away
+     * @param stableId an id that survives a restart of the member, as far as the member has one
+     * @param takesNew whether the member may be given more units; false if it is drained or away
      */
     public record Member(String id, String stableId, boolean takesNew) {}
 
     /**
-     * @param partitions those that it reads
-     * @param owner the member that has it in its target, or {@link #NOBODY}
-     * @param isRead false while it is paused, on its way to the owner, or restoring
+     * @param partitions the partitions that the unit reads
+     * @param owner the member whose target assignment has the unit, or {@link #NOBODY}
+     * @param isRead false while the unit is paused, is being handed over to its owner, or is restoring its state
      */
     public record Unit(UnitId id, List<UnitId> partitions, int owner, boolean isRead) {
         public Unit {
@@ -38,23 +38,23 @@ public record Layout(List<Member> members, List<Unit> units, Fit fit, String obs
         }
     }
 
-    /** Which unit may go where. Each answer must be cheap. */
+    /** Says which members may take a unit, and which ones the unit prefers. The methods are called in inner loops, so they must be cheap. */
     public interface Fit {
         Fit ANY = (unit, member) -> true;
 
         boolean allows(int unit, int member);
 
-        /** Whether the unit is better off with some members than with others, as in the zone of a replica. */
+        /** Whether some members suit the unit better than others, such as those in the zone of a replica. */
         default boolean hasPreference(int unit) {
             return false;
         }
 
-        /** False if a unit comes to prefer any new owner, as a task does after a warm-up. */
+        /** Whether preferences are fixed. They are not if a unit comes to prefer any new owner, as a task does after a warm-up. */
         default boolean isPreferenceLasting() {
             return true;
         }
 
-        /** A planned move never takes a unit from a member that it prefers to one that it does not. */
+        /** Whether the unit prefers this member. A planned move never takes a unit from a preferred member to one that is not preferred. */
         default boolean prefers(int unit, int member) {
             return false;
         }

@@ -8,14 +8,14 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 
 /**
- * What a group's load calls for. Rates are offsets per second.
+ * The moves and the size that are recommended for a group, with the measurements behind them. Rates are in offsets per second.
  *
- * @param members in the layout's order
+ * @param members the load of each member, in the layout's order
  * @param plan the measured weights, which are empty while the group is being measured, and the moves of {@link Verdict#MOVE} or
  *     {@link Verdict#UNDO}
- * @param culprit the unit of {@link Verdict#STUCK} or {@link Verdict#TOO_HOT}. With {@link Verdict#DID_NOT_HELP}, one that no move made faster
+ * @param culprit the unit that causes {@link Verdict#STUCK} or {@link Verdict#TOO_HOT}; with {@link Verdict#DID_NOT_HELP}, a unit that no move made faster
  * @param membersNeeded the size that an autoscaler should give the group
- * @param isCapacityKnown if not, {@code membersNeeded} is the present size, or a smaller one to try
+ * @param isCapacityKnown whether {@code membersNeeded} rests on a measured capacity; if not, it is the current size or a smaller one to try
  */
 public record LoadAdvice(
         Verdict verdict,
@@ -28,50 +28,50 @@ public record LoadAdvice(
         members = List.copyOf(members);
     }
 
-    /** What the planner concludes. */
+    /** The planner's conclusion about the whole group. */
     public enum Verdict {
         /** There are too few samples or commits, as after a change of leader or a move. */
         MEASURING,
         KEEPS_UP,
-        /** There is a backlog, but it has not been seen to keep growing or to take long. */
+        /** A member has a backlog, but nothing shows yet that the backlog keeps growing or will take long to work off. */
         CATCHES_UP,
-        /** Moves would help. They must wait while the layout has an obstacle. */
+        /** Moves would help. They are not made while the layout has an obstacle. */
         MOVE,
-        /** Earlier moves made it worse, and should be taken back. */
+        /** Earlier moves made the overload worse, and should be undone. */
         UNDO,
         /** A partition makes no progress at all. */
         STUCK,
-        /** One unit alone is more than any member can handle. */
+        /** A single unit gets more traffic than any member can handle. */
         TOO_HOT,
-        /** No member has room, or all are equally slow. */
+        /** No member has spare capacity, or all members are behind. */
         BUSY,
-        /** No move that is allowed gains 10%: zones or subscriptions forbid it, or the units are too large or have no committed offset. */
+        /** No allowed move gains 10%, because zones or subscriptions forbid the useful ones, or the units are too large or have no committed offset. */
         NO_GAIN,
-        /** Earlier moves did not help, so the planner holds still until the load or the members change. */
+        /** Earlier moves did not help, so the planner tries no more until the overload ends, or the load or the members change. */
         DID_NOT_HELP,
         /** Added members did not raise the throughput, so moves would not either. */
         CAPPED
     }
 
-    /** How a member keeps up. */
+    /** How well a member keeps up with its traffic. */
     public enum State {
-        /** It has not committed recently, or not often enough since its assignment changed. */
+        /** The member has not committed recently, or not often enough since its assignment changed. */
         UNKNOWN,
         KEEPS_UP,
-        /** It had a backlog at its last commit. */
+        /** The member had a backlog at its last commit. */
         BEHIND,
-        /** Its backlog grows, or takes more than five minutes to work off. */
+        /** The member's backlog grows, or would take longer than {@link Measures#CATCH_UP} to work off: five minutes at the default interval. */
         OVERLOADED,
-        /** One of its partitions makes no progress at all. */
+        /** One of the member's partitions makes no progress at all. */
         STUCK
     }
 
     /**
-     * @param rate what arrives in its partitions
-     * @param rateAfter what would after the plan's moves
-     * @param capacity what it handled while it had a backlog; empty if it has had none
-     * @param handled what it has handled lately, which its capacity is at least
-     * @param backlog the offsets that waited at its last commit, for certain
+     * @param rate the traffic that arrives in the member's partitions
+     * @param rateAfter the traffic that would arrive in them after the plan's moves
+     * @param capacity the member's pace while it had a backlog; empty if no recent backlog has shown it
+     * @param handled the member's recent pace, which is a lower bound of its capacity
+     * @param backlog the offsets that were certainly waiting at the member's last commit
      */
     public record MemberLoad(
             String memberId,

@@ -15,26 +15,26 @@ import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** Finds the fewest moves that relieve a group's overloaded members. A pure function of the measures. */
+/** Finds the fewest moves that relieve a group's overloaded members. The plan is a pure function of the measures. */
 final class LoadPlanner {
-    /** A round moves this many units, or one in this many. A step looks at as many of the least busy members and the heaviest units. */
+    /** A round moves at most 10 units, or a tenth of all if that is more. Each step considers the 10 least busy members and the 10 heaviest units. */
     private static final int FEW = 10;
-    /** Bounds the pairs of a unit and a member that one round compares. */
+    /** The most pairs of a unit and a member that one round compares, which bounds the planning time in a large group. */
     private static final long MAX_COMPARISONS = 5_000_000;
-    /** Below this share of a member's capacity, a move gains nothing. */
+    /** A move that gains less than this share of a member's capacity counts as no gain. */
     private static final double EPSILON = 1e-3;
 
     private final Measures measures;
     private final Layout layout;
     private final Bins bins;
     private final int[] before;
-    /** The most careful guess of the capacities. */
+    /** The most cautious guess of the members' capacities. */
     private final double[] careful;
 
     private final boolean seemSlow;
-    /** How busy all members would be if the load could be divided freely. */
+    /** How busy every member would be if the load could be divided freely. */
     private final double level;
-    /** A member that is no busier gives up nothing more. */
+    /** A member gives up units only until it is no busier than this. */
     private final double goal;
 
     private final int maxMoves;
@@ -42,10 +42,10 @@ final class LoadPlanner {
     private long comparisons;
 
     /**
-     * @param owners after the moves
-     * @param capacities those that the moves were planned with
-     * @param culprit the unit of {@link Verdict#TOO_HOT} or {@link Verdict#STUCK}
-     * @param cures whether the moves leave room on every member that is overloaded now, or that they give more
+     * @param owners the owner of each unit after the moves
+     * @param capacities the capacities that the moves were planned with; empty if there are no moves
+     * @param culprit the unit that causes the verdict, as in {@link LoadAdvice}, or {@link Layout#NOBODY}
+     * @param cures whether the moves leave spare capacity on every member that is overloaded now or that receives a unit
      */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Outcome(Verdict verdict, int[] owners, double[] capacities, int culprit, boolean cures) {
@@ -53,7 +53,7 @@ final class LoadPlanner {
             return new Outcome(verdict, measures.owners(), new double[0], culprit, false);
         }
 
-        /** False while moves may yet cure the overload, and if they have shown that a unit is no faster by itself. */
+        /** Whether only more members can end the overload. False while moves may still end it, or if they have shown a unit that nothing speeds up. */
         boolean leavesItToMembers() {
             return !cures && verdict != Verdict.MEASURING && (verdict != Verdict.DID_NOT_HELP || culprit == NOBODY);
         }
@@ -68,12 +68,12 @@ final class LoadPlanner {
         maxMoves = Math.max(FEW, before.length / FEW);
         double capacity = Arrays.stream(capacities).sum();
         double largest = Arrays.stream(capacities).max().orElseThrow();
-        // What exceeds a whole member is no burden for the others.
+        // A unit counts for at most one whole member, because no other member can take the excess.
         double rate = measures.units().stream()
                 .mapToDouble(unit -> Math.min(unit.rate(), largest))
                 .sum();
         double backlog = measures.units().stream().mapToDouble(OfUnit::backlog).sum();
-        // A large backlog gets more time, or no member would have room.
+        // A large backlog is given longer to drain, or else no member would have spare capacity.
         double backlogRate =
                 weighsBacklogs ? Math.min(backlog / CATCH_UP, Math.max(0, MAX_BUSY * capacity - rate) * 2 / 3) : 0;
         double[] weights = measures.units().stream()
@@ -84,7 +84,7 @@ final class LoadPlanner {
         goal = Math.min(MAX_BUSY, Math.max(MAX_BUSY / MARGIN, MARGIN * level));
     }
 
-    /** The most careful plan that cures the overload, or else that gains something. Some member must be overloaded. */
+    /** Returns the most cautious plan that ends the overload, or else the first plan that gains anything. Some member must be overloaded. */
     static Outcome plan(Measures measures) {
         if (Capacities.areUndecided(measures)) {
             return Outcome.still(Verdict.MEASURING, measures, NOBODY);
@@ -111,7 +111,7 @@ final class LoadPlanner {
         BitSet affected = Outlook.affected(before, bins.owners);
         Outlook present = Outlook.of(measures, bins.capacities, before, affected);
         if (Outlook.of(measures, bins.capacities, bins.owners, affected).isBetterThan(present)) {
-            // Of a bold guess, only as much is kept as the moves put to the test.
+            // An optimistic capacity is kept only up to the load with which the moves will test it.
             double tested =
                     MARGIN * Arrays.stream(measures.rates(bins.owners)).max().orElseThrow();
             double[] kept = IntStream.range(0, careful.length)
@@ -137,7 +137,7 @@ final class LoadPlanner {
                 .orElse(Outcome.still(Verdict.NO_GAIN, measures, NOBODY));
     }
 
-    /** Units leave only members that are overloaded or have begun to fall behind, and those that make room for one of theirs. */
+    /** Moves units away from members that are overloaded, or are behind and over capacity. Other members give up units only to make room for those. */
     private void relieve() {
         BitSet donors = new BitSet();
         measures.overloaded().forEach(donors::set);
@@ -149,7 +149,8 @@ final class LoadPlanner {
                     .reduce((one, other) -> bins.busy(other) > bins.busy(one) ? other : one)
                     .orElseThrow();
             double safe = MAX_BUSY * Math.min(1, bins.busy(donor));
-            // Receivers are filled only if they must be, and share an overload only by precise measures.
+            // Receivers are filled up only if a lower limit allows no move. They share an overload only if the gain
+            // exceeds the timing error.
             double limit = bins.busy(donor) * (1 - measures.members().get(donor).timingError()) - EPSILON;
             int done = moved.size();
             if (bins.busy(donor) <= goalOf(donor)
@@ -169,7 +170,7 @@ final class LoadPlanner {
         return goal - measures.members().get(member).timingError() / 2;
     }
 
-    /** Makes the move after which the busier of the two members is least busy, and no larger one than the goal needs. */
+    /** Makes the move that leaves the busier of the two members least busy, and is no larger than the goal needs. Returns false if no move fits. */
     private boolean moveOne(int donor, double limit) {
         int bestUnit = NOBODY;
         int bestMember = NOBODY;
@@ -195,12 +196,12 @@ final class LoadPlanner {
         return bestUnit != NOBODY;
     }
 
-    /** A member is filled on a bold guess only to relieve a slow one. */
+    /** Returns how busy a receiver may become. An optimistic capacity is used in full only to relieve a member that seems slow. */
     private double limitOf(int member, double limit) {
         return seemSlow || bins.capacities[member] == careful[member] ? limit : Math.min(limit, MAX_BUSY);
     }
 
-    /** Moves a unit that fits nowhere as it is, to a member that passes smaller ones on. */
+    /** Moves a unit for which no member has room, by having the receiver pass some of its own units on. Returns whether that succeeded. */
     private boolean makeRoom(int donor, double limit) {
         List<Integer> heaviest =
                 bins.unitsOf(donor).stream().filter(this::isMovable).limit(FEW).toList();
@@ -231,7 +232,7 @@ final class LoadPlanner {
         return true;
     }
 
-    /** The least busy members that may take the unit. */
+    /** Returns the least busy members that may take the unit. */
     private List<Integer> receivers(int unit, double limit) {
         List<Integer> receivers = new ArrayList<>();
         for (int member : isMovable(unit) ? bins.byBusy : List.<Integer>of()) {

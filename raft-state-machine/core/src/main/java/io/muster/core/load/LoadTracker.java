@@ -25,9 +25,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Follows one group through samples of its offsets, and advises. Deterministic, and not thread-safe. */
+/** Follows one group through samples of its offsets, and gives {@link LoadAdvice} for each sample. Deterministic, and not thread-safe. */
 public final class LoadTracker {
-    /** Estimates of the heap, in bytes, with the last advice. */
+    /** The estimated heap that a tracker uses per unit and, below, per member. The estimates include the last advice. */
     public static final int UNIT_BYTES = 400;
 
     public static final int MEMBER_BYTES = 1_400;
@@ -37,7 +37,7 @@ public final class LoadTracker {
     private final GroupSize size = new GroupSize();
     private double targetBusy = 0.8;
     private @Nullable Attempts attempts;
-    /** Those of the last advice, if it has moves. */
+    /** The measures behind the last advice, or null if that advice has no moves. */
     private @Nullable Measures planned;
 
     private @Nullable Long startMillis;
@@ -47,7 +47,7 @@ public final class LoadTracker {
     private int plannedFor;
     private double behindAt;
     private double restedAt;
-    /** A new leader takes the stored weights and capacities to be as old as itself. */
+    /** When a plan was last stored. A new leader starts at 0, so it treats the stored weights and capacities as dating from its first sample. */
     private double storedAt;
 
     private double movedAt;
@@ -58,21 +58,21 @@ public final class LoadTracker {
         meter = new GroupMeter(intervalMillis);
     }
 
-    /** @param share how busy the members should be, above 0 and at most 1 */
+    /** @param share the share of their capacity that the members should use, above 0 and at most 1 */
     public void setTargetBusy(double share) {
         targetBusy = share;
     }
 
-    /** Whether the members needed may be fewer than a known capacity supports. They may not at first. */
+    /** Sets whether the advice may recommend fewer members than a measured capacity justifies, as a trial. Trials are off by default. */
     public void setTriesSmallerSizes(boolean isOn) {
         size.triesSmallerSizes = isOn;
     }
 
     /**
-     * Costs O(units log units) unless a member is overloaded.
+     * Adds a sample, and returns the new advice. The cost is O(units log units) unless a member is overloaded.
      *
-     * @param nowMillis of a monotonic clock
-     * @param offsets by partition; empty if they could not be read
+     * @param nowMillis the time on a monotonic clock
+     * @param offsets gives a partition's offsets, or empty if they could not be read
      * @param stored the weights that the group has stored
      */
     public LoadAdvice onSample(
@@ -106,8 +106,8 @@ public final class LoadTracker {
     }
 
     /**
-     * Whether the advice's plan should go to a group that is assigned by load: it has moves, or the stored weights are out of date. A
-     * group that has never needed a move stores none, and so is placed by its assignor.
+     * Whether the advice's plan should be sent to a group that is assigned by load, because its moves are confirmed or the stored weights are out of date. A
+     * group that has never needed a move stores no weights, so its assignor keeps placing its units.
      */
     public boolean isDue(LoadAdvice advice, LoadWeights stored) {
         LoadWeights weights = advice.plan().weights();
@@ -119,8 +119,9 @@ public final class LoadTracker {
     }
 
     /**
-     * A plan must last for some samples. That takes longest if most members are behind, because they show a change of their common pace
-     * one after the other. So it does in an old overload, where a new plan may come from noise. A pace over several topics is unsteady too.
+     * Whether the planner has proposed moves for enough consecutive samples. The wait is longest if most members are behind, because a common change of pace
+     * shows in one member after another, and in an old overload, where a new plan may come from noise. The wait also grows with a member's number of topics,
+     * because a pace over several topics is unsteady.
      */
     private boolean isConfirmed() {
         Measures measures = Objects.requireNonNull(planned);
@@ -138,7 +139,7 @@ public final class LoadTracker {
         return plannedFor > 2 * SETTLING;
     }
 
-    /** The group has taken the plan of the last advice, or may have. */
+    /** Records that the group has applied the plan of the last advice, or may have applied it. */
     public void onApplied(LoadAdvice advice) {
         storedAt = now;
         if (planned != null) {
@@ -238,7 +239,7 @@ public final class LoadTracker {
         return new LoadWeights(byKey, capacities);
     }
 
-    /** Those that clearly differ from the median, by stable id. */
+    /** Returns the capacities that clearly differ from the median, as percentages of the median, by stable id. */
     private static SortedMap<String, Integer> percents(Layout layout, double[] capacities) {
         double typical = Arrays.stream(capacities).sorted().toArray()[capacities.length / 2];
         SortedMap<String, Integer> percents = new TreeMap<>();

@@ -9,31 +9,32 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
-/** All that is known of a group, in the order of the layout. Times are in sample intervals, and rates in offsets per interval. */
+/** The measurements of a group's units and members, in the layout's order. Times are in sample intervals, and rates in offsets per interval. */
 record Measures(Layout layout, List<OfUnit> units, List<OfMember> members) {
-    /** The time in which members show the effect of a change: a minute at the default interval. */
+    /** The time that members need to show the effect of a change: a minute at the default interval. */
     static final double SETTLING = 6;
-    /** A backlog that takes longer to work off is an overload. */
+    /** A backlog that takes longer than this to work off is an overload: five minutes at the default interval. */
     static final double CATCH_UP = 30;
-    /** One measure is clearly above another if it is this many times as large. */
+    /** One measurement counts as clearly above another if it is this many times as large. */
     static final double MARGIN = 1.1;
-    /** A member that is busier has no room. */
+    /** A member that uses more than this share of its capacity counts as full. */
     static final double MAX_BUSY = 0.95;
     /** How far plans look ahead, and how long a stored capacity is trusted: an hour at the default interval. */
     static final double HORIZON = 360;
 
-    /** @param rate the arrivals, but 0 while nobody works on it */
+    /** @param rate the same as the arrivals, but 0 while the unit is stuck or no member reads it */
     record OfUnit(double arrivals, double rate, double backlog, boolean isMovable) {}
 
     /**
-     * @param capacity what it handled with a backlog since the group was last at rest; 0 if it has had none
-     * @param isMeasuredNow whether that is the backlog that it has now
-     * @param isSaturated whether that backlog grows or shrinks. One that is level may be held on purpose
-     * @param overloadedFor the time since it was first overloaded with that backlog
-     * @param handled what it has handled lately
-     * @param timingError by what share that may be off
-     * @param storedCapacity against a typical member, as an earlier plan has it; 1 if none does
-     * @param paceByKey what it handled of each topic or subtopology with its last backlog
+     * @param capacity the member's pace while it had a backlog, or 0 if it has had none since the group was last at rest
+     * @param isMeasuredNow whether the member has a backlog now, and enough commits to show its pace
+     * @param isSaturated whether the backlog grows, shrinks or is left from an overload, so that the member works at full speed. A steady backlog may be held
+     *     on purpose
+     * @param overloadedFor the time since the current backlog first counted as an overload
+     * @param handled the member's recent pace
+     * @param timingError the share by which that pace may be wrong, because samples see commits late
+     * @param storedCapacity the member's capacity relative to a typical member, according to an earlier plan; 1 if no plan has it
+     * @param paceByKey the member's pace in each topic or subtopology during its last backlog
      */
     record OfMember(
             State state,
@@ -70,12 +71,12 @@ record Measures(Layout layout, List<OfUnit> units, List<OfMember> members) {
             return state == State.KEEPS_UP;
         }
 
-        /** The least that it can handle. */
+        /** Returns a lower bound of the member's capacity: its recent pace less the timing error, or 0 if that pace is unknown. */
         double proven() {
             return isKnown() ? handled / (1 + timingError) : 0;
         }
 
-        /** Whether enough is known of it to give it more. */
+        /** Whether the member's pace is known well enough to give it more units. */
         boolean isKnown() {
             return keepsUp() || isMeasuredNow;
         }
@@ -85,7 +86,7 @@ record Measures(Layout layout, List<OfUnit> units, List<OfMember> members) {
         return (int) members.stream().filter(test).count();
     }
 
-    /** The upper one of an even number; 0 of none. */
+    /** Returns the median among the matching members (the upper one if their number is even), or 0 if none matches. */
     double median(Predicate<OfMember> among, ToDoubleFunction<OfMember> value) {
         return members.stream()
                 .filter(among)
@@ -96,7 +97,7 @@ record Measures(Layout layout, List<OfUnit> units, List<OfMember> members) {
                 .orElse(0);
     }
 
-    /** 0 of none. */
+    /** Returns the maximum among the matching members, or 0 if none matches. */
     double max(Predicate<OfMember> among, ToDoubleFunction<OfMember> value) {
         return members.stream().filter(among).mapToDouble(value).max().orElse(0);
     }
@@ -114,7 +115,7 @@ record Measures(Layout layout, List<OfUnit> units, List<OfMember> members) {
         return layout.units().stream().mapToInt(Layout.Unit::owner).toArray();
     }
 
-    /** Each member's rate with these owners. */
+    /** Returns the rate that each member would get if the units had these owners. */
     double[] rates(int[] owners) {
         return sums(owners, OfUnit::rate);
     }
@@ -133,7 +134,7 @@ record Measures(Layout layout, List<OfUnit> units, List<OfMember> members) {
         return units.stream().mapToDouble(value).sum();
     }
 
-    /** The same in the order of these members, which have the same stable ids. It drops the fit, which may hold a whole group. */
+    /** Returns a copy in the order of the given members, who must have the same stable ids. The copy drops the fit, which may keep a whole group in memory. */
     Measures inOrderOf(List<Layout.Member> order) {
         int[] from = byStableId(layout.members());
         int[] to = byStableId(order);

@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
-/** Concludes from one member's commits how it keeps up, and what it can handle. Units are those of {@link Measures}. Not thread-safe. */
+/** Infers from one member's commits whether it keeps up, and what its capacity is. Times and rates are as in {@link Measures}. Not thread-safe. */
 final class MemberPace {
-    /** A sink commits what it wrote out at some time since its last commit. Records are late once they are this many commits old. */
+    /** Records are late once they are this many commit intervals old. The factor is above 1 because a sink commits only what it has already flushed. */
     private static final double LATE = 1.35;
 
-    /** A member that skips samples may work in batches, and its records are then not late before this age. */
+    /** A member that does not commit in every sample may work in batches, so its records are not late before this age. */
     private static final double MAX_BATCH = 4;
 
     private static final double NEVER = Double.POSITIVE_INFINITY;
@@ -34,7 +34,7 @@ final class MemberPace {
     private double timingError;
     private double capacity;
     private double measuredAt;
-    /** The capacity, if the backlog that it was measured with was certainly not held on purpose. */
+    /** The last capacity measured while the member was saturated, so that its backlog was certainly not held on purpose. */
     private double shownCapacity;
 
     private boolean isMeasuredNow;
@@ -42,7 +42,7 @@ final class MemberPace {
     private OptionalDouble trend = OptionalDouble.empty();
     private double lateSince = NEVER;
     private double overloadedSince = NEVER;
-    /** Since when it has often had a backlog, but only one that is usual for its topics. */
+    /** Since when the member has repeatedly had a backlog that is no older than usual for its topics, and may therefore be held on purpose. */
     private double holdsSince = NEVER;
 
     private long heldThen;
@@ -51,7 +51,7 @@ final class MemberPace {
         mix = new TopicMix(costs);
     }
 
-    /** Forgets the commits, because they were for other partitions or cannot be compared with the next. */
+    /** Forgets the commits, because they were for other partitions or cannot be compared with later ones. */
     void restart() {
         commits = new CommitSeries();
         committedAt = NEVER;
@@ -61,7 +61,7 @@ final class MemberPace {
         lateSince = NEVER;
     }
 
-    /** @param backlog 0 if it has read to the end wherever it has committed */
+    /** @param backlog the offsets that wait, or 0 if the member has reached the end of the partitions for which it committed */
     void onSample(double now, Step step, long backlog, Map<String, Double> processedByKey) {
         processed += step.processed();
         arrived += step.arrived();
@@ -71,7 +71,7 @@ final class MemberPace {
         boolean wasBehind = backlog() > 0;
         double pause = Math.max(0, now - committedAt);
         if (step.processed() > 0) {
-            // The pauses of a poll loop that falls behind only grow. Any other pause is part of the member's rhythm.
+            // The pauses of a poll loop that falls behind only grow. Any other pause shows the usual commit interval.
             double usual = backlog == 0 ? Math.max(pause, lastPause) : MARGIN * (pause + 1) < lastPause ? lastPause : 0;
             usualPause = Math.max(usualPause * Math.exp(-pause / (2 * CATCH_UP)), Math.min(usual, SETTLING));
             lastPause = pause;
@@ -93,7 +93,7 @@ final class MemberPace {
         isMeasuredNow = start.isPresent() && backlog() > 0;
         overloadedSince = isMeasuredNow ? overloadedSince : NEVER;
         start.ifPresent(first -> {
-            // One that keeps up may be between two batches.
+            // A member that keeps up may be idle between two batches, so its pace is not lowered here.
             handled = Math.max(
                     isMeasuredNow ? 0 : handled, (double) (processed - first.processed()) / commits.since(first));
             timingError = 1 / Math.max(2, commits.since(first));
@@ -107,9 +107,10 @@ final class MemberPace {
 
         isFarBehind = Double.isFinite(step.overdue()) && step.overdue() > usualAge + CATCH_UP;
         lateSince = backlog() > 0 && step.overdue() > usualAge ? Math.min(lateSince, now) : NEVER;
-        // A backlog that is usually there swings, so one late commit says little.
+        // A backlog that is usually present fluctuates, so the member must stay late for a while.
         boolean isLate = now - lateSince >= (now - holdsSince > CATCH_UP ? usualAge : 0);
-        // The usual delay of a topic may itself come from an overload. It then changes by minutes.
+        // A topic's usual delay may itself come from an overload. The age then changes by minutes, so a member that is
+        // not late needs a much larger change to show a trend.
         trend = isMeasuredNow && step.age() > usualAge
                 ? commits.trend(handled, isLate ? 1 : 2 * SETTLING + usualAge)
                 : OptionalDouble.empty();
@@ -121,7 +122,7 @@ final class MemberPace {
         if (mayBeFull || (backlog() == 0 && commits.size() > SETTLING)) {
             holdsSince = NEVER;
         } else if (backlog() > 0) {
-            // A backlog that keeps doubling is not held.
+            // A backlog that keeps doubling is not held on purpose.
             if (holdsSince == NEVER || backlog() > 2 * heldThen) {
                 holdsSince = now;
                 heldThen = backlog();
@@ -130,12 +131,12 @@ final class MemberPace {
     }
 
     /**
-     * @param rate what arrives for it now, which may have fallen since its last commit
-     * @param followsOverload whether the group was lately seen to stay behind. A level backlog is then what that has left
-     * @param restedAt when the group was last at rest. What slowed the member before then may be gone
+     * @param rate the member's current traffic, which may have fallen since its last commit
+     * @param followsOverload whether a member of the group recently stayed behind. A steady backlog then counts as left over from that overload
+     * @param restedAt when the group was last at rest. An older capacity is ignored, because what slowed the member may be gone
      */
     OfMember measure(double now, double rate, boolean followsOverload, double restedAt, double storedCapacity) {
-        // A consumer that skips ahead has handled no more than has arrived.
+        // The pace is capped at the traffic, because a consumer that seeks ahead has not processed what it skipped.
         handled = isMeasuredNow ? handled : Math.min(handled, rate);
         boolean isBehind = !commits.isStale(now) && backlog() > 0 && now - holdsSince <= CATCH_UP;
         boolean isCurrent = isBehind && isMeasuredNow;
@@ -161,19 +162,19 @@ final class MemberPace {
                 mix.latest());
     }
 
-    /** Whether its backlog grows, or shrinks too slowly. */
+    /** Whether the member's backlog grows, or shrinks too slowly. */
     boolean staysBehind() {
         return trend.isPresent() && takesLong(trend.getAsDouble());
     }
 
-    /** A long overload is allowed a longer end. */
+    /** Whether a backlog would remain after the allowed time, at this growth per interval. The longer an overload has lasted, the more time is allowed. */
     private boolean takesLong(double growth) {
         double allowed =
                 Math.max(CATCH_UP, Math.min(2 * (commits.latest().at() - overloadedSince), Measures.HORIZON / 2));
         return (double) backlog() + growth * allowed > 0;
     }
 
-    /** 0 if it is not known. */
+    /** Returns the capacity to report, or 0 if none is known or the measurement is older than {@link Measures#HORIZON}. */
     double shownCapacity(double now) {
         return shownCapacity == 0 || now - measuredAt > Measures.HORIZON ? 0 : Math.max(shownCapacity, handled);
     }

@@ -1,9 +1,9 @@
 package io.muster.core.load;
 
 /**
- * What the brokers say of one partition.
+ * One partition's offsets in one sample, with what the sampler has concluded from earlier samples.
  *
- * @param committed {@link #NONE} if the group has committed nothing
+ * @param committed the committed offset, or {@link #NONE} if the group has committed nothing
  * @param end the offset up to which the group can read
  * @param isStuck whether records have waited too long without a commit
  * @param ageMillis how long the oldest uncommitted record has waited; {@link #NONE} if that is not known

@@ -7,13 +7,13 @@ import io.muster.core.load.Measures.OfUnit;
 import java.util.BitSet;
 
 /**
- * What some members are in for under an assignment, if rates and capacities stay as they are.
+ * A forecast for some members under one assignment, assuming that rates and capacities stay as they are.
  *
- * @param waiting the time that their records wait in all, up to the horizon
- * @param busiest the largest share of its capacity that one of them gets, but at least 1
+ * @param waiting the total time that the members' records will wait, up to {@link Measures#HORIZON}
+ * @param busiest the highest ratio of traffic to capacity among the members, but at least 1
  */
 record Outlook(double waiting, double busiest) {
-    /** The factor by which moves must shorten a backlog that ends without them too. */
+    /** If the backlog would also drain without moves, they must cut the waiting time by this factor. */
     static final double MUCH = 1.5;
 
     static Outlook of(Measures measures, double[] capacities, int[] owners, BitSet members) {
@@ -30,7 +30,7 @@ record Outlook(double waiting, double busiest) {
         return new Outlook(waiting, busiest);
     }
 
-    /** The members whose units differ between two assignments. */
+    /** Returns the members whose units differ between two assignments. */
     static BitSet affected(int[] owners, int[] others) {
         BitSet affected = new BitSet();
         for (int unit = 0; unit < owners.length; unit++) {
@@ -42,7 +42,7 @@ record Outlook(double waiting, double busiest) {
         return affected;
     }
 
-    /** Clearly so in one respect, and no worse in the other. */
+    /** Whether the waiting time or the busiest member's load is clearly lower than in the other outlook, and neither is noticeably higher. */
     boolean isBetterThan(Outlook other) {
         return ((other.busiest > 1 ? MARGIN : MUCH) * waiting < other.waiting
                         || MARGIN * MARGIN * busiest < other.busiest)
@@ -50,7 +50,7 @@ record Outlook(double waiting, double busiest) {
                 && busiest <= other.busiest;
     }
 
-    /** Clearly so in one respect. */
+    /** Whether the waiting time, or the busiest member's load beyond its capacity, is more than 10% higher than in the other outlook. */
     boolean isWorseThan(Outlook other) {
         return waiting > MARGIN * other.waiting || busiest - 1 > MARGIN * (other.busiest - 1);
     }

@@ -12,23 +12,23 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Counts the members that a group's units need, if each member has the same capacity. */
+/** Counts the members that a group's units need, assuming that all members have the same capacity. */
 final class Packing {
     private Packing() {}
 
-    /** On average they are at most as busy as the target, and none is full. */
+    /** Returns how many members keep the average load at or below the target, without overfilling any one member. */
     static int atTarget(Measures measures, double capacity, double targetBusy) {
         return Math.max(
                 loosely(measures, OfUnit::arrivals, targetBusy * capacity),
                 tightly(measures, Math.max(MAX_BUSY, targetBusy) * capacity));
     }
 
-    /** As if units could be divided, but none takes more than one member. */
+    /** Returns how many members are needed if units could be divided freely. No unit counts for more than one member. */
     static int loosely(Measures measures, ToDoubleFunction<OfUnit> weight, double capacity) {
         return (int) Math.ceil(measures.total(unit -> Math.min(1, weight.applyAsDouble(unit) / capacity)));
     }
 
-    /** Packs the units, heaviest first, each where it fits most tightly. One that fits nowhere gets a member of its own. */
+    /** Returns how many members a best-fit packing needs, heaviest unit first. A unit that fits nowhere gets a new member. */
     static int tightly(Measures measures, double capacity) {
         double[] sorted =
                 measures.units().stream().mapToDouble(OfUnit::arrivals).sorted().toArray();
@@ -48,9 +48,9 @@ final class Packing {
     }
 
     /**
-     * Whether an overloaded member has more than one unit to work on. Otherwise more members do not help it.
+     * Whether some overloaded member has its load spread over several units. If one unit makes up nearly all the load, more members do not help.
      *
-     * @param onlyBehind whether to leave out the units that keep up, because moves are about to show whether they matter
+     * @param onlyBehind whether to ignore the units that keep up, because moves are about to show whether they matter
      */
     static boolean canBeSplit(Measures measures, boolean onlyBehind) {
         int[] owners = measures.owners();

@@ -9,16 +9,16 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * What a record of each topic or subtopology costs against the others. A member with a backlog does the same work whatever it reads, so
- * its pace under two assignments shows that. Until then, all cost the same. Not thread-safe.
+ * Learns the relative cost of a record in each topic or subtopology. A member with a backlog works at full speed whatever it reads, so its paces under two
+ * assignments reveal the costs. Until then, all records cost the same. Not thread-safe.
  */
 final class TopicCosts {
-    /** No topic is taken to be cheaper or costlier than this many times an unknown one. */
+    /** A learned cost differs from the default of 1 by at most this factor. */
     private static final double MAX_RATIO = 30;
 
     private final Map<String, Double> costs = new HashMap<>();
 
-    /** The maps hold one member's pace by key. What it reads less of costs as much as what it reads more of. */
+    /** Adjusts the costs from one member's paces by key under two assignments, assuming that the member did the same total work under both. */
     void learn(Map<String, Double> before, Map<String, Double> after) {
         Map<String, Double> changes = new HashMap<>(after);
         before.forEach((key, pace) -> changes.merge(key, -pace, Double::sum));
@@ -30,7 +30,7 @@ final class TopicCosts {
         changes.keySet().removeIf(key -> before.getOrDefault(key, 0.0) + after.getOrDefault(key, 0.0) < 1);
         double noticeable = Math.copySign(Measures.MARGIN - 1, more - less);
         Predicate<String> isLess = key -> changes.getOrDefault(key, 0.0) < noticeable * before.getOrDefault(key, 0.0);
-        // If all have changed alike, the member has only become slower or faster.
+        // If the paces of all keys have changed alike, the member has only become slower or faster.
         if (Math.abs(more - less) > noise
                 && changes.keySet().stream().map(isLess::test).distinct().count() > 1) {
             double factor = Math.sqrt((more + noise) / (less + noise));
@@ -41,7 +41,7 @@ final class TopicCosts {
         }
     }
 
-    /** Like a capacity, the costs belong to one overload. */
+    /** Discards the costs. Like a capacity, they are valid for only one overload. */
     void forget() {
         costs.clear();
     }
@@ -56,7 +56,7 @@ final class TopicCosts {
                 .sum();
     }
 
-    /** The measures in units of work instead of offsets. */
+    /** Converts the measures from offsets to work, by multiplying each key's offsets by its cost. */
     Measures weigh(Measures measures) {
         if (costs.isEmpty()) {
             return measures;

@@ -16,7 +16,7 @@ final class TopicMix {
         this.costs = costs;
     }
 
-    /** The member had a backlog at this commit and at the one before. */
+    /** Adds a commit to the moving average. The member must have had a backlog both at this commit and at the previous one. */
     void onCommit(double gap, Map<String, Double> processed, boolean isSaturated) {
         time += gap;
         double share = Math.max(gap / time, gap / (gap + 2 * Measures.SETTLING));
@@ -30,7 +30,7 @@ final class TopicMix {
         }
     }
 
-    /** Its backlog is gone, or its assignment has changed. */
+    /** Ends the current measurement, because the member's backlog is gone or its assignment has changed. */
     void end() {
         earlier = time >= Measures.SETTLING / 2 ? latest : earlier;
         running = Map.of();

@@ -4,16 +4,16 @@ import static io.muster.core.load.Measures.MARGIN;
 
 import java.util.List;
 
-/** What the samples show of one unit. Offsets are summed over its partitions, and times are in sample intervals. Not thread-safe. */
+/** Tracks one unit's traffic and progress. Offsets are summed over the unit's partitions, and times are in sample intervals. Not thread-safe. */
 final class UnitRate {
     final ArrivalRate arrivals = new ArrivalRate();
 
-    /** The member that read it at the last sample; empty if none did. */
+    /** The id of the member that read the unit at the last sample, or empty if none did. */
     String reader = "";
-    /** Whether it stood still while its owner had no other backlog. A member that is behind may just not have come to it. */
+    /** Whether the unit stood still while its owner had no other backlog. A member that is behind may simply not have reached the unit yet. */
     boolean isStuck;
 
-    /** Whether the group was seen to begin with old records. */
+    /** Whether the group was seen to start reading at old records, whose backlog is then not held on purpose. */
     private boolean isReplayed;
 
     private double lastAt;
@@ -22,14 +22,13 @@ final class UnitRate {
     /**
      * What changed between two samples.
      *
-     * @param waiting what had arrived by the earlier sample and is not committed yet. After a commit, that is a backlog however rare
-     *     commits are
-     * @param age of the oldest record that a commit has left behind. If that is not known, it is NaN for a record that may be held on
-     *     purpose, and infinite for any other
-     * @param overdue the part of that age that is not usual for the topic
+     * @param waiting the offsets that had arrived by the earlier sample and are still uncommitted. After a commit they are a backlog, however rarely the member
+     *     commits
+     * @param age the age of the oldest record that a commit has left behind. An unknown age is NaN if the record may be held on purpose, and otherwise infinite
+     * @param overdue the part of that age that exceeds the topic's usual delay
      */
     record Step(long processed, long arrived, long waiting, double age, double overdue) {
-        /** For offsets that cannot be compared, as after a seek. */
+        /** The step between offsets that cannot be compared, as after a seek. */
         static final Step BREAK = new Step(-1, 0, 0, 0, 0);
 
         static final Step NOTHING = new Step(0, 0, 0, 0, 0);
@@ -95,7 +94,7 @@ final class UnitRate {
         return last.stream().anyMatch(OffsetSample::isStuck);
     }
 
-    /** Without a committed offset, a new owner would begin where {@code auto.offset.reset} says, and skip or repeat records. */
+    /** Whether all partitions have a committed offset. Without one, a new owner would follow {@code auto.offset.reset}, and skip or repeat records. */
     boolean isCommitted() {
         return !last.isEmpty() && last.stream().allMatch(sample -> sample.committed() != OffsetSample.NONE);
     }

@@ -19,36 +19,36 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the owners of a group that is assigned by load. Units stay where they are, except for the plan's moves. Those without an owner
- * go to the least busy members, and a member without units takes its share from the busiest. Only a preference is worth any other move.
- * That evens out the totals, and {@link KeySpread} then each key. Costs O(members * units) at most.
+ * Computes the owners of the units of a group that is assigned by load. Units stay where they are, except for the plan's moves. Units without an owner go to
+ * the least busy members, and a member without units takes its share from the busiest. Only a preference justifies any other move. These steps even out the
+ * total loads, and {@link KeySpread} then evens out each key. The cost is at most O(members * units).
  */
 public final class WeightedPlacement {
-    /** Idle units are spread too, because they may wake up. Smaller stored weights are mostly noise. */
+    /** The minimum weight spreads idle units too, because they may get traffic later. Stored weights below it are mostly noise. */
     private static final double MIN_WEIGHT = 0.1;
 
-    /** How far above the average a member may be filled for a unit that prefers it. */
+    /** A member may be filled to this multiple of the average load for a unit that prefers it. */
     private static final double PREFERENCE_BAND = 1.15;
 
-    /** How many others a misplaced unit tries in one pass. */
+    /** The most partners with which a misplaced unit tries to swap in one pass. */
     private static final int MAX_PARTNERS = 200;
 
-    /** A member starves below this share of the others' load. A new one then also takes units that prefer their owner. */
+    /** A member is starving if it has less than this share of the others' load. A starving new member may also take units that prefer their owner. */
     private static final double MIN_SHARE = 0.7;
 
-    /** Sums of equal weights differ in their last bits. */
+    /** The tolerance for comparing loads, because sums of equal weights differ in their last bits. */
     static final double EPSILON = 1e-9;
 
     private final Layout layout;
     private final Bins bins;
 
-    /** How busy all members would be if the load could be divided freely. */
+    /** How busy every member would be if the load could be divided freely. */
     private final double level;
 
-    /** Members for which {@link #relay} found no replacement. */
+    /** The owners for which {@link #relay} found no replacement unit, and which it does not try again. */
     private final BitSet cannotRelay = new BitSet();
 
-    /** Which units may change hands. */
+    /** Decides whether a unit may move from one member to another. */
     @FunctionalInterface
     private interface Rule {
         boolean allows(int unit, int from, int to);
@@ -67,7 +67,7 @@ public final class WeightedPlacement {
                 / takers().mapToDouble(member -> capacities[member]).sum();
     }
 
-    /** Offsets of two keys may differ in cost by any factor, so the average unit of each key weighs 1. */
+    /** Scales the stored weights so that the average unit of each key weighs 1, because the records of two keys may differ in cost by any factor. */
     private static double[] weightsWithinKeys(Layout layout, LoadPlan plan) {
         ToDoubleFunction<Layout.Unit> stored =
                 unit -> Math.max(MIN_WEIGHT, plan.weights().weightOf(unit.id()));
@@ -79,7 +79,7 @@ public final class WeightedPlacement {
                 .toArray();
     }
 
-    /** The index of each unit's owner; {@link Layout#NOBODY} only if no member may take it. */
+    /** Returns the index of each unit's owner, which is {@link Layout#NOBODY} only if no member may take the unit. */
     public static int[] owners(Layout layout, LoadPlan plan) {
         return of(layout, plan).owners();
     }
@@ -88,7 +88,7 @@ public final class WeightedPlacement {
         return bins.owners;
     }
 
-    /** The placement for any rebalance, which its cause may call to improve. */
+    /** Makes the placement that every rebalance needs. Depending on the cause, the caller may then share lacked keys or restore preferences. */
     public static WeightedPlacement of(Layout layout, LoadPlan plan) {
         WeightedPlacement placement = new WeightedPlacement(layout, plan);
         placement.place();
@@ -147,9 +147,9 @@ public final class WeightedPlacement {
     }
 
     /**
-     * Members take units of the keys that they lack, if their owners are much busier.
+     * Gives each member units of the keys of which it has none, if their owners are much busier.
      *
-     * @param isNew whether the member may have been unable to take the unit before
+     * @param isNew whether the member may have been unable to take the unit before this rebalance
      */
     public void shareLackedKeys(Layout.Fit isNew) {
         List<Set<String>> keys = IntStream.range(0, layout.members().size())
@@ -170,7 +170,7 @@ public final class WeightedPlacement {
         KeySpread.improve(layout, bins, before, (unit, member) -> isLacked.allows(unit, before[unit], member));
     }
 
-    /** Brings units to members that they prefer. Two passes swap units that are both misplaced, which costs the fewest moves. */
+    /** Moves units to members that they prefer. The first two passes only swap pairs of misplaced units, which costs the fewest moves. */
     public void restorePreferences() {
         double limit = Math.max(bins.busy(bins.byBusy.last()), PREFERENCE_BAND * level) + EPSILON;
         int count = bins.owners.length;
@@ -194,7 +194,7 @@ public final class WeightedPlacement {
                 && !layout.fit().prefers(unit, owner);
     }
 
-    /** The partner's owner takes the unit, in exchange for the partner unless it has room for both. */
+    /** Moves the unit to the partner's owner, if preferred and within the limit. The partner moves the other way, unless its owner may keep both. */
     private void tryOwnerOf(int partner, int unit, double limit, boolean mayKeepPartner) {
         int from = bins.owners[unit];
         int to = bins.owners[partner];
@@ -212,7 +212,7 @@ public final class WeightedPlacement {
         }
     }
 
-    /** The average says little if subscriptions differ or one unit outweighs it. So a round without it follows each round with it. */
+    /** Fills the receivers up to the average load, and then regardless of it, because the average misleads if subscriptions differ or one unit is huge. */
     private void share(List<Integer> receivers) {
         boolean hasPreferences = IntStream.range(0, bins.owners.length).anyMatch(layout.fit()::hasPreference);
         if (hasPreferences) {
@@ -265,8 +265,8 @@ public final class WeightedPlacement {
     }
 
     /**
-     * Takes units that prefer the receiver from owners that they do not prefer and that have none to spare, if those get a preferred
-     * unit from a busier member instead. Otherwise each rolling restart would leave more partitions in the wrong zone.
+     * Gives the receiver misplaced units that prefer it, even from owners that have none to spare, provided that such an owner gets a preferred unit from a
+     * busier member in return. Otherwise each rolling restart would leave more partitions in the wrong zone.
      */
     private void relay(int receiver) {
         for (int unit = 0; unit < bins.owners.length && bins.busy(receiver) < level - EPSILON; unit++) {
@@ -286,12 +286,12 @@ public final class WeightedPlacement {
         }
     }
 
-    /** Gives units from the busiest members to the least busy receiver, one at a time, for as long as that evens them out. */
+    /** Moves units from the busiest members to the least busy receiver, one at a time, for as long as that evens out their loads. */
     private final class Round {
         private final Rule rule;
         private final boolean stopsAtLevel;
 
-        /** By receiver and donor, the last unit taken: heavier ones did not fit, and never will. {@code NOBODY} if none does. */
+        /** The last unit taken, by receiver and donor, or {@code NOBODY} if none fitted. The search resumes there, because heavier units never fit later. */
         private final Map<Integer, Map<Integer, Integer>> lastTaken = new HashMap<>();
 
         Round(Rule rule, boolean stopsAtLevel) {
@@ -299,7 +299,7 @@ public final class WeightedPlacement {
             this.stopsAtLevel = stopsAtLevel;
         }
 
-        /** Returns whether a unit has moved. */
+        /** Moves units to the receivers, and returns whether any unit moved. */
         boolean fill(List<Integer> receivers) {
             NavigableSet<Integer> waiting =
                     new TreeSet<>(Comparator.comparingDouble(bins::busy).thenComparingInt(Integer::intValue));
@@ -341,7 +341,7 @@ public final class WeightedPlacement {
             return NOBODY;
         }
 
-        /** The heaviest unit that fits; failing that, the lightest if it leaves both less busy than the donor was. */
+        /** Returns the donor's heaviest unit that fits, or else the lightest one that leaves both members less busy than the donor was, or {@code NOBODY}. */
         private int best(int donor, int receiver, @Nullable Integer last) {
             NavigableSet<Integer> units = bins.unitsOf(donor);
             for (int unit : last == null ? units : units.tailSet(last, false)) {
@@ -368,7 +368,10 @@ public final class WeightedPlacement {
             return bins.busyWith(receiver, unit) < bins.busy(donor) - EPSILON;
         }
 
-        /** Whether neither ends on the other side of the average. A unit above the average is best off alone. */
+        /**
+         * Whether the move keeps the donor at or above the average, and the receiver at or below it. A unit above the average may go to an empty member,
+         * because it is best off alone. A round that ignores the average only requires that the receiver ends no busier than the donor.
+         */
         private boolean fits(int unit, int donor, int receiver) {
             double left = bins.busyWithout(donor, unit);
             if (!stopsAtLevel) {
