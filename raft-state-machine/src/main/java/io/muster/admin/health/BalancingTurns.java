@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
-/** Says which of the groups that are assigned by load are due for a sample, however long the round is. Time is in ticks. Not thread-safe. */
+/** Schedules the samples of groups that are assigned by load, which need one per interval however long a round takes. Time is in ticks. Not thread-safe. */
 final class BalancingTurns {
     private final LagHistory history;
 
-    /** The least recently read first. */
+    /** The last sample of each group, ordered from the oldest to the newest. */
     private final Map<String, Turn> turns = new LinkedHashMap<>();
 
     private record Turn(int shard, long tick) {}
@@ -38,7 +38,7 @@ final class BalancingTurns {
         return turn != null && turn.tick() >= tick;
     }
 
-    /** Takes the groups whose last sample is an interval old, those with a member behind first, until either limit is reached. */
+    /** Returns the groups whose last sample is an interval old, up to either limit, and marks them as read. Groups with a member behind come first. */
     List<String> takeDue(long tick, IntPredicate isReady, int maxGroups, int maxPartitions) {
         List<Map.Entry<String, Turn>> behind = new ArrayList<>();
         List<Map.Entry<String, Turn>> others = new ArrayList<>();

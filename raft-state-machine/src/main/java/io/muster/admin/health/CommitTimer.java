@@ -1,24 +1,24 @@
 package io.muster.admin.health;
 
 /**
- * Measures how long members have held a partition without committing the records that wait in it. The times of successive owners add up,
- * since a poison record stops them all. Not thread-safe.
+ * Measures how long members have owned a partition without committing the records that wait in it. The times of successive owners add up, because a poison
+ * record stops them all. Not thread-safe.
  */
 final class CommitTimer {
     private static final long NONE = -1;
 
     private long elapsedMillis;
 
-    /** The time of the last sample, if the timer ran then. */
+    /** The time of the last sample, or {@code NONE} if the timer was not running then. */
     private long runningAtMillis = NONE;
 
-    /** What had elapsed at the last commit. */
+    /** The time that had elapsed at the last commit, which estimates the owner's commit interval. */
     private long lastIntervalMillis;
 
     private String lastOwner = "";
     private boolean replacedSinceCommit;
 
-    /** When a member replaced one that was working. Its commit interval is unknown until it commits. */
+    /** When the current owner replaced a working member, or {@code NONE}. A new owner gets more time, because its commit interval is unknown. */
     private long newOwnerAtMillis = NONE;
 
     void onCommit(StallLimit limit) {
@@ -28,7 +28,7 @@ final class CommitTimer {
         reset();
     }
 
-    /** The owner has committed a partition whose turn came first. */
+    /** Restarts the timer, because the owner has committed another partition whose backlog it works off first. */
     void onCommitElsewhere(StallLimit limit) {
         if (runningAtMillis != NONE) {
             lastIntervalMillis = Math.max(lastIntervalMillis, Math.min(elapsedMillis, limit.extendedMillis()));
@@ -76,7 +76,7 @@ final class CommitTimer {
         suspend();
     }
 
-    /** False while no member holds the partition. */
+    /** Whether the timer has reached the given time. Always false while the timer is suspended, as when no member owns the partition. */
     boolean hasRunFor(long millis) {
         return runningAtMillis != NONE && elapsedMillis >= millis;
     }

@@ -1,6 +1,6 @@
 package io.muster.admin.health;
 
-/** What the ages of the records in one partition's commits say about its reader. Not thread-safe. */
+/** Infers from the ages of the records in one partition's commits whether its consumer keeps up or works off a backlog. Not thread-safe. */
 final class CommitWaits {
     private Commit last = new Commit(0, 0, 0, false);
     private long lastAtMillis;
@@ -11,21 +11,21 @@ final class CommitWaits {
     private boolean level;
 
     /**
-     * @param oldestMillis the age of the oldest record that it covers
-     * @param leftMillis the age of the oldest record that it leaves, or 0
-     * @param leavesUndated whether that one is older than the first sample
+     * @param oldestMillis the age of the oldest record that the commit covers
+     * @param leftMillis the age of the oldest record that is still uncommitted, or 0 if there is none
+     * @param leavesUndated whether that record was written before the first sample, so that its age is only a lower bound
      */
     record Commit(long records, long oldestMillis, long leftMillis, boolean leavesUndated) {}
 
     void onCommit(Commit commit, TopicRhythm topic, StallLimit limit, long nowMillis) {
         boolean hadCaughtUp = caughtUp;
-        // What a member commits may be one commit interval old, as in Kafka Connect.
+        // A member that keeps up may still commit a position that is one commit interval old, as Kafka Connect does.
         caughtUp = !limit.exceeds(commit.leftMillis, Math.min(nowMillis - lastAtMillis, limit.millis()));
         if (hadCaughtUp) {
             behindSinceMillis = nowMillis - commit.oldestMillis;
         }
         if (hadCaughtUp && caughtUp) {
-            // One long wait among short ones was an incident.
+            // A single long wait among short ones is an incident, and must not become the topic's usual hold time.
             boolean wasPrompt = lastAtMillis > 0 && last.oldestMillis < limit.millis();
             topic.onHold(
                     Math.min(
@@ -54,7 +54,7 @@ final class CommitWaits {
         return caughtUp;
     }
 
-    /** Whether the last commit was of records that had queued up. A delay by design would be level. */
+    /** Whether the last commit covered records that had queued up. An intended delay does not count, and is recognized by staying constant. */
     boolean worksOffBacklog(StallLimit limit) {
         return limit.exceeds(last.oldestMillis, 0) && !level;
     }
@@ -63,9 +63,9 @@ final class CommitWaits {
         return behindSinceMillis;
     }
 
-    /** How long so many records may wait by design for the next commit. */
+    /** Returns how long the application may intentionally leave this many records uncommitted. */
     long holdMillis(long waiting, TopicRhythm topic, StallLimit limit) {
-        // A sink that flushes by size takes longer when its traffic falls.
+        // A sink that flushes by size takes longer to fill a batch when its traffic falls.
         boolean fillsBatch = topic.holdMillis() >= limit.millis() && waiting < last.records;
         return Math.max(topic.holdMillis(), fillsBatch ? limit.unknownDelayMillis() : 0);
     }

@@ -37,24 +37,24 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
- * Finds the groups that this cluster lacks and another cluster of its name has claimed, in the shards that this node leads. It asks the
- * brokers only when an operator asks. Their list does not tell a claim from classic consumers, so the other live groups in it must be
- * described. Thread-safe; nothing blocks.
+ * Finds groups that this cluster does not have and that another cluster of the same name has claimed, in the shards that this node leads. The search runs only
+ * when an operator asks. The brokers' listing does not distinguish a claim from classic consumers, so every other live group in it must be described.
+ * Thread-safe; no method blocks.
  */
 public final class ForeignClaimSearch {
-    /** Callers wait this long after the start of a search, and then take what it has found so far. */
+    /** Callers wait until a search has run for this long, and then take what it has found so far. */
     private static final long MAX_WAIT_MILLIS = 3_000;
 
-    /** A result with claims is reused for three times as long as it took to get, because an operator is waiting for them to go. */
+    /** A result with claims is reused for three times the search's duration, but at least this long. Reuse is brief, as an operator awaits their release. */
     private static final long MIN_REUSE_MILLIS = 1_000;
 
-    /** For a result without claims, which an open console asks for all day. */
+    /** The longest reuse of a result. It applies to every complete result without claims, because an open console asks all day. */
     private static final long MAX_REUSE_MILLIS = 10_000;
 
-    /** A live group gets a claim only through a migration, so one without is rarely described again. */
+    /** How long an unclaimed group is not described again. The time is long because a live group gets a claim only through a migration. */
     private static final long UNCLAIMED_REUSE_MILLIS = 600_000;
 
-    /** Longer than a waiting client takes to try again. */
+    /** A refusal counts as recent for this time, which is longer than a waiting client takes to retry. */
     private static final long RECENT_REFUSAL_MILLIS = 120_000;
 
     private static final int MAX_NAMED = 5;
@@ -72,7 +72,7 @@ public final class ForeignClaimSearch {
     /** When each live group without a claim was described. */
     private final Map<String, Long> unclaimedAtMillis = new ConcurrentHashMap<>();
 
-    /** Gives whether the brokers have described every group. */
+    /** The latest search, which completes with true if the brokers have described every group. */
     @GuardedBy("this")
     private CompletableFuture<Boolean> search = completedFuture(true);
 
@@ -86,8 +86,8 @@ public final class ForeignClaimSearch {
     private long reusableUntilMillis;
 
     /**
-     * @param brokers empty if this node knows none
-     * @param knownGroupIds those of a shard that this node leads which can have no foreign claim
+     * @param brokers empty if this node knows no brokers
+     * @param knownGroupIds gives the groups of a locally led shard that cannot have a foreign claim, and so need not be described
      */
     public ForeignClaimSearch(
             String clusterName,
@@ -107,7 +107,7 @@ public final class ForeignClaimSearch {
         this.router = new ShardRouter(shards.count());
     }
 
-    /** The fields of a node's facts that are about foreign claims. Never fails. */
+    /** Returns the fields of this node's facts that concern foreign claims. The future never fails. */
     public CompletableFuture<NodeFactsResponse> facts(long timeoutMillis) {
         return refresh(timeoutMillis).thenApplyAsync(this::factsOf, thread);
     }
@@ -140,7 +140,7 @@ public final class ForeignClaimSearch {
                 .anyMatch(tally -> found.containsKey(tally.key().groupId()));
     }
 
-    /** Each group as the brokers see it: a classic one whose only member is the claim. Never fails. */
+    /** Lists the shard's groups with a foreign claim as the brokers see them: classic, with the claim as the only member. The future never fails. */
     public CompletableFuture<List<GroupListing>> listings(int shard, long timeoutMillis) {
         return refresh(timeoutMillis)
                 .thenApplyAsync(
@@ -164,7 +164,7 @@ public final class ForeignClaimSearch {
                 .build();
     }
 
-    /** Adds a foreign claim to the leader's explanation of a group that it does not have. Describes only that group, and never fails. */
+    /** Adds any foreign claim to the explanation of a group that the leader does not have. Only that group is described, and the future never fails. */
     public CompletableFuture<GroupExplanation> explain(GroupExplanation explanation, long timeoutMillis) {
         if (brokers.isEmpty() || explanation.getType() != GroupType.GROUP_TYPE_UNSPECIFIED) {
             return completedFuture(explanation);
@@ -179,7 +179,7 @@ public final class ForeignClaimSearch {
                 .exceptionally(unknown -> explanation);
     }
 
-    /** Begins a search if one is due, and gives whether the result is complete. */
+    /** Starts a search if one is due. The future completes with false if the result is incomplete or the wait times out. */
     private synchronized CompletableFuture<Boolean> refresh(long timeoutMillis) {
         List<Integer> led = ledShards();
         long now = clock.millis();
@@ -199,7 +199,7 @@ public final class ForeignClaimSearch {
                         false, Math.min(timeoutMillis, begunAtMillis + MAX_WAIT_MILLIS - now), TimeUnit.MILLISECONDS);
     }
 
-    /** An empty list may only mean that no broker has answered. */
+    /** Sets how long the result is reused. An empty listing does not count as free of claims, because it may mean that no broker has answered. */
     private synchronized boolean onEnd(GroupIds listed, boolean complete) {
         long now = clock.millis();
         boolean isClear = complete && found.isEmpty() && !listed.live().isEmpty();
@@ -237,7 +237,7 @@ public final class ForeignClaimSearch {
         return brokers.orElseThrow().markOf(groupId, MusterMembers.CLAIM_PREFIX + clusterName);
     }
 
-    /** Empty if the claim may be this cluster's own. A restored cluster knows the older marks of the one that it replaces. */
+    /** Classifies a claim by its mark, or returns empty if it may be this cluster's own. A restored cluster knows the marks of the one that it replaces. */
     private Optional<Kind> kindOf(String groupId, String mark) {
         ClaimMarks own = shards.claimMarks(router.shardOf(groupId));
         if (own.isForeign(mark)) {

@@ -13,23 +13,23 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Chooses which of the brokers' groups join a round of the sampler. Confined to the sampler's thread. */
+/** Chooses which of the groups that the brokers coordinate are added to a round of the sampler. Confined to the sampler's thread. */
 final class GroupDiscovery {
-    /** Of {@code health.allGroups}. A round then takes 200 s. */
+    /** The most groups that a node watches with {@code health.allGroups}. A round then takes 200 s at the default interval. */
     private static final int MAX_GROUPS = 20_000;
 
-    /** The brokers log each denial, so a denied group is asked for only in every so many rounds. */
+    /** A group for which authorization was denied is retried only once in this many rounds, because the brokers log each denial. */
     private static final int ROUNDS_PER_DENIAL = 6;
 
     private static final int MAX_CLASSIC_GROUPS = 10_000;
 
-    /** Beyond these, a group is found only with a member. Jobs with fresh group ids would otherwise crowd the live groups out. */
+    /** Once this many empty groups are known, only groups with members are added. Jobs with fresh group ids would otherwise crowd out the live groups. */
     private static final int MAX_EMPTY_CLASSIC_GROUPS = 1_000;
 
-    /** The brokers may have far more classic groups than use a gateway. Those not known to do so take turns. */
+    /** How many unknown live groups a round checks. They take turns, because the brokers may have far more classic groups than use a gateway. */
     private static final int CANDIDATES_PER_ROUND = 500;
 
-    /** Empty groups take turns among themselves, because the brokers may keep thousands that nobody uses. */
+    /** How many unknown empty groups a round checks. They have their own quota, because the brokers may keep thousands that nobody uses. */
     private static final int EMPTY_CANDIDATES_PER_ROUND = 250;
 
     private final SamplerSetup setup;
@@ -43,7 +43,7 @@ final class GroupDiscovery {
     private boolean listing;
     private long rounds;
 
-    /** Goes through changing group ids in their order, some at a time. */
+    /** Cycles through a changing set of group ids in sorted order, a limited number at a time. */
     private static final class Turns {
         private final int limit;
         private String last = "";
@@ -68,12 +68,12 @@ final class GroupDiscovery {
         this.thread = thread;
     }
 
-    /** With {@code health.allGroups}: whether the brokers last listed the group with members, which may be Muster's claim. */
+    /** Whether the brokers last listed the group with members, of which Muster's claim may be one. Always false without {@code health.allGroups}. */
     boolean isLive(String groupId) {
         return live.contains(groupId);
     }
 
-    /** Those that have a sample, and keep their place. */
+    /** Returns the groups at the brokers that have a sample and stay in the round. */
     List<String> known() {
         return samples.all().stream()
                 .filter(group -> group.hasMigration() && !leftOut.contains(group.getGroupId()))
@@ -82,9 +82,9 @@ final class GroupDiscovery {
     }
 
     /**
-     * Asks the brokers for their groups, unless they have yet to answer.
+     * Asks the brokers for their groups, unless an earlier request is still pending, and passes the chosen ids to the callback.
      *
-     * @param isNew whether the round lacks a group, and this node leads its shard
+     * @param isNew whether a group is not yet in the round, and belongs to a shard that this node leads
      */
     void list(Predicate<String> isNew, Consumer<List<String>> found) {
         if (listing || setup.brokerGroups().isEmpty()) {
@@ -104,7 +104,7 @@ final class GroupDiscovery {
                 thread);
     }
 
-    /** Groups with members go first, and take the places of empty ones. */
+    /** Chooses the groups for {@code health.allGroups}. At the limit, groups with members displace empty ones. */
     private List<String> ofAll(GroupIds listed, Predicate<String> isNew) {
         Set<String> known = new HashSet<>(known());
         List<String> wanted = Stream.concat(

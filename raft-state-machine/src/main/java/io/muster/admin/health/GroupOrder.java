@@ -6,7 +6,7 @@ import io.muster.rpc.proto.AdminWire.ListGroupsRequest.Order;
 import java.util.Comparator;
 import java.util.function.ToLongFunction;
 
-/** The orders of a list of groups. Each is total, so a page can go on after the last group of the one before it. */
+/** The sort orders of a list of groups. Ties are broken by group id, so that a page can resume after the last group of the previous page. */
 public final class GroupOrder {
     private static final long NO_VALUE = -1;
     private static final Comparator<GroupListing> BY_ID = Comparator.comparing(GroupListing::getGroupId);
@@ -33,7 +33,7 @@ public final class GroupOrder {
         return first.thenComparing(BY_ID);
     }
 
-    /** Only the fields that any order looks at. */
+    /** Returns a copy of the listing with only the fields that some order compares. */
     public static GroupListing keyOf(GroupListing group) {
         GroupHealth health = group.getHealth();
         GroupListing.Builder key =

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/** The past of one group's lag: its totals, and its way through each partition. Thread-safe. */
+/** The history of one group's lag, with its totals over time and its progress in each partition. Thread-safe. */
 final class GroupProgress {
 
     private static final int MAX_TOTALS = 48;
@@ -30,7 +30,7 @@ final class GroupProgress {
 
     private final ThinnedSeries totals = new ThinnedSeries(2, MAX_TOTALS);
 
-    /** The partitions of the last reading. Its positions would be as large again, so only what is to be scanned is kept of them. */
+    /** The progress in each partition of the last reading. The reading's positions would double the memory, so only those to be scanned are kept. */
     private Map<String, Map<Integer, PartitionProgress>> partitions = Map.of();
 
     private final Map<String, TopicRhythm> topics = new HashMap<>();
@@ -46,7 +46,7 @@ final class GroupProgress {
         this.skips = skips;
     }
 
-    /** A reading by itself, without what only the past shows. */
+    /** Converts a single reading to lag in records. Lag in time and stalls are left out, because they need earlier samples. */
     static GroupLagResponse.Builder withoutPast(Reading reading, PartitionOwners owners, long nowMillis) {
         GroupLagResponse.Builder response = GroupLagResponse.newBuilder()
                 .setSampledAtMillis(nowMillis)
@@ -90,7 +90,7 @@ final class GroupProgress {
         return response;
     }
 
-    /** Whether the group was stopped at its last sample, and that is recent enough to tell what its offsets were. */
+    /** Whether the group had offsets and no members at its last sample, and that sample is less than a day old. */
     synchronized boolean wasStopped(long nowMillis) {
         return skips.stoppedAtMillis().stream().anyMatch(millis -> nowMillis - millis < KEPT_MILLIS);
     }
@@ -99,7 +99,7 @@ final class GroupProgress {
         return skips.remembered();
     }
 
-    /** All that is kept of a group that is gone. It replaces this. */
+    /** Returns the replacement for this object once the group is gone. The replacement keeps only what is needed to detect skipped records. */
     synchronized GroupProgress remainder() {
         return new GroupProgress(skips);
     }
@@ -109,10 +109,10 @@ final class GroupProgress {
     }
 
     /**
-     * First gathers the facts of each partition, then finds the group's kind, and then judges each member.
+     * Adds a reading, and returns the group's lag. The steps are to gather each partition's facts, find the group's kind, and evaluate each member.
      *
-     * @param load of the members at the last sample, if it is measured
-     * @param isDiscovered whether the group may be an abandoned one, because the leader watches all that the brokers have
+     * @param load the members' load at the last sample; empty if it is not measured
+     * @param isDiscovered whether the group was found through {@code health.allGroups}, and may therefore be abandoned
      */
     synchronized GroupLagResponse add(
             Reading all,
@@ -141,7 +141,7 @@ final class GroupProgress {
                 .collect(Collectors.toMap(MemberLoad::memberId, member -> member));
         members.keySet().removeIf(id -> !id.isEmpty() && !owners.isMember(id));
         sampled.stream()
-                // A job has new members for each run, so it is judged as a whole.
+                // A job has new members in each run, so all of its partitions are evaluated together.
                 .collect(Collectors.groupingBy(
                         each -> kind.periodMillis() > 0 ? "" : each.lag().getMemberId()))
                 .forEach((id, held) -> members.computeIfAbsent(id, unused -> new MemberProgress(held, nowMillis))
@@ -158,7 +158,7 @@ final class GroupProgress {
         return withTotals(withTotalLag(response)).build();
     }
 
-    /** Returns the partitions that the group reads, and whose logs could be read. */
+    /** Updates each partition's progress, and returns the partitions that the group reads and whose end offsets are known. */
     private List<Sampled> follow(List<PartitionLag.Builder> lags, GroupSample sample) {
         List<Sampled> sampled = new ArrayList<>();
         Map<String, Map<Integer, PartitionProgress>> next = new HashMap<>();
@@ -197,7 +197,7 @@ final class GroupProgress {
         return next.build();
     }
 
-    /** The stalled ranges of the last reading that may hold only transaction markers and aborted records. */
+    /** Returns the stalled offset ranges of the last reading that may hold only transaction markers and aborted records. */
     synchronized List<Position> toScan() {
         return List.copyOf(toScan);
     }
@@ -214,7 +214,7 @@ final class GroupProgress {
         return Optional.ofNullable(partitions.getOrDefault(topic, Map.of()).get(partition));
     }
 
-    /** A total that lacks some partitions would look like a recovery, so it stays out of the past. */
+    /** Adds the totals and their history. A total that lacks some partitions would look like a recovery, so it is not added to the history. */
     private GroupLagResponse.Builder withTotals(GroupLagResponse.Builder response) {
         for (PartitionLag.Builder lag : response.getPartitionsBuilderList()) {
             if (lag.hasCatchUpMillis()) {

@@ -34,18 +34,18 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * A group in the middle of a sample: all is known of it but its offsets and refusals.
+ * A group's unfinished sample, which has everything except the group's offsets and refusals.
  *
- * @param listing without health
- * @param term of the leadership in which it was read
- * @param snapshot for a group of the brokers, its stand-in or a group that does not exist
+ * @param listing the group's entry in a list, still without its health
+ * @param term the Raft term in which the group was read
+ * @param snapshot the group's state; for a group at the brokers, its stand-in or the snapshot of a nonexistent group
  */
 record GroupReading(
         GroupListing listing, long term, PartitionOwners owners, GroupExplanation explanation, GroupSnapshot snapshot) {
     private static final int MAX_TEXT_LENGTH = 300;
     private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
 
-    /** The group must exist. Costs O(members + partitions). */
+    /** Reads a group that Muster coordinates, which must exist. The cost is O(members + partitions). */
     static GroupReading ofOwned(LeaderSnapshot leader, ShardLeadership leadership, TopicDrift drift) {
         GroupSnapshot snapshot = leader.snapshot();
         GroupDetails group = AdminGroupCodec.encode(new GroupObservation(
@@ -113,7 +113,7 @@ record GroupReading(
     }
 
     /**
-     * @param lag without partitions, and with the reason as its trouble, if the offsets could not be read
+     * @param lag the group's lag; if the offsets could not be read, it has no partitions, and its {@code trouble} field gives the reason
      * @param previous the group's last sample in this leadership
      */
     Sample complete(
@@ -136,7 +136,7 @@ record GroupReading(
         return new Sample(listing.toBuilder().setHealth(health).build(), term, countedSequence, topics(lag));
     }
 
-    /** Many groups read the same topics, so they share the names. */
+    /** Returns the topics that the group reads. The names are interned, because many groups read the same topics. */
     private List<String> topics(GroupLagResponse lag) {
         Stream<String> withOffsets = lag.getPartitionsList().stream()
                 .filter(each -> each.getProgress() != PartitionLag.Progress.PROGRESS_NOT_SUBSCRIBED)
@@ -161,7 +161,7 @@ record GroupReading(
         }
     }
 
-    /** An autoscaler always gets a number. Where nothing is measured, it keeps the group's size. */
+    /** Sets the members needed even without a measurement, because an autoscaler always needs a number. An unmeasured group with members keeps its size. */
     private void addLoad(GroupHealth.Builder health, Optional<TrackedLoad> load, Optional<Sample> previous) {
         health.setLoadMoves(load.map(TrackedLoad::moves).orElse(0L))
                 .setCapacityKnown(load.flatMap(TrackedLoad::last)

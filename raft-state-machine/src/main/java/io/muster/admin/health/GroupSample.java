@@ -1,6 +1,6 @@
 package io.muster.admin.health;
 
-/** What one sample shows of a whole group, and what the one before it showed. Times are milliseconds since 1970. */
+/** The group-wide facts of one sample, with the previous sample's time and whether the group had members then. Times are epoch milliseconds. */
 record GroupSample(
         PartitionOwners owners,
         LeaderFacts facts,

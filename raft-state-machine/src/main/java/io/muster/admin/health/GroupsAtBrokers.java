@@ -21,15 +21,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Describes a group that the brokers coordinate, from their answer and from what the gateways have seen of it. Changes nothing.
- * Thread-safe.
+ * Describes a group that the brokers coordinate, from the brokers' description and from what the gateways have seen of the group. Read-only and thread-safe.
  *
- * @param thread takes the work off the threads of gateways and brokers
+ * @param thread runs the work, to keep it off the threads that talk to gateways and brokers
  */
 public record GroupsAtBrokers(SamplerSetup setup, BrokerOperations gateways, SampledGroups samples, Executor thread) {
     static final BrokerOperation.AskGateways QUESTION = new BrokerOperation.AskGateways("", false);
 
-    /** With all groups, the gateways' answer decides only which step is advised. */
+    /** The wait for the gateways with {@code health.allGroups}. It is short because their answer then only decides which migration step is advised. */
     private static final long GATEWAYS_MILLIS = 1_000;
 
     public boolean findsAll() {
@@ -37,11 +36,11 @@ public record GroupsAtBrokers(SamplerSetup setup, BrokerOperations gateways, Sam
     }
 
     /**
-     * Unless {@link #findsAll}, this finds only classic consumers of which one uses a gateway. A group without members then counts if a
-     * gateway still remembers one or it has been sampled before, because a member that crashes in a loop is rarely there. Fails if the
-     * gateways or the broker cannot tell.
+     * Describes the group, if the brokers have it. Unless {@link #findsAll} is set, only a group of classic consumers with a member behind a gateway is found.
+     * An empty group then counts if a gateway remembers a member or the group was sampled before, because a member in a crash loop is rarely present. The
+     * future fails if the gateways or the broker cannot give a definite answer.
      *
-     * @param leader of a group that Muster does not have, or of a dormant one. That is found only if its members have returned to the brokers
+     * @param leader the snapshot of a group that Muster does not have, or of a dormant one, which is found only if its members have returned to the brokers
      */
     public CompletableFuture<Optional<GroupDetails>> find(LeaderSnapshot leader) {
         GroupSnapshot absent = leader.snapshot();
@@ -74,19 +73,19 @@ public record GroupsAtBrokers(SamplerSetup setup, BrokerOperations gateways, Sam
                 });
     }
 
-    /** Whether the last sample has found the members of this empty group of Muster's at the brokers. */
+    /** Whether the group is empty in Muster, and the last sample found its members at the brokers. */
     public boolean hasReturned(GroupDetails own) {
         return findsAll()
                 && own.getMembersCount() == 0
                 && samples.atBrokers(own.getGroupId()).isPresent();
     }
 
-    /** What measures the load of a group that {@link #find} has found: its stand-in, or else the snapshot without members. */
+    /** Returns the snapshot on which to measure the load of a group that {@link #find} has found: its stand-in, or else the snapshot without members. */
     public GroupSnapshot measured(GroupSnapshot absent, GroupDetails group) {
         return findsAll() && group.hasMigration() ? StandIns.of(absent, group).orElse(absent) : absent;
     }
 
-    /** Whether a gateway has passed a JoinGroup on and seen no answer. It knows no id of a static member until then. */
+    /** Whether a gateway has forwarded a JoinGroup and has seen no response yet. Until the response, the gateway does not know a static member's id. */
     private static boolean isJoining(ObservedGroup seen) {
         return seen.complete() && !seen.conclusive();
     }

@@ -37,9 +37,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Goes through the groups of the shards that this node leads in rounds, one batch per tick (ADR 24). The pace is fixed: more groups make
- * a round longer, and a slow broker makes batches overlap. Groups that are assigned by load do not wait for their place in the round,
- * and may take half of each batch. Confined to its thread.
+ * Samples the groups of the shards that this node leads in rounds, one batch per tick (ADR 24). The pace is fixed: more groups make a round longer, and a slow
+ * broker makes batches overlap. Groups that are assigned by load do not wait for their turn in the round. They get up to half of each batch, plus whatever the
+ * round leaves unused. Confined to the sampler's thread.
  */
 public final class HealthSampler {
     static final int BATCHES_PER_INTERVAL = 4;
@@ -50,7 +50,7 @@ public final class HealthSampler {
 
     static final int MAX_BATCHES_IN_FLIGHT = 4;
 
-    /** The most groups whose timers a shard's thread copies while a heartbeat waits. */
+    /** The most groups that a shard's thread copies in one task. The limit is low because heartbeats wait during the copy. */
     private static final int GROUPS_PER_STEP = 25;
 
     private static final long SHARD_TIMEOUT_MILLIS = 2_000;
@@ -70,10 +70,10 @@ public final class HealthSampler {
     private final LogThrottle failures = LogThrottle.oncePer(Duration.ofMinutes(1));
     private final GroupDiscovery discovery;
 
-    /** What is left of the round. */
+    /** The steps that remain in the current round. */
     private final Queue<Step> steps = new ArrayDeque<>();
 
-    /** The ids that the round has, so that none comes twice. */
+    /** The ids of the groups in the current round, so that no group is added twice. */
     private Set<String> inRound = new HashSet<>();
 
     private int ticksInRound = BATCHES_PER_INTERVAL;
@@ -93,8 +93,8 @@ public final class HealthSampler {
     }
 
     /**
-     * @param monotonicMillis times the readings for their rates
-     * @param thread runs its tasks one at a time, and is the one that calls {@link #tick}
+     * @param monotonicMillis the clock that times the readings from which rates are computed
+     * @param thread the sampler's thread, which runs one task at a time and also calls {@link #tick}
      */
     public HealthSampler(
             SamplerSetup setup,
@@ -123,12 +123,12 @@ public final class HealthSampler {
                 new SampleBatch(setup.offsets(), history, loads, samples, refusals, clock, thread, this::onFailure);
     }
 
-    /** The pause between two calls of {@link #tick}. */
+    /** Returns the time to wait between two calls of {@link #tick}. */
     public long tickMillis() {
         return config.interval().toMillis() / BATCHES_PER_INTERVAL;
     }
 
-    /** Begins the next batch, if one is due. Waits for shards, but for no broker. */
+    /** Starts the next batch, if one is due. The call blocks on shards, but never on a broker. */
     public void tick() {
         ticks++;
         ticksInRound = Math.min(ticksInRound + 1, BATCHES_PER_INTERVAL);
@@ -140,7 +140,7 @@ public final class HealthSampler {
         }
         Batch batch = new Batch();
         readBalancing(batch, GROUPS_PER_BATCH / 2, PARTITIONS_PER_BATCH / 2);
-        // A few large groups that are due in turn must not stop the round.
+        // A few large groups that are assigned by load must not use up the round's half of the batch.
         batch.partitions = Math.min(batch.partitions, PARTITIONS_PER_BATCH / 2);
         readRound(batch);
         readBalancing(batch, GROUPS_PER_BATCH - batch.groups, PARTITIONS_PER_BATCH - batch.partitions);
@@ -183,12 +183,12 @@ public final class HealthSampler {
                 });
     }
 
-    /** The round goes on where it was once the backlog is gone. A stuck shard does not count as led, and holds nothing up. */
+    /** Whether the shard's leader has a backlog of requests, which pauses the round. A stuck shard does not count as led, so it pauses nothing. */
     private boolean isBehind(int shard) {
         return leads(shard) && leaders.apply(shard).isBehind();
     }
 
-    /** With the sampler off, this only forgets the past of what operators have asked for and is gone. */
+    /** Queues the groups of a new round, and forgets vanished ones. With the sampler off, only the forgetting remains, for groups that operators queried. */
     private void beginRound() {
         boolean leadsAny = IntStream.range(0, shards.count()).anyMatch(this::leads);
         if (leadsAny) {
@@ -199,7 +199,7 @@ public final class HealthSampler {
         IntStream.range(0, shards.count())
                 .filter(this::leads)
                 .forEach(shard -> enqueue(shard, leaders.apply(shard).groupIds()));
-        // A broker that fails to list its groups must not make them vanish.
+        // Known groups stay in the round, so that they do not vanish when a broker fails to list its groups.
         enqueueByShard(discovery.known());
         samples.retain(inRound);
         history.retain(inRound);
@@ -247,7 +247,7 @@ public final class HealthSampler {
         ShardLeadership leadership = shards.leadership(step.shard());
         List<Supplier<Optional<LeaderSnapshot>>> snapshots = peek(step);
         if (snapshots.isEmpty()) {
-            // A stuck shard must not cost the others a timeout per step.
+            // The shard's remaining steps are dropped, so that a stuck shard does not cost a timeout per step.
             steps.removeIf(other -> other.shard() == step.shard());
             batch.silentShards.add(step.shard());
         }
@@ -297,7 +297,7 @@ public final class HealthSampler {
         }
     }
 
-    /** A group about which a gateway or its broker cannot tell keeps its last sample, whose time shows its age. */
+    /** Describes a group at the brokers. If a gateway or the broker cannot answer, the group keeps its last sample, whose timestamp shows its age. */
     private CompletableFuture<Optional<GroupReading>> readAtBrokers(LeaderSnapshot absent, ShardLeadership leadership) {
         String groupId = absent.snapshot().group().id();
         return brokerGroups
@@ -336,7 +336,7 @@ public final class HealthSampler {
         }
     }
 
-    /** Muster's own groups do not wait until the gateways and brokers have described the others. */
+    /** Completes the batch in two parts, so that Muster's own groups do not wait until the gateways and brokers have described the others. */
     private void send(Batch batch) {
         CompletableFuture<?> owned = batches.complete(batch.owned);
         CompletableFuture<?> atBrokers = Futures.all(batch.atBrokers)
@@ -349,7 +349,7 @@ public final class HealthSampler {
     }
 
     private void onFailure(String groupId, Throwable failure) {
-        // A node that stops closes its stores under the sampler.
+        // A stopping node closes its stores while the sampler runs, so only a leader warns.
         boolean leads = leads(new ShardRouter(shards.count()).shardOf(groupId));
         (leads ? failures.at(LOG, Level.WARN) : LOG.atDebug())
                 .addKeyValue("groupId", groupId)

@@ -33,7 +33,7 @@ public final class HealthTotals {
         return counts.addAllWorst(worst(sampled.stream())).build();
     }
 
-    /** The counts of several shards or nodes together. */
+    /** Adds up the counts of several shards or nodes. */
     public static HealthCounts sum(List<HealthCounts> parts) {
         HealthCounts.Builder sum = HealthCounts.newBuilder();
         for (HealthCounts part : parts) {

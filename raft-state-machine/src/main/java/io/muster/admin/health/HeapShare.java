@@ -7,20 +7,20 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** Divides a number of bytes among holders. When it is used up, a holder takes the room of those of lower ranks. Not thread-safe. */
+/** Divides a budget of bytes among holders. When the budget is used up, a holder evicts holders of lower ranks. Not thread-safe. */
 final class HeapShare {
     enum Rank {
-        /** The load of a group without members, which may never return. */
+        /** The load or the last offsets of a group without members, which may never return. */
         EMPTY(0),
         /** The load of a group that {@code health.allGroups} watches at the brokers. */
         WATCHED_ADVICE(1),
-        /** The past of such a group's lag. */
+        /** The lag history of a group that {@code health.allGroups} watches at the brokers. */
         WATCHED_PAST(2),
-        /** The load of a group that only gets advice. */
+        /** The load of a group that gets advice, but is not assigned by load. */
         ADVICE(3),
-        /** The past of a group's lag, which tells whether the group is stuck. */
+        /** The lag history of any other group, which is needed to detect stuck partitions. */
         PAST(4),
-        /** Both, of a group that is assigned by load. */
+        /** Both the load and the lag history of a group that is assigned by load. */
         BALANCING(5);
 
         private final int level;
@@ -43,9 +43,9 @@ final class HeapShare {
     }
 
     /**
-     * Replaces the holder's room. A holder that does not fit has none afterwards, and evicts nobody.
+     * Replaces the holder's reservation. Returns false if the new one does not fit; the holder then has no reservation, and nobody is evicted.
      *
-     * @param evict called if the room goes to another holder
+     * @param evict called if another holder later takes the reserved bytes
      */
     boolean reserve(Object holder, Rank rank, long bytes, Runnable evict) {
         release(holder);
@@ -65,7 +65,7 @@ final class HeapShare {
         return true;
     }
 
-    /** Lets every other rank take the holder's room, if it has any. */
+    /** Moves the holder's reservation, if it has one, to the lowest rank, so that any other rank may evict it. */
     void demote(Object holder) {
         rooms.stream()
                 .filter(ofRank -> ofRank.containsKey(holder))
@@ -81,7 +81,7 @@ final class HeapShare {
         }
     }
 
-    /** By this rank and the higher ones. */
+    /** Returns the bytes that this rank and all higher ranks have reserved. */
     private long usedFrom(int rank) {
         return Arrays.stream(usedBytes, rank, usedBytes.length).sum();
     }

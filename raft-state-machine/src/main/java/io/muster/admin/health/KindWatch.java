@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** Finds out how a group's clients work. Every rule takes the group's kind from here. Not thread-safe. */
+/** Classifies a group by how its clients work: as subscribers, as a job, as workers or without commits. All rules use this kind. Not thread-safe. */
 final class KindWatch {
-    /** How long after the last failed start a group still counts as trying. Kubernetes waits up to five minutes. */
+    /** How long after its last failed start a group still counts as restarting. Kubernetes waits up to five minutes between restarts. */
     private static final long RETRY_MILLIS = 600_000;
 
     private Kind kind = Kind.KIND_UNSPECIFIED;
     private boolean commits;
     private long failingSinceMillis;
 
-    // A run is a time with members, or begins with a commit without any.
+    // A run is a period in which the group has members, or one that begins with a commit while it has none.
     private boolean isRunning;
     private long runSinceMillis;
     private long activeAtMillis;
@@ -30,7 +30,7 @@ final class KindWatch {
 
     /**
      * @param history the members' joins and removals, oldest first
-     * @param waitedMillis how long the records have waited that a client has committed since the last sample; empty if none has
+     * @param waitedMillis the longest wait of the records that clients have committed since the last sample; empty if they have committed none
      */
     Kind onSample(GroupSample sample, List<HistoryEntry> history, Reading reading, OptionalLong waitedMillis) {
         PartitionOwners owners = sample.owners();
@@ -80,7 +80,7 @@ final class KindWatch {
         }
     }
 
-    /** A long wait is remembered while short ones follow, because a job may commit often during its runs. */
+    /** Takes a long wait as the job's period. Short waits that follow do not replace the period at once, because a job may commit often during a run. */
     private void onCommitWithoutMembers(long waitedMillis, GroupSample sample) {
         boolean isLong = waitedMillis >= sample.limit().millis();
         if (isLong
@@ -112,13 +112,13 @@ final class KindWatch {
         return kind;
     }
 
-    /** The time between a job's runs or commits. One long break says nothing, and neither do runs that are longer than their breaks. */
+    /** Returns the time between a job's runs or commits, or 0 if it has none. A single long break does not count, nor do runs that outlast their breaks. */
     long periodMillis() {
         long millis = Math.min(periodMillis, previousPeriodMillis);
         return commitsWithoutMembers > 0 || isShort(millis) ? millis : 0;
     }
 
-    /** Whether two members, one after the other, have joined and left again since then, the last of them lately. */
+    /** Whether two members in succession have joined and left since the given time, and the second one left recently. */
     boolean startsFailSince(long millis) {
         return failingSinceMillis >= millis;
     }

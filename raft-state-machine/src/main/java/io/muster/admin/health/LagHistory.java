@@ -20,11 +20,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Turns readings into lag, and remembers them and the groups' load within a share of the heap. Those of the sampler and those that
- * operators ask for go into the same series of lag, but only the sampler's measure the load. Thread-safe.
+ * Turns readings of offsets into lag, and keeps each group's lag history and load within a share of the heap. The sampler's readings and those that operators
+ * ask for feed the same history, but only the sampler's measure the load. Thread-safe.
  */
 public final class LagHistory {
-    // Estimates of the heap, in bytes.
+    // These are estimates of the heap used per group, per partition and per history entry.
     private static final long GROUP_BYTES = 1_800;
     private static final long PARTITION_BYTES = 900;
     private static final long ENTRY_BYTES = 400;
@@ -41,7 +41,7 @@ public final class LagHistory {
     @GuardedBy("this")
     private final Map<String, TrackedLoad> loads = new HashMap<>();
 
-    /** The groups that were assigned by load at their last sample. Those that are not in {@link #loads} found no room. */
+    /** The groups that were assigned by load at their last sample. One that is missing from {@link #loads} did not fit into the heap's share. */
     @GuardedBy("this")
     private final Set<String> balancing = new HashSet<>();
 
@@ -53,21 +53,21 @@ public final class LagHistory {
         this.clock = clock;
     }
 
-    /** The partitions to read besides those with a committed offset. */
+    /** Returns the partitions to read in addition to those with a committed offset. */
     public Wanted toRead(String groupId, PartitionOwners owners) {
         return owners.hasMembers()
                 ? new Wanted(owners.partitions(), owners.isUnstable() ? Set.of() : owners.topics())
                 : new Wanted(find(groupId).map(GroupProgress::remembered).orElse(Partitions.none()), Set.of());
     }
 
-    /** Whether the group had offsets and no members when it was last seen. It may be gone since. */
+    /** Whether the group had offsets and no members when it was last seen, within the last day. The group may have been deleted since. */
     public boolean wasStopped(String groupId) {
         return find(groupId)
                 .filter(progress -> progress.wasStopped(clock.millis()))
                 .isPresent();
     }
 
-    /** Costs O(partitions). A group for which there is no room gets its lag in records only. */
+    /** Adds a reading, and returns the lag. If the group's history does not fit into the heap, the lag is in records only. The cost is O(partitions). */
     public GroupLagResponse add(String groupId, Reading reading, PartitionOwners owners, LeaderFacts facts) {
         long nowMillis = clock.millis();
         StallLimit limit = new StallLimit(config.stuckAfter().toMillis(), facts.stuckAfterMillis());
@@ -79,12 +79,15 @@ public final class LagHistory {
                         .build());
     }
 
-    /** As of the group's last sample in the present leadership. Its members may have changed since. */
+    /** Returns the advice from the group's last sample in the current leadership. The group's members may have changed since. */
     public Optional<LoadAdvice> adviceOf(String groupId) {
         return findLoad(groupId).flatMap(TrackedLoad::last).map(TrackedLoad.Result::advice);
     }
 
-    /** Empty for a group without members or advice, unless it should be assigned by load and cannot be. Costs O(members log members). */
+    /**
+     * Reports the group's load, in O(members log members). The result is empty if the group has no members or no advice, except that a group that is assigned
+     * by load and cannot be measured gets the reason.
+     */
     public Optional<GroupLoad> loadOf(GroupSnapshot snapshot) {
         if (snapshot.group().typed().members().size() == 0) {
             return Optional.empty();
@@ -114,7 +117,7 @@ public final class LagHistory {
         return Optional.ofNullable(loads.get(groupId));
     }
 
-    /** How many the group's last reading had; 0 if that is not known. */
+    /** Returns the number of partitions in the group's last reading, or 0 if that is unknown. */
     synchronized int partitionsOf(String groupId) {
         return Optional.ofNullable(groups.get(groupId)).map(Kept::partitions).orElse(0);
     }
@@ -129,7 +132,7 @@ public final class LagHistory {
                 .forEach(this::retire);
     }
 
-    /** A stopped group goes when its offsets expire. What they were is kept for a while, unless another group needs the room. */
+    /** Drops a vanished group's history. A stopped group vanishes when its offsets expire, so those are kept for a day, unless the memory is needed. */
     private synchronized void retire(String groupId) {
         Kept kept = groups.remove(groupId);
         if (kept == null) {
@@ -147,7 +150,7 @@ public final class LagHistory {
         return GROUP_BYTES + PARTITION_BYTES * partitions;
     }
 
-    /** Replaces what is kept of the group's load. Returns false if there is no room. */
+    /** Stores the group's load in place of the earlier one. Returns false if the load does not fit into the heap's share. */
     synchronized boolean keepLoad(String groupId, TrackedLoad load, long bytes, Rank rank) {
         forgetLoad(groupId);
         if (rank == Rank.BALANCING) {
@@ -160,7 +163,7 @@ public final class LagHistory {
         return fits;
     }
 
-    /** Keeps the load of a group without members only until another needs the room. */
+    /** Returns the load of a group without members, and keeps that load only until another group needs the memory. */
     synchronized Optional<TrackedLoad> demoteLoad(String groupId) {
         balancing.remove(groupId);
         findLoad(groupId).ifPresent(heap::demote);

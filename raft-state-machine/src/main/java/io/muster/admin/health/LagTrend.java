@@ -3,8 +3,8 @@ package io.muster.admin.health;
 import java.util.OptionalLong;
 
 /**
- * Follows a member's backlog in steps that chance does not explain. A step up takes a whole window of time, so one burst of records is one
- * step. Not thread-safe.
+ * Tracks a member's backlog in steps that are too large to be random. A step up must last for a whole time window, so a single burst of records counts as only
+ * one step. Not thread-safe.
  */
 final class LagTrend {
     private static final int MIN_RISES = 2;
@@ -18,7 +18,7 @@ final class LagTrend {
     private int rises;
     private double risePerMilli;
 
-    /** Where the backlog last turned up. Batches that come before the previous one is done leave ever higher troughs. */
+    /** The level at which the backlog last began to rise. Batches that arrive before the previous one is processed leave ever higher troughs. */
     private Level trough;
 
     private int higherTroughs;
@@ -45,7 +45,7 @@ final class LagTrend {
             step = latest;
             rises = 0;
         }
-        // The clock may have been set back.
+        // The absolute value is used because the clock may have been set back.
         if (Math.abs(nowMillis - windowStartMillis) >= windowMillis) {
             if (lowestInWindow > step.backlog + noise()) {
                 if (rises == 0) {
@@ -68,7 +68,7 @@ final class LagTrend {
         trough = step;
     }
 
-    /** Whether it has risen repeatedly: from batch to batch, or steadily and still at half of its last pace. */
+    /** Whether the backlog has risen repeatedly, either from trough to trough, or steadily and still at half its last rate or more. */
     boolean isRising() {
         if (higherTroughs > MIN_RISES && latest.backlog > trough.backlog && latest.atMillis <= nextTroughDueMillis) {
             return true;
@@ -77,7 +77,7 @@ final class LagTrend {
                 && latest.backlog + noise() >= step.backlog + risePerMilli * (latest.atMillis - step.atMillis) / 2;
     }
 
-    /** At the mean pace since the peak. Empty unless the last step was down, and after the given time. */
+    /** Returns the time to drain the backlog at the mean rate since its peak. The result is empty unless the last step was down, and after the given time. */
     OptionalLong millisToDrain(long sinceMillis) {
         double slope = peak.slopeTo(latest);
         return rises == 0 && step.backlog < peak.backlog && step.atMillis > sinceMillis && slope < 0
@@ -85,7 +85,7 @@ final class LagTrend {
                 : OptionalLong.empty();
     }
 
-    /** Three standard deviations of a count of random arrivals. */
+    /** Returns three standard deviations of the backlog, assuming that records arrive at random (a Poisson count). */
     private double noise() {
         return 3 * Math.sqrt((double) step.backlog);
     }

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a group's leader knows besides its members and its offsets. Times are milliseconds since 1970, and 0 for never.
+ * What a shard's leader knows about a group besides its members and offsets. Times are epoch milliseconds, and 0 means never.
  *
- * @param stuckAfterMillis the group config, or 0. A group at the brokers uses that of consumer groups
- * @param hasStartOffsets whether Muster has lately given every partition a committed offset before its owner
- * @param membersCommit whether a present member has sent a commit through Muster
+ * @param stuckAfterMillis the group config, or 0 if it is not set. A group at the brokers uses the config of consumer groups
+ * @param hasStartOffsets whether Muster has recently been committing a start offset for every partition before it gets an owner
+ * @param membersCommit whether a current member has sent a commit through Muster
  */
 public record LeaderFacts(
         long stuckAfterMillis,
@@ -27,7 +27,7 @@ public record LeaderFacts(
         boolean membersCommit) {
     public static final LeaderFacts NONE = new LeaderFacts(0, List.of(), 0, Optional.empty(), false, false);
 
-    /** The history gets a reset a moment after the brokers have stored it. */
+    /** How long after the brokers have stored an offset reset the group's history may record it. */
     private static final long REPORT_MILLIS = 5_000;
 
     public static LeaderFacts of(GroupSnapshot snapshot) {
@@ -53,7 +53,7 @@ public record LeaderFacts(
                         && entry.atMillis() > millis);
     }
 
-    /** Whether a reset explains a change of the partition's offset between two samples, or a seek has dealt with it since. */
+    /** Whether an offset reset between the two times explains a change of the partition's offset, or a seek has set that offset since the first time. */
     boolean explain(String topic, int partition, long afterMillis, long beforeMillis) {
         return (resetAtMillis >= afterMillis && resetAtMillis <= beforeMillis + REPORT_MILLIS)
                 || wasSought(topic, partition, afterMillis);

@@ -28,18 +28,18 @@ import org.slf4j.LoggerFactory;
  * Feeds each sample to its group's tracker, and sends the plans of groups that are assigned by load to their shards (ADR 31). Confined to
  * the sampler's thread, so planning delays no heartbeat.
  *
- * @param clock monotonic milliseconds
+ * @param clock a monotonic clock, in milliseconds
  */
 record LoadSamples(long intervalMillis, LocalShards shards, LagHistory history, LongSupplier clock, Executor thread) {
-    /** A reading that took longer than this, and than the interval, moves nothing. */
+    /** No plan is submitted if the reading began longer ago than both this time and the sample interval, because its offsets are out of date. */
     private static final long LATE_MILLIS = 10_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(LoadSamples.class);
 
     /**
-     * Returns the group's load, if it is tracked.
+     * Feeds the sample to the group's tracker, and submits the plan if one is due. Returns the group's load, or empty if it is not tracked.
      *
-     * @param lag without partitions if the offsets could not be read
+     * @param lag the group's lag, which has no partitions if the offsets could not be read
      */
     Optional<TrackedLoad> onSample(GroupReading group, GroupLagResponse lag, long begunMillis, long readMillis) {
         BooleanSupplier stillLeads = leadsIn(group.listing().getShard(), group.term());
@@ -47,7 +47,7 @@ record LoadSamples(long intervalMillis, LocalShards shards, LagHistory history, 
             return Optional.empty();
         }
         if (!group.hasMembers()) {
-            // A restart of all members, or a crash loop, must not shrink the deployment.
+            // The load is kept, so that a restart of all members or a crash loop does not shrink the deployment.
             Optional<TrackedLoad> kept = history.demoteLoad(group.groupId()).filter(TrackedLoad::isCurrent);
             kept.ifPresent(TrackedLoad::onEmpty);
             return kept;
@@ -90,7 +90,7 @@ record LoadSamples(long intervalMillis, LocalShards shards, LagHistory history, 
         };
     }
 
-    /** Rare samples may never tell the tracker anything, but they show the age of the lag. */
+    /** Whether a member is behind. With rare samples, a member's state may stay unknown forever, so the lag in time decides for such a member. */
     private boolean isBehind(LoadAdvice advice, GroupLagResponse lag) {
         return advice.members().stream().anyMatch(member -> switch (member.state()) {
             case BEHIND, OVERLOADED, STUCK -> true;
@@ -116,7 +116,7 @@ record LoadSamples(long intervalMillis, LocalShards shards, LagHistory history, 
                                         .addKeyValue("reason", refused.message())
                                         .log("a plan of load is refused");
                             } else {
-                                // The shard logs the moves with their history entry.
+                                // Nothing is logged here, because the shard logs the moves with their history entry.
                                 load.onApplied(advice, clock.getAsLong());
                             }
                         },

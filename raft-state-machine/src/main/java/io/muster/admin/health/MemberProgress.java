@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Judges a member by all of its partitions, since they share its time. Not thread-safe. */
+/** Decides whether a member falls behind or catches up. Its partitions are evaluated together, because they share its time. Not thread-safe. */
 final class MemberProgress {
-    /** A backlog that has grown so many times over is not put down to a delay that is still unknown. */
+    /** A backlog that has grown by more than this factor is no longer attributed to an intended delay of still unknown length. */
     private static final int MAX_TRAFFIC_RISE = 10;
 
-    // With less, the measured rates differ by chance too often for a warning.
+    // Below these thresholds, random differences between the measured rates would cause too many warnings.
     private static final long CLEAR_BACKLOG = 500;
     private static final double CLEAR_EXCESS = 1.05;
 
@@ -21,10 +21,10 @@ final class MemberProgress {
     private final long firstBacklog;
     private boolean fallsBehind;
 
-    /** When it last kept its rhythm, or gained on its backlog. */
+    /** When the member last had no more than its topics' usual delay, or was reducing its backlog. */
     private long wellAtMillis;
 
-    /** One partition in the present sample. */
+    /** One partition in the current sample. */
     record Sampled(PartitionLag.Builder lag, PartitionProgress progress) {
         CommitWaits waits() {
             return progress.waits();
@@ -40,7 +40,7 @@ final class MemberProgress {
     /**
      * Sets the progress of the member's partitions.
      *
-     * @param overload its measured load, if that calls it overloaded
+     * @param overload the member's measured load, if the load tracker rates the member as overloaded
      */
     void onSample(List<Sampled> partitions, GroupSample sample, KindWatch group, Optional<MemberLoad> overload) {
         boolean isOutrun = overload.filter(
@@ -49,7 +49,7 @@ final class MemberProgress {
         StallLimit limit = sample.limit();
         long nowMillis = sample.nowMillis();
         if (!fallsBehind && partitions.stream().anyMatch(each -> each.progress.hasJumped())) {
-            // A seek or a rewind says nothing about the member's pace.
+            // The trend starts over, because a seek or a rewind says nothing about the member's pace.
             trend = new LagTrend(backlog(partitions), nowMillis);
             wellAtMillis = nowMillis;
         }
@@ -66,7 +66,8 @@ final class MemberProgress {
                 .max()
                 .orElse(0);
         if (read.stream().anyMatch(each -> each.progress.hasAdvanced())) {
-            // The window spans the batches of a sink, and in time those of a producer.
+            // The window spans a sink's batches. It grows with the delay, so it eventually spans a producer's batches
+            // too.
             long windowMillis = read.stream()
                     .mapToLong(each -> each.progress.topic().holdMillis())
                     .reduce(excessMillis / 4, Math::max);
@@ -102,8 +103,9 @@ final class MemberProgress {
     }
 
     /**
-     * A consumer reads all that it has fetched of one partition before the next. One that keeps serving several has left the rest out,
-     * unless it gains on one backlog and only keeps the others current.
+     * Keeps partitions from counting as stuck while the member works off another partition's backlog, because a consumer reads all that it has fetched of one
+     * partition before the next. A member that keeps committing in several partitions gets no such credit, unless it is reducing one backlog and only keeping
+     * the others current.
      */
     private void creditWorkElsewhere(List<Sampled> partitions, StallLimit limit, long nowMillis) {
         boolean gains = trend.millisToDrain(nowMillis - limit.extendedMillis()).isPresent();
@@ -121,7 +123,7 @@ final class MemberProgress {
                 .ifPresent(since -> partitions.forEach(each -> each.progress.onWorkElsewhere(since, limit)));
     }
 
-    /** By how much the last commit was further behind than the topic's rhythm explains, or 0. */
+    /** Returns by how much the delay at the partition's last commit exceeded the topic's usual delay, or 0 if it did not clearly do so. */
     private long excessMillis(Sampled partition, long backlog, StallLimit limit) {
         long usualMillis = partition
                 .progress

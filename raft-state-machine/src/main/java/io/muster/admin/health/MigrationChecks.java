@@ -19,13 +19,13 @@ import io.muster.session.CoordinatedGroups.Description;
 import java.util.List;
 import java.util.Optional;
 
-/** Says what Muster would change for a group of the brokers, and what the next step is. */
+/** Says what a group at the brokers would gain from Muster, and what the next step of its migration is. */
 final class MigrationChecks {
     private static final String CANNOT_ADOPT = "Muster cannot adopt it, because ";
 
     private MigrationChecks() {}
 
-    /** For classic consumers that use a gateway, it decides as the first reading of a real upgrade does. */
+    /** Checks whether the group can migrate. Classic consumers that use a gateway get the same check as at the start of a real upgrade. */
     static MigrationCheck of(GroupSnapshot absent, Description group, ObservedGroup seen, boolean usesGateway) {
         Clients clients = group.details().getMigration().getClients();
         boolean isClassic = group.details().getType() == GroupType.GROUP_TYPE_CLASSIC;

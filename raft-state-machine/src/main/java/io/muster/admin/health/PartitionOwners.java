@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Which member reads which partition. A partition that is only in a target assignment has the default member, whose ids are empty. */
+/** Maps each partition to the member that reads it. A partition that is only in a target assignment maps to the default member, whose ids are empty. */
 public final class PartitionOwners {
     private static final GroupDetails.Member NOBODY = GroupDetails.Member.getDefaultInstance();
 
@@ -31,7 +31,7 @@ public final class PartitionOwners {
     private final boolean hasPatterns;
     private final GroupDetails group;
 
-    /** @param versions of the topology; may be empty unless {@link #needVersions} */
+    /** @param versions the versions of the Streams topology; may be empty unless {@link #needVersions} is true */
     public PartitionOwners(GroupDetails group, List<TopologyVersion> versions) {
         Map<String, List<String>> current = group.getSubtopologiesList().stream()
                 .collect(Collectors.toMap(
@@ -56,21 +56,21 @@ public final class PartitionOwners {
                 .anyMatch(member -> !member.getSubscribedTopicRegex().isEmpty());
     }
 
-    /** Whether a roll is under way, in which a task id may mean other topics to a stale member. */
+    /** Whether a new topology is being rolled out. A task id may then stand for other topics on a member with an older version. */
     public static boolean needVersions(GroupDetails group) {
         return group.hasTopologyEpoch()
                 && group.getMembersList().stream()
                         .anyMatch(member -> member.getTopologyEpoch() != group.getTopologyEpoch());
     }
 
-    /** All partitions of the current and target assignments. */
+    /** Returns all partitions of the current and target assignments. */
     public Partitions<String> partitions() {
         Map<String, Set<Integer>> assigned = new HashMap<>();
         byTopic.forEach((topic, byNumber) -> assigned.put(topic, byNumber.keySet()));
         return Partitions.copyOf(assigned);
     }
 
-    /** Those that are assigned or subscribed to. */
+    /** Returns the topics that are assigned or subscribed to. */
     Set<String> topics() {
         return subscribed;
     }
@@ -101,7 +101,7 @@ public final class PartitionOwners {
         return hasMembers() && !group.getState().equals(GroupState.STABLE.name());
     }
 
-    /** False for clients that only store offsets, for workers, and for another cluster's claim. */
+    /** Whether members of this group would read partitions. False for clients that only store offsets, for workers, and for another cluster's claim. */
     boolean mayHaveReaders() {
         return !isAtBrokers() || clients() == Clients.CLIENTS_CONSUMERS || isStreams();
     }
@@ -138,7 +138,7 @@ public final class PartitionOwners {
         return restoring.getOrDefault(topic, Set.of()).contains(partition);
     }
 
-    /** Empty if the group does not show it now, as when it has no members, or is a classic group that rebalances. */
+    /** Whether the group reads the partition. Empty if that cannot be told now, as in a group without members or a classic group during a rebalance. */
     Optional<Boolean> reads(String topic, int partition) {
         if (subscribed.contains(topic)) {
             return Optional.of(true);

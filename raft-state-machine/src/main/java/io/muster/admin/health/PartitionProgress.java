@@ -10,7 +10,7 @@ import io.muster.session.BrokerOffsets.Position;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** One group's way through one partition, as far as samples have shown it. Times are milliseconds since 1970. Not thread-safe. */
+/** One group's progress through one partition, as far as the samples show it. Times are epoch milliseconds. Not thread-safe. */
 final class PartitionProgress {
     private static final long NONE = -1;
 
@@ -23,7 +23,7 @@ final class PartitionProgress {
     private long committed = NONE;
     private long end = NONE;
 
-    /** The last stable offset, unless the group has committed past it. */
+    /** The last stable offset, or the end offset if the group has committed past the last stable offset. */
     private long readableEnd = NONE;
 
     private boolean endHasMoved;
@@ -34,13 +34,13 @@ final class PartitionProgress {
     private int commitsInARow;
     private long advancedAtMillis;
 
-    /** Whether its present reader has been seen to commit, or to leave nothing waiting. */
+    /** Whether there is evidence that the partition's consumer works: it was seen to commit, or no records were waiting. */
     private boolean isProven;
 
-    /** Where the group goes on. Without a commit, it may have begun at the end. */
+    /** The offset at which the group continues. Without a commit, the group is assumed to have begun at the end of the log. */
     private long position = NONE;
 
-    /** The offsets before this one are read or deleted, or may be transaction markers, which a group need never commit. */
+    /** The first offset that counts as waiting. Earlier ones are committed or deleted, or may be transaction markers, which a group need never commit. */
     private long firstWaiting = NONE;
 
     private boolean wasAtEnd;
@@ -49,7 +49,7 @@ final class PartitionProgress {
     private long stalledSinceMillis = NONE;
     private long unownedSinceMillis = NONE;
 
-    /** The search for a record among the waiting offsets. It takes one fetch per sample. */
+    /** The state of the search for a real record among the waiting offsets. The search makes one fetch per sample. */
     private enum Scan {
         NOT_STARTED,
         UNDER_WAY,
@@ -61,7 +61,7 @@ final class PartitionProgress {
         this.topic = topic;
     }
 
-    /** Takes a sample, and adds the facts that the past shows. {@link #judge} adds the verdict. */
+    /** Adds a sample, and fills in the fields of the lag that need earlier samples. {@link #judge} adds the verdict afterwards. */
     void onSample(PartitionLag.Builder lag, GroupSample sample) {
         long nowMillis = sample.nowMillis();
         PartitionOwners owners = sample.owners();
@@ -97,7 +97,7 @@ final class PartitionProgress {
         }
     }
 
-    /** Muster's own commits, and those that go back, are no progress. */
+    /** Tracks the committed offset. Muster's own commits (seeks and start offsets) and commits that go backwards do not count as progress. */
     private void onCommitted(PartitionLag.Builder lag, GroupSample sample) {
         long next = lag.hasCommittedOffset() ? lag.getCommittedOffset() : NONE;
         boolean isStart = sample.facts().hasStartOffsets()
@@ -118,7 +118,7 @@ final class PartitionProgress {
             commitsInARow++;
             advancedAtMillis = sample.nowMillis();
         } else if (sample.nowMillis() - advancedAtMillis > sample.limit().nodeMillis() / 8) {
-            // A reading that an operator asks for may come too soon after a sample to show a commit.
+            // The time limit keeps an operator's reading, which may closely follow a sample, from ending the streak.
             commitsInARow = 0;
         }
         if (next != committed) {
@@ -178,7 +178,7 @@ final class PartitionProgress {
         waits.onCommit(commit, topic, limit, nowMillis);
     }
 
-    /** Its owner works off another backlog. That explains no wait which began well before that backlog did. */
+    /** Restarts the commit timer because the owner is working off another backlog, unless this partition stalled well before that backlog began. */
     void onWorkElsewhere(long backlogSinceMillis, StallLimit limit) {
         if (commitsInARow == 0
                 && stalledSinceMillis != NONE
@@ -205,17 +205,17 @@ final class PartitionProgress {
         return waits;
     }
 
-    /** Whether the last reading has shown that a client committed a higher offset. */
+    /** Whether the last reading showed that a client had committed a higher offset. */
     boolean hasAdvanced() {
         return hasAdvanced;
     }
 
-    /** How many successive samples, up to the last one, have shown that. */
+    /** Returns how many consecutive samples, up to the last one, showed a client's commit of a higher offset. */
     int commitsInARow() {
         return commitsInARow;
     }
 
-    /** Whether the last sample has shown a seek or a rewind. */
+    /** Whether the last sample showed a commit by Muster, such as a seek, or an offset that went backwards. */
     boolean hasJumped() {
         return hasJumped;
     }
@@ -224,7 +224,7 @@ final class PartitionProgress {
         return awaitsTurn;
     }
 
-    /** While Muster cannot read the offsets, members probably cannot commit them. */
+    /** Suspends the timers, because while Muster cannot read the offsets, the members probably cannot commit them. */
     void onFailedSample() {
         timer.suspend();
         unownedSinceMillis = NONE;
@@ -236,7 +236,7 @@ final class PartitionProgress {
                 : lag.getEndOffset();
     }
 
-    /** Sets the progress without the trend, which {@link MemberProgress} adds. Where that names no fault and nothing shows a reader at work, it sets a doubt. */
+    /** Sets the partition's progress, which {@link MemberProgress} then refines by the trend. Also sets a doubt if nothing shows that a consumer works. */
     void judge(PartitionLag.Builder lag, GroupSample sample, KindWatch group) {
         Progress progress = progress(lag, sample, group);
         lag.setProgress(progress)
@@ -289,7 +289,7 @@ final class PartitionProgress {
             return Progress.PROGRESS_FAILED_STARTS;
         }
         if (stalled && !sample.owners().hasReaders()) {
-            // A group that has never had members may commit however it likes, so it only gets a warning, and much
+            // Clients that only store offsets may commit whenever they like, so they get only a warning, and much
             // later.
 
             return isDue(group, sample) && sample.owners().mayHaveReaders()
@@ -316,7 +316,7 @@ final class PartitionProgress {
         return lag.getLagMillis() >= timer.allowedMillis(limit, nowMillis);
     }
 
-    /** A group's own limit is never extended. */
+    /** Whether records have waited clearly longer than is usual for the topic. Always true if the group has its own limit, which is never extended. */
     private boolean isOverdue(StallLimit limit, long nowMillis) {
         if (limit.groupMillis() > 0) {
             return true;
@@ -336,7 +336,7 @@ final class PartitionProgress {
         return sinceMillis != NONE && nowMillis - sinceMillis >= millis;
     }
 
-    /** The offsets to search for a record before the stall is reported. A growing log waits longer, because a commit is likely to come. */
+    /** Returns the offsets to search for a real record before a stall is reported. If the log grows, the search starts later, because a commit is likely. */
     Optional<Position> toScan(PartitionLag.Builder lag, StallLimit limit, long nowMillis) {
         boolean due = switch (scan) {
             case NOT_STARTED ->
@@ -354,7 +354,7 @@ final class PartitionProgress {
         return scan == Scan.NOT_STARTED && firstWaiting == position + 1 ? position : firstWaiting;
     }
 
-    /** @param skipped how many offsets at the start of the range hold no record */
+    /** @param skipped how many offsets at the start of the range hold no record, or {@link BatchedOffsets#DENIED} if the fetch was not authorized */
     void onScanned(Position range, long skipped) {
         long from = range.committed().orElseThrow();
         if (from != scanFrom()) {
@@ -365,7 +365,7 @@ final class PartitionProgress {
             firstWaiting = from + skipped;
             clearStall();
         } else if (scan == Scan.FOUND_RECORD && from == position && (wasAtEnd || topic.reachesEnd())) {
-            // Only a group that is known to commit the offset after its last record has yet to handle this one.
+            // This record counts as waiting only if the group is known to commit the offset after its last record.
             firstWaiting = position;
         }
     }

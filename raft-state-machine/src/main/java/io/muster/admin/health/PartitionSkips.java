@@ -9,14 +9,14 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows one partition from the loss of its usable offset to the next commit. The offsets between the two are in doubt, because a
- * consumer that has read them quickly commits the same as one that has skipped them. Not thread-safe.
+ * Detects records that a group may have skipped in one partition, between the loss of a usable committed offset and the next commit. A skip is never certain,
+ * because a consumer that has read those records quickly commits the same offset as one that has skipped them. Not thread-safe.
  */
 final class PartitionSkips {
     private static final long NONE = -1;
     private static final long KEPT_MILLIS = Duration.ofDays(1).toMillis();
 
-    /** Whether it came after the group's first sample. */
+    /** Whether the partition appeared after the group's first sample. */
     private final boolean isLater;
 
     private boolean dropped;
@@ -27,16 +27,16 @@ final class PartitionSkips {
     private boolean wasBehind = true;
     private String owner = "";
 
-    /** Unspecified while the offset is usable. */
+    /** Why the committed offset is unusable; unspecified while it is usable. */
     private Cause cause = Cause.CAUSE_UNSPECIFIED;
 
     private long owedFrom;
     private long sinceMillis;
 
-    /** Whether a consumer has had to choose a position since, or the next one will. */
+    /** Whether a consumer has had to reset its position since the offset became unusable, or the next owner will have to. */
     private boolean exposed;
 
-    /** The end when the partition was last seen without an owner. A commit below it shows that the consumer has not jumped. */
+    /** The end offset when the partition was last seen without an owner. A commit below it shows that the consumer did not jump to the end. */
     private long unownedEnd = NONE;
 
     private @Nullable Skip doubt;
@@ -86,7 +86,8 @@ final class PartitionSkips {
         boolean hasOffset = now != NONE;
         boolean wasUsable = cause == Cause.CAUSE_UNSPECIFIED && committed != NONE && committed <= nowEnd;
         if (hasOffset && now < start) {
-            // Its owner may be ahead of its commit, or have left out only a transaction marker.
+            // A reset is assumed only if the offset stays more than one below the log start for two samples. The owner
+            // may be ahead of its commit, or may have left out only a transaction marker.
             exposed |= now == committed && now + 1 < logStart;
             lose(Cause.CAUSE_OVERTAKEN, start, sample);
         } else if (hasOffset) {
@@ -94,7 +95,7 @@ final class PartitionSkips {
             lose(Cause.CAUSE_BEYOND_END, from, sample);
             exposed = true;
         } else if (committed != NONE) {
-            // While a group has members, only the deletion of the topic takes its offsets.
+            // While a group has members, its offsets disappear only when the topic is deleted.
             boolean isStopped = !sample.hadMembers();
             lose(
                     isStopped ? Cause.CAUSE_VANISHED : Cause.CAUSE_NO_OFFSET,
@@ -121,7 +122,7 @@ final class PartitionSkips {
         }
     }
 
-    /** An offset that changes while the group has no members was set by a tool. */
+    /** Records the range that may have been skipped. An offset that changed while the group had no members was set by a tool, and is not a skip. */
     private void onUsable(Skip.Builder skip, long now, long start, String nowOwner, GroupSample sample) {
         if (end == NONE && isLater && !nowOwner.isEmpty()) {
             lose(Cause.CAUSE_NO_OFFSET, start, sample);
@@ -149,7 +150,7 @@ final class PartitionSkips {
         unownedEnd = NONE;
     }
 
-    /** Streams starts at the oldest record, and deletes what it has read of its repartition topics. */
+    /** Whether the cause can make this group skip records. Kafka Streams starts at the oldest record, and purges what it has read of repartition topics. */
     private boolean counts(GroupSample sample) {
         return switch (cause) {
             case CAUSE_NO_OFFSET ->

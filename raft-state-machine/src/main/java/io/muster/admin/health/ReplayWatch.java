@@ -5,8 +5,8 @@ import io.muster.rpc.proto.AdminWire.PartitionLag;
 import java.util.List;
 
 /**
- * Estimates the lag of partitions without a commit while a group reads its other partitions from their start. Clients do not send their
- * {@code auto.offset.reset}, and librdkafka commits only where it has read. Not thread-safe.
+ * Estimates the lag of partitions without a committed offset while a group reads its other partitions from the beginning. The estimate is needed because
+ * clients do not send their {@code auto.offset.reset}, and librdkafka commits only partitions that it has read. Not thread-safe.
  */
 final class ReplayWatch {
     private boolean replays;
@@ -28,7 +28,7 @@ final class ReplayWatch {
         }
     }
 
-    /** A group that began at the end can be behind too, but hardly by a quarter of the log. */
+    /** Whether the lag exceeds a quarter of the log. A group that began at the end can be behind too, but rarely by that much. */
     private static boolean isNearStart(PartitionLag.Builder lag) {
         return lag.getLag() > (lag.getEndOffset() - lag.getLogStartOffset()) / 4;
     }

@@ -1,11 +1,11 @@
 package io.muster.admin.health;
 
 /**
- * How often a partition's committed offset has gone back over the same records. Once or twice is a replay.
+ * Counts how often a partition's committed offset has gone back over the same records. One or two rewinds are a replay, and more are a loop.
  *
- * @param from the offset from which it last went back
- * @param peak the highest such offset
- * @param isCapped whether it last went back before it had passed that
+ * @param from the committed offset just before the last rewind
+ * @param peak the highest offset from which the group has rewound
+ * @param isCapped whether the last rewind came before the group had passed the earlier peak
  */
 record Rewinds(int count, long from, long peak, boolean isCapped, long atMillis, long gapMillis) {
     static final Rewinds NONE = new Rewinds(0, 0, 0, false, 0, 0);
@@ -30,7 +30,7 @@ record Rewinds(int count, long from, long peak, boolean isCapped, long atMillis,
                 && sample.nowMillis() - atMillis <= Math.max(sample.limit().millis(), 2 * gapMillis);
     }
 
-    /** Whether newer records wait, which the group does not reach. */
+    /** Whether the rewinds keep the group from reaching newer records that are waiting. */
     boolean block(long committed, long end) {
         return isCapped && committed <= peak && end > peak + 1;
     }

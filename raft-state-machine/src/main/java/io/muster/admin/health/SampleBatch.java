@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * Completes the samples of some groups with their offsets and refusals, and stores them.
  *
  * @param offsets empty if this node knows no brokers
- * @param thread the sampler's
- * @param failed gets the id of a group whose sample has thrown
+ * @param thread the sampler's thread
+ * @param failed receives the id of a group whose sample threw an exception, and that exception
  */
 record SampleBatch(
         Optional<BatchedOffsets> offsets,
@@ -42,10 +42,10 @@ record SampleBatch(
         BiConsumer<String, Throwable> failed) {
     private static final int MAX_SCANS = 250;
 
-    /** Has a reading or a failure. Times are monotonic. */
+    /** Either a reading or a failure. The times are from the monotonic clock. */
     private record Answer(Reading reading, @Nullable Throwable failure, long begunMillis, long readMillis) {}
 
-    /** Completes when every group is stored, and the brokers have no request of this batch left. */
+    /** Samples the groups. The future completes when every group is stored and no request of this batch is pending at the brokers. */
     CompletableFuture<?> complete(List<GroupReading> groups) {
         long begunMillis = loads.clock().getAsLong();
         Map<String, Wanted> wanted = new HashMap<>();
@@ -70,7 +70,7 @@ record SampleBatch(
 
     private CompletableFuture<String> complete(
             GroupReading group, CompletableFuture<Reading> reading, List<RefusalTally> refused, long begunMillis) {
-        // The time is taken at once, because the sampler's thread may be busy.
+        // The time is taken on the completing thread, because the sampler's thread may be busy.
         return reading.handle((read, failure) ->
                         new Answer(read, failure, begunMillis, loads.clock().getAsLong()))
                 .thenAcceptAsync(answer -> store(group, answer, refused), thread)
@@ -101,7 +101,7 @@ record SampleBatch(
                 group.complete(lag, load(group, lag, answer), described, samples.find(group.groupId(), group.term())));
     }
 
-    /** A group's health does not depend on the planner. */
+    /** Updates the group's load. A failure is caught, because the group's health must be stored even if the planner throws. */
     private Optional<TrackedLoad> load(GroupReading group, GroupLagResponse lag, Answer answer) {
         try {
             return loads.onSample(group, lag, answer.begunMillis(), answer.readMillis());
@@ -112,7 +112,7 @@ record SampleBatch(
         }
     }
 
-    /** An idle topic of transactions ends with markers that its readers never commit. They must not count as stuck. */
+    /** Searches stalled ranges for real records. An idle transactional topic ends with markers that are never committed, and must not count as stuck. */
     private CompletableFuture<?> scan(List<String> groupIds) {
         Map<Position, List<GroupProgress>> doubtful = new HashMap<>();
         groupIds.stream()

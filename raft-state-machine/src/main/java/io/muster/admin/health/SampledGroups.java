@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The last sample of each group. It counts only as long as the leadership in which it was taken. Thread-safe; nothing blocks. */
+/** Holds the last sample of each group. A sample is valid only during the leadership in which it was taken. Thread-safe; no method blocks. */
 public final class SampledGroups {
     private static final long CACHE_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -32,8 +32,8 @@ public final class SampledGroups {
     private record Counted(HealthCounts counts, long atNanos) {}
 
     /**
-     * @param countedSequence the last history entry whose rebalance is among the listing's ended ones
-     * @param topics those that the group reads
+     * @param countedSequence the sequence number of the last history entry whose rebalance the listing has counted as ended
+     * @param topics the topics that the group reads
      */
     record Sample(GroupListing listing, long term, long countedSequence, List<String> topics) {
         private boolean isOf(ShardLeadership leadership) {
@@ -46,7 +46,7 @@ public final class SampledGroups {
         this.leaders = leaders;
     }
 
-    /** Ordered by id. */
+    /** Returns the valid samples, ordered by group id. */
     public List<GroupListing> all() {
         List<ShardLeadership> leaderships =
                 IntStream.range(0, shards.count()).mapToObj(shards::leadership).toList();
@@ -56,13 +56,13 @@ public final class SampledGroups {
                 .toList();
     }
 
-    /** Of all shards that this node leads. */
+    /** Counts the groups of all shards that this node leads by their health. */
     public HealthCounts counts() {
         int unsampled = IntStream.range(0, shards.count()).map(this::unsampled).sum();
         return HealthTotals.of(all()).toBuilder().setUnsampled(unsampled).build();
     }
 
-    /** As {@link #counts}, but up to five seconds old. */
+    /** Returns the same as {@link #counts}, but up to five seconds old. */
     public HealthCounts cachedCounts() {
         Counted last = counted;
         if (last == null || System.nanoTime() - last.atNanos() > CACHE_NANOS) {
@@ -72,7 +72,7 @@ public final class SampledGroups {
         return last.counts();
     }
 
-    /** How many of the shard's groups have no sample; 0 if this node does not lead it. */
+    /** Returns how many of the shard's groups have no sample, or 0 if this node does not lead the shard. */
     public int unsampled(int shard) {
         ShardLeadership leadership = shards.leadership(shard);
         ShardRouter router = new ShardRouter(shards.count());
@@ -90,18 +90,18 @@ public final class SampledGroups {
         return Optional.ofNullable(samples.get(groupId)).filter(sample -> sample.term() == term);
     }
 
-    /** The last sample, if the brokers coordinated the group then. */
+    /** Returns the group's last sample, if the brokers coordinated the group at that time. */
     public Optional<GroupListing> atBrokers(String groupId) {
         return Optional.ofNullable(samples.get(groupId)).map(Sample::listing).filter(GroupListing::hasMigration);
     }
 
-    /** As of the group's last sample. */
+    /** Whether the group read the topic at its last sample. */
     public boolean reads(String groupId, String topic) {
         Sample sample = samples.get(groupId);
         return sample != null && sample.topics().contains(topic);
     }
 
-    /** The shard's groups at the brokers whose last sample has shown members of their own, and so no claim. */
+    /** Returns the shard's groups at the brokers whose last sample showed ordinary members, which rules out a claim. */
     public Stream<String> unclaimed(int shard) {
         return all().stream()
                 .filter(group -> group.getShard() == shard

@@ -13,19 +13,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The joins and leaves of a group at the brokers, as far as samples show them. The same rules then read it as they read Muster's own history. */
+/** Reconstructs the joins and leaves of a group at the brokers from samples, so that the rules for Muster's own history apply to that group too. */
 final class SampledHistory {
-    /** Enough for three restarts of each member. */
+    /** This many entries are enough for three restarts of each member. */
     private static final int ENTRIES_PER_MEMBER = 8;
 
     private final List<HistoryEntry> entries = new ArrayList<>();
 
-    /** By member id. A static member goes by its instance id and host, because its restart is no join. */
+    /** The members at the last sample, by member id. A static member's key is its instance id and host, because its restart does not count as a join. */
     private Map<String, Member> members = Map.of();
 
     private int maxEntries;
 
-    /** Oldest first. */
+    /** Records the joins and leaves since the previous sample, and returns the history, oldest entry first. */
     List<HistoryEntry> onSample(GroupSample sample) {
         Map<String, Member> before = members;
         members = new LinkedHashMap<>();
@@ -43,8 +43,8 @@ final class SampledHistory {
                                     .build()));
         }
         if (sample.previousMillis() > 0) {
-            // A leave gets the earliest time that it can have had, so that a job's break does not look like a quick
-            // restart.
+            // A leave gets the earliest possible time, so that the break between a job's runs does not look like a
+            // quick restart.
             add(Reason.LEFT, before, members, sample.previousMillis());
             add(Reason.JOINED, members, before, sample.nowMillis());
         }

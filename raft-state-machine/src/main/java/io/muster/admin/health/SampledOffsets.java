@@ -7,7 +7,7 @@ import io.muster.rpc.proto.AdminWire.PartitionLag;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Translates a group's lag for its load tracker. */
+/** Converts a group's lag into the offset samples that its load tracker reads. */
 public final class SampledOffsets {
     private SampledOffsets() {}
 
@@ -35,8 +35,8 @@ public final class SampledOffsets {
     }
 
     /**
-     * Without a commit nothing moves, because a new owner with {@code auto.offset.reset=latest} would skip records. A Streams task often has
-     * an empty source, which must not pin it, and Streams begins at the earliest offset by default.
+     * Returns the committed offset for the tracker. A partition without one is never moved, because a new owner with {@code auto.offset.reset=latest} would
+     * skip records. An empty source of a Streams task counts as committed: such sources are common, and Streams starts at the earliest offset by default.
      */
     private static long committed(PartitionLag lag, boolean isStreams) {
         if (lag.hasCommittedOffset()) {

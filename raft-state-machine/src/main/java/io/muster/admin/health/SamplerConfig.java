@@ -3,12 +3,12 @@ package io.muster.admin.health;
 import java.time.Duration;
 
 /**
- * How the groups are sampled.
+ * The node's settings for sampling groups.
  *
- * @param enabled whether they are sampled in the background at all
- * @param interval the least time between two samples of a group; a node begins at most four batches in it
- * @param stuckAfter how long records wait without a commit until their partition is stuck
- * @param allGroups whether that includes every group of the brokers, and not only the classic ones that use a gateway
+ * @param enabled whether groups are sampled in the background at all
+ * @param interval the minimum time between two samples of a group; a node starts at most four batches in this time
+ * @param stuckAfter how long records may wait without a commit before their partition counts as stuck
+ * @param allGroups whether every group at the brokers is sampled, and not only the classic ones that use a gateway
  */
 public record SamplerConfig(boolean enabled, Duration interval, Duration stuckAfter, boolean allGroups) {
     public static final SamplerConfig OFF =

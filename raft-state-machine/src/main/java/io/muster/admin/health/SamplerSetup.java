@@ -6,18 +6,18 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * What the sampler gets from its process.
+ * The configuration and the broker clients that the process gives to the sampler.
  *
- * @param offsets empty if the node knows no brokers
- * @param brokerGroups empty if the node knows no brokers
- * @param pastBytes the heap for the past of all groups' lag
+ * @param offsets reads offsets from the brokers; empty if the node knows no brokers
+ * @param brokerGroups lists and describes the brokers' groups; empty if the node knows no brokers
+ * @param pastBytes gives the bytes of heap that the lag history and the load of all groups may use
  */
 public record SamplerSetup(
         SamplerConfig config,
         Optional<BatchedOffsets> offsets,
         Optional<CoordinatedGroups> brokerGroups,
         LongSupplier pastBytes) {
-    /** Samples nothing by itself. */
+    /** A setup without background sampling and without brokers. */
     public static final SamplerSetup OFF =
             new SamplerSetup(SamplerConfig.OFF, Optional.empty(), Optional.empty(), () -> Long.MAX_VALUE);
 }

@@ -13,11 +13,11 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Finds the offsets that a group may have skipped. It remembers the partitions of a stopped group, which the brokers no longer name once
- * they have no committed offset. Not thread-safe.
+ * Finds the offsets that a group may have skipped. The watch remembers a stopped group's partitions, because the brokers no longer list them once their
+ * committed offsets are gone. Not thread-safe.
  */
 final class SkipWatch {
-    /** A partition whose log cannot be read for this long was probably deleted. */
+    /** A partition whose log cannot be read for this long was probably deleted, and is forgotten. */
     private static final long UNREAD_MILLIS = Duration.ofMinutes(10).toMillis();
 
     private final Map<String, Map<Integer, PartitionSkips>> partitions = new HashMap<>();
@@ -29,7 +29,7 @@ final class SkipWatch {
         return new GroupSample(owners, facts, limit, hadMembers, sampledAtMillis, nowMillis);
     }
 
-    /** When the group was last seen, if it was stopped and had had offsets. */
+    /** Returns the time of the last sample, if the group had no members then and had committed offsets at some time. */
     OptionalLong stoppedAtMillis() {
         return commits && !hadMembers ? OptionalLong.of(sampledAtMillis) : OptionalLong.empty();
     }
@@ -40,7 +40,7 @@ final class SkipWatch {
         return Partitions.copyOf(numbers);
     }
 
-    /** A group that never commits keeps its offsets elsewhere, and gets none. */
+    /** Returns the possible skips. A group that has never committed has none, because it keeps its offsets elsewhere. */
     List<Skip> onSample(Reading reading, GroupSample sample) {
         long nowMillis = sample.nowMillis();
         if (sample.facts().wasDeletedAfter(sampledAtMillis)) {
@@ -66,7 +66,7 @@ final class SkipWatch {
         return commits ? found : List.of();
     }
 
-    /** Without the partitions that were read only because they are remembered. */
+    /** Returns the reading without the partitions that were read only to detect skips, and so do not count towards the lag. */
     static Reading ofLag(Reading reading, PartitionOwners owners) {
         List<Position> committed = reading.partitions().stream()
                 .filter(position -> owners.hasMembers() || position.committed().isPresent())

@@ -22,21 +22,21 @@ import java.util.SortedSet;
 import java.util.stream.Stream;
 
 /**
- * Turns a group of the brokers into the consumer group that it would be in Muster, so that the same code measures its load and previews
- * changes. A stand-in is never stored.
+ * Turns a group at the brokers into the consumer group that it would be in Muster, so that the same code can measure its load and preview changes. Such a
+ * stand-in is never stored.
  */
 public final class StandIns {
     public static final String ABOUT_STREAMS =
             "This counts partitions, where Muster would move whole tasks after a warm-up.";
 
-    /** A classic client may assign any number, and each partition below the highest one costs memory. */
+    /** Limits the gaps in partition numbers. A classic client may assign any number, and every partition below the highest one costs memory. */
     private static final int MAX_UNASSIGNED = 10_000;
 
     private static final String RANGE = "range";
 
     private StandIns() {}
 
-    /** Empty unless the group is stable, and its members have partitions. Costs O(members + partitions + subscriptions). */
+    /** Returns the stand-in, or empty unless the group is stable and its members have partitions. The cost is O(members + partitions + subscriptions). */
     public static Optional<GroupSnapshot> of(GroupSnapshot absent, GroupDetails group) {
         PartitionOwners owners = new PartitionOwners(group, List.of());
         Partitions<String> all = owners.partitions().filter((topic, number) -> number >= 0);
@@ -76,7 +76,7 @@ public final class StandIns {
                                 > 0);
     }
 
-    /** Why a group has no stand-in, as the end of a sentence. */
+    /** Returns why a group has no stand-in, worded as the end of a sentence. */
     public static String whyNone(GroupDetails group) {
         if (group.getMembersCount() == 0) {
             return "it has no members";
@@ -90,14 +90,14 @@ public final class StandIns {
         return group.getMigration().getClients() == Clients.CLIENTS_STREAMS;
     }
 
-    /** Adds what a stand-in cannot show. */
+    /** Adds a caveat to the moves proposed for a Streams group, because its stand-in has partitions instead of tasks. */
     public static GroupLoad qualified(GroupLoad load, GroupDetails group) {
         return isStreams(group) && load.getMovesCount() > 0
                 ? load.toBuilder().setText(load.getText() + " " + ABOUT_STREAMS).build()
                 : load;
     }
 
-    /** Whether topics of one size have the same owners, as the sources of a join do. */
+    /** Whether topics with the same number of partitions have the same owners, as the sources of a join do. */
     private static boolean areCoPartitioned(Partitions<String> all, PartitionOwners owners) {
         Map<Integer, List<String>> bySize = new HashMap<>();
         return all.byKey().entrySet().stream().allMatch(topic -> {
@@ -108,7 +108,7 @@ public final class StandIns {
         });
     }
 
-    /** A member that names no topics has a pattern or a topology, and counts as reading all of the group's. */
+    /** Converts a member. One that names no topics uses a pattern or a topology, and counts as subscribed to all of the group's topics. */
     private static ClassicGroup.Member member(
             GroupDetails.Member member, Partitions<String> assigned, Set<String> topics) {
         Stream<String> subscribed = member.getSubscribedTopicNamesCount() == 0

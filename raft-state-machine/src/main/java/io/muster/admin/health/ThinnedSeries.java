@@ -3,8 +3,8 @@ package io.muster.admin.health;
 import java.util.Arrays;
 
 /**
- * A bounded series of points, each a time and some values, oldest first. When it is full, it drops the point that leaves the smallest
- * gap for its age, so that a few points cover both the last minute and the last day. Not thread-safe.
+ * A bounded series of points, oldest first, each with a time and some values. A full series drops the point whose removal leaves the smallest gap relative to
+ * its age, so that a few points cover both the last minute and the last day. Not thread-safe.
  */
 final class ThinnedSeries {
     private static final long[] NO_POINTS = {};
@@ -13,7 +13,7 @@ final class ThinnedSeries {
     private final int maxPoints;
     private long[] points = NO_POINTS;
 
-    /** @param maxPoints 3 or more */
+    /** @param maxPoints the most points to keep, which must be at least 3 */
     ThinnedSeries(int valuesPerPoint, int maxPoints) {
         this.width = 1 + valuesPerPoint;
         this.maxPoints = maxPoints;
@@ -35,7 +35,7 @@ final class ThinnedSeries {
         points[index * width + 1 + column] = value;
     }
 
-    /** Replaces the points that are not older, as after the clock was set back. */
+    /** Appends a point. Points with the same or a later time, which exist after the clock was set back, are removed first. */
     void add(long atMillis, long... values) {
         while (size() > 0 && timeAt(size() - 1) >= atMillis) {
             remove(size() - 1);

@@ -3,13 +3,13 @@ package io.muster.admin.health;
 import java.util.OptionalLong;
 
 /**
- * How long a group lets the records of one topic wait by design, as its recent commits show. Only commits make it forget, so a quiet night
- * does not. Not thread-safe.
+ * Learns from a group's recent commits how long the group intentionally lets one topic's records wait. A delay applies to every record, and a hold to the first
+ * record of a batch. Both expire only at a commit, so they survive a quiet night. Not thread-safe.
  */
 final class TopicRhythm {
     private static final long UNKNOWN = Long.MAX_VALUE;
 
-    /** A hold is forgotten once none of half its length has been seen for so many times its length. */
+    /** A hold time is forgotten once no hold of at least half its length has been seen for this multiple of its length. */
     private static final int HOLDS_REMEMBERED = 3;
 
     private long delayMillis = UNKNOWN;
@@ -24,29 +24,29 @@ final class TopicRhythm {
     private boolean reachesEnd;
     private int shortCommits;
 
-    /** @param offsets those that a commit has left before the end of its log */
+    /** @param offsets the distance from a newly committed offset to the end of the log */
     void onOffsetsLeft(long offsets) {
         reachesEnd |= offsets == 0;
         shortCommits += offsets == 1 ? 1 : 0;
     }
 
-    /** Whether the group has been seen to commit the end of a log. */
+    /** Whether the group has been seen to commit the end offset of a partition. */
     boolean reachesEnd() {
         return reachesEnd;
     }
 
-    /** Whether its commits stop one offset before the end, because of a marker or because they name the last record. */
+    /** Whether the group's commits stop one offset before the end, because of a transaction marker or because the group commits the last record's offset. */
     boolean stopsShort() {
         return !reachesEnd && shortCommits > 1;
     }
 
-    /** @param endsCycle whether the samples cover all of the wait since the partition's previous commit */
+    /** @param endsCycle whether the samples cover the whole wait since the partition's previous commit */
     void onCommit(boolean endsCycle, long nowMillis) {
         committedAtMillis = nowMillis;
         hasSeenCycle |= endsCycle;
     }
 
-    /** @param millis the age of the newest record of a commit */
+    /** @param millis the age of the newest record that a commit covers */
     void onDelay(long millis, StallLimit limit, long nowMillis) {
         if (Math.abs(nowMillis - periodStartMillis) >= limit.memoryMillis()) {
             previousDelayMillis = delayMillis;
@@ -56,7 +56,7 @@ final class TopicRhythm {
         delayMillis = Math.min(delayMillis, millis);
     }
 
-    /** @param millis a wait after which a partition has caught up with one commit */
+    /** @param millis how long records had waited before a single commit caught the partition up */
     void onHold(long millis, long nowMillis) {
         if (millis > holdMillis || nowMillis - heldAtMillis > HOLDS_REMEMBERED * holdMillis) {
             holdMillis = millis;
@@ -66,18 +66,18 @@ final class TopicRhythm {
         }
     }
 
-    /** Whether the group commits, but has yet to show how long records wait. */
+    /** Whether the group has committed recently, but no full cycle between two commits has yet shown how long its records wait. */
     boolean isEmerging(StallLimit limit, long nowMillis) {
         return !hasSeenCycle && committedAtMillis > 0 && nowMillis - committedAtMillis < limit.millis();
     }
 
-    /** What every record waits, as in a retry topic. Empty until a record of known age is committed. */
+    /** Returns how long every record waits at least, as in a retry topic. The result is empty until a record of known age is committed. */
     OptionalLong delayMillis() {
         long millis = Math.min(delayMillis, previousDelayMillis);
         return millis == UNKNOWN ? OptionalLong.empty() : OptionalLong.of(millis);
     }
 
-    /** What the first record of a batch waits, as in a sink. */
+    /** Returns how long the first record of a batch waits for its commit, as in a sink that flushes now and then. */
     long holdMillis() {
         return holdMillis;
     }

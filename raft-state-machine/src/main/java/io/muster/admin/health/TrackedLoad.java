@@ -8,13 +8,13 @@ import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One group's load in one leadership. Any thread may call {@link #last}; the rest is confined to the sampler's thread. */
+/** One group's load during one leadership. Any thread may call {@link #last}; the other methods are confined to the sampler's thread. */
 final class TrackedLoad {
     private static final long GROUP_BYTES = 600;
 
     /**
-     * @param obstacle that of the layout
-     * @param isBehind whether a member is, as far as is known
+     * @param obstacle why no unit may move now, as in {@link Layout}; empty if moves are allowed
+     * @param isBehind whether any member is known to be behind
      */
     record Result(LoadAdvice advice, String obstacle, boolean isBehind) {}
 
@@ -24,7 +24,7 @@ final class TrackedLoad {
     private final BooleanSupplier stillLeads;
     private volatile @Nullable Result last;
 
-    /** Readings that were begun before this monotonic time show the past. */
+    /** Readings that began before this monotonic time are out of date, because a newer reading or a plan has overtaken them. */
     private long notBeforeMillis = Long.MIN_VALUE;
 
     private long lastReadMillis = Long.MIN_VALUE;
@@ -48,17 +48,17 @@ final class TrackedLoad {
         return stillLeads.getAsBoolean();
     }
 
-    /** Empty once the leadership has ended, and while the group has no members. */
+    /** Returns the latest result, or empty once the leadership has ended and while the group has no members. */
     Optional<Result> last() {
         return Optional.ofNullable(last).filter(result -> isCurrent());
     }
 
-    /** The partitions or tasks that this leader has moved. */
+    /** Returns how many partitions or tasks this leader has moved. A submitted plan counts unless the shard refused it. */
     long moves() {
         return moves;
     }
 
-    /** Batches overlap when a broker is slow. Their readings then come out of order, or too close together to show a rate. */
+    /** Whether a reading is usable. With a slow broker, batches overlap, and readings arrive out of order or too close together to show a rate. */
     boolean accepts(long begunMillis, long readMillis) {
         return !awaitsAnswer && begunMillis >= notBeforeMillis && readMillis - intervalMillis / 2 >= lastReadMillis;
     }
@@ -74,7 +74,7 @@ final class TrackedLoad {
         last = null;
     }
 
-    /** As of the last sample with members. */
+    /** Returns the recommended size from the last sample in which the group had members. */
     OptionalInt membersNeeded() {
         return membersNeeded;
     }

@@ -9,13 +9,13 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
-/** What {@code health.allGroups} knows of the brokers' groups before, or without, a sample. Thread-safe. */
+/** Tracks which of the brokers' groups {@code health.allGroups} should sample, and which ones it must leave out. Thread-safe. */
 public final class UnseenGroups {
     private final Map<String, String> denials = new ConcurrentSkipListMap<>();
     private volatile List<String> listed = List.of();
     private volatile List<String> listingGaps = List.of("The brokers have yet to list their groups.");
 
-    /** Which groups are missing and why, one sentence each. */
+    /** Returns which groups are missing from the samples and why, in one sentence per reason. */
     public List<String> gaps() {
         Map<String, List<String>> byReason = new TreeMap<>();
         denials.forEach((groupId, reason) ->
@@ -26,7 +26,7 @@ public final class UnseenGroups {
         return gaps;
     }
 
-    /** Those that should have a sample. */
+    /** Returns the groups that should have a sample: those that the brokers listed, unless authorization was denied. */
     Stream<String> expected() {
         return listed.stream().filter(groupId -> !isDenied(groupId));
     }

@@ -1,29 +1,29 @@
 package io.muster.admin.health;
 
 /**
- * Tells when an offset was written, from a few earlier end offsets of its partition. When it is full, it drops the point that
- * interpolation replaces best, and so keeps those at which the traffic changed. Not thread-safe.
+ * Estimates when an offset was written, from a few earlier end offsets of its partition. When the series is full, the point that interpolation replaces best is
+ * dropped, which keeps the points at which the traffic changed. Not thread-safe.
  */
 final class WriteTimes {
     private static final int MAX_POINTS = 12;
 
     private static final int END = 0;
 
-    /** Bounds, in milliseconds, what thinning has cost since the point before. Without it a slow ramp would be lost in many small steps. */
+    /** The column that bounds the error, in milliseconds, from thinning since the previous point. Without it, many small errors would erase a slow ramp. */
     private static final int ERROR = 1;
 
-    /** Has room for one more, so that {@link #thin} chooses what to drop. */
+    /** The series has room for one extra point, so that {@link #thin}, and not the series itself, chooses which point to drop. */
     private final ThinnedSeries points = new ThinnedSeries(2, MAX_POINTS + 1);
 
     void add(long nowMillis, long end) {
-        // The end of a topic that was created anew, or of a late reading, is lower.
+        // The end offset goes down if the topic was recreated or the reading arrived late.
         while (points.size() > 0 && points.valueAt(points.size() - 1, END) > end) {
             points.remove(points.size() - 1);
         }
         points.add(nowMillis, end, 0);
     }
 
-    /** Call after each {@link #add}. Forgets what only earlier offsets need. */
+    /** Drops the points that only earlier offsets need, and thins the rest. Call this after each {@link #add}. */
     void retainFrom(long offset) {
         while (points.size() > 1 && points.valueAt(1, END) <= offset) {
             points.remove(0);
@@ -33,12 +33,12 @@ final class WriteTimes {
         }
     }
 
-    /** Whether the offset was written before the first point. */
+    /** Whether the offset was written before the first point, so that its age is only a lower bound. */
     boolean beginAfter(long offset) {
         return points.valueAt(0, END) > offset;
     }
 
-    /** Assumes that records came evenly between two points. An offset outside of them gets the time of the nearest. */
+    /** Estimates the write time, assuming that records arrived evenly between two points. An offset outside the series gets the time of the nearest point. */
     long writtenAtMillis(long offset) {
         int index = indexAfter(offset);
         return index == 0 || points.valueAt(index, END) <= offset
@@ -46,7 +46,7 @@ final class WriteTimes {
                 : interpolate(index - 1, index, offset + 1);
     }
 
-    /** The most that thinning has shifted {@link #writtenAtMillis}. It matters where records are sparse. */
+    /** Returns the most by which thinning has shifted {@link #writtenAtMillis}. The error matters where records are sparse. */
     long errorMillis(long offset) {
         return beginAfter(offset) ? 0 : points.valueAt(indexAfter(offset), ERROR);
     }
