@@ -3,11 +3,15 @@ package io.muster.gateway.coordinator;
 import io.muster.session.GatewayPresence;
 import java.util.List;
 
-/** A gateway that shares the brokers with the other gateways of its cluster. No method may block. */
+/** The local gateway's side of the exchange in which a cluster's gateways learn of each other and divide the brokers. No method may block. */
 public interface AdvertisedGateway {
-    /** Where it takes clients now, with {@code cutOff} as given. */
+    /**
+     * Returns the host and broker ports at which this gateway currently accepts clients, for announcing to the other gateways.
+     *
+     * @param cutOff whether the gateway has not reached the leader of some shard for a while; if true, the result is marked as cut off
+     */
     GatewayPresence presence(boolean cutOff);
 
-    /** Receives the live gateways in the order of their addresses, whenever they change; none if no node answers. */
+    /** Receives the live gateways, sorted by address, whenever the list changes. The list is empty if no node answers. */
     void liveGateways(List<GatewayPresence> gateways);
 }
