@@ -14,22 +14,22 @@ import io.muster.core.value.assignment.AssignorFailure;
 import io.muster.rpc.proto.AdminWire.Finding;
 import java.util.Optional;
 
-/** Finds that a group's custom assignor fails, or will. */
+/** Reports a group's custom assignor that is failing, or that will fail at the next rebalance. */
 record AssignorFindings(GroupFacts facts) {
-    /** Those of the group's type, on the node that leads it. */
+    /** Returns the assignors that the group's leader has for groups of this type. */
     AssignorChoice<? extends Assignor> choice() {
         CoordinatorConfig config = facts.snapshot().context().config();
         return facts.type() == GroupType.STREAMS ? TaskAssignors.of(config) : PartitionAssignors.of(config);
     }
 
-    /** The name of the group's own assignor. */
+    /** Returns the name of the assignor that the group uses. */
     String name() {
         return facts.inspection()
                 .description()
                 .match(GroupDescription.Consumer::assignorName, GroupDescription.Streams::assignorName);
     }
 
-    /** Empty unless a new target is due, and the assignor's last run failed. */
+    /** Returns a finding if a new target assignment is due and the assignor's last run failed. */
     Optional<Finding.Builder> failure() {
         LargeTarget target = facts.snapshot().context().memory().largeTarget();
         boolean isDue = facts.typed().assignmentEpoch() < facts.typed().groupEpoch();
@@ -44,7 +44,7 @@ record AssignorFindings(GroupFacts facts) {
                         .setSinceMillis(retry.sinceWallMillis()));
     }
 
-    /** Empty unless the next rebalance will fail, because the leader lacks the assignor. */
+    /** Returns a finding if the next rebalance will fail because the leader has not loaded the assignor. */
     Optional<Finding.Builder> missing() {
         if (facts.members().isEmpty()
                 || choice().find(name()).isPresent()

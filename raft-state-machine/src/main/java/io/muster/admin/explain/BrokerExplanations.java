@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Explains a group that the brokers coordinate. Muster knows its members, and of its rebalances only what the samples catch. */
+/** Explains a group that the brokers coordinate. Muster knows the group's members, but sees only those rebalances that a sample happens to catch. */
 public final class BrokerExplanations {
     private BrokerExplanations() {}
 
-    /** @param ofAbsent the leader's explanation, which keeps its summary if instances wait to take the group over */
+    /** @param ofAbsent the leader's explanation of the group, whose summary is kept if Streams instances are waiting to take the group over */
     public static GroupExplanation of(GroupExplanation ofAbsent, GroupDetails group) {
         MigrationCheck check = group.getMigration();
         GroupExplanation.Builder explanation = ofAbsent.toBuilder()
@@ -32,7 +32,7 @@ public final class BrokerExplanations {
             return explanation.build();
         }
         if (ofAbsent.getType() != GroupType.GROUP_TYPE_UNSPECIFIED) {
-            // The members have returned to the brokers, where none of this applies.
+            // The members have returned to the brokers, so what Muster stored about the group no longer applies.
             explanation.clearSummaryLines().clearRebalances().clearFreeze().clearConstraints();
         }
 
@@ -53,7 +53,10 @@ public final class BrokerExplanations {
                 .build();
     }
 
-    /** The brokers do not check what a classic group's leader assigns. It is only a warning, because an assignor may have its reasons. */
+    /**
+     * Finds partitions that a classic group's leader gave to two members, or to a member that does not subscribe to the topic. The brokers do not check this.
+     * The finding is only a warning, because an assignor may intend it.
+     */
     private static Optional<Finding.Builder> misassigned(GroupDetails group) {
         Set<String> seen = new HashSet<>();
         Set<String> wrong = new TreeSet<>();

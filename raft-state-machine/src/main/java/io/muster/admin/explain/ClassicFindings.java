@@ -6,7 +6,7 @@ import io.muster.rpc.proto.AdminWire.Finding;
 import io.muster.runtime.query.LeaderSnapshot;
 import java.util.Optional;
 
-/** Explains the wait of Streams instances for a classic application. Muster does not have such a group yet. */
+/** Explains why instances on the streams protocol wait for an application's classic instances to leave. Muster does not have such a group yet. */
 final class ClassicFindings {
     static final String SUMMARY =
             "The group is moving to the streams protocol. The brokers coordinate it until its last classic instance has left.";

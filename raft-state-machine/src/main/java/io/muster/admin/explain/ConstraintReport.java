@@ -28,9 +28,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Tells how far the members have followed a group's pauses and drains. Costs O(partitions) for each of them. */
+/** Reports how far the members have complied with a group's pauses and drains. The cost is O(partitions) for each pause or drain. */
 public final class ConstraintReport {
-    /** After this long, a pause without an end may have been forgotten. */
+    /** A pause without an end time gets a warning after this long, because the operator may have forgotten it. */
     private static final long FORGOTTEN_MILLIS = 3_600_000;
 
     private final GroupFacts facts;
@@ -41,7 +41,7 @@ public final class ConstraintReport {
         this.constraints = facts.group().constraints();
     }
 
-    /** The answer to ListConstraints; empty if the group does not exist. */
+    /** Returns the response to ListConstraints, or empty if the group does not exist. */
     public static Optional<ListConstraintsResponse> list(LeaderSnapshot leader) {
         return GroupFacts.of(leader)
                 .map(ConstraintReport::new)
@@ -52,7 +52,7 @@ public final class ConstraintReport {
                         .build());
     }
 
-    /** Adds the constraints, and a finding for each. A seek speaks for itself. */
+    /** Adds the constraints, and a finding for each one except a seek, which {@link SeekReports} covers. */
     void addTo(GroupExplanation.Builder explanation) {
         for (ConstraintProgress progress : progress()) {
             explanation.addConstraints(progress.getConstraint());
@@ -165,13 +165,13 @@ public final class ConstraintReport {
                         "Waiting for the warm-up of " + facts.share(active(warming)) + ".");
     }
 
-    /** A task that only changes its role stays. */
+    /** Returns what the member must give up. A task that only changes its role stays with the member. */
     private TaskAssignment leaving(MemberFacts member) {
         Partitions<String> staying = wholeTarget(member).all();
         return member.held().filter((key, partition) -> !staying.contains(key, partition));
     }
 
-    /** The tasks of these members that others are warming up. Versions may number a task differently. */
+    /** Returns these members' active tasks that others are warming up. Footprints are compared, because topology versions may number tasks differently. */
     private Partitions<String> warmingUpElsewhere(List<MemberFacts> members) {
         TaskFootprints footprints = facts.footprints();
         Set<TaskId> warming = new HashSet<>();

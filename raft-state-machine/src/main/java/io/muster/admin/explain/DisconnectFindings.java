@@ -12,11 +12,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Says which members have closed their connections without leaving, and what becomes of them. */
+/** Reports members that have closed their connections without leaving the group, and what will happen to them. */
 final class DisconnectFindings {
     private DisconnectFindings() {}
 
-    /** Only for information: a live client closes connections too, and {@code SILENT} follows if it does not come back. */
+    /** The finding is only informational, because live clients close connections too. {@code SILENT} follows if the member does not come back. */
     static Optional<Finding.Builder> of(GroupFacts facts) {
         long nowMillis = facts.snapshot().monotonicMillis();
         String config = GroupConfigs.disconnectGrace(facts.type());
@@ -40,9 +40,9 @@ final class DisconnectFindings {
     }
 
     /**
-     * The members that were removed after their grace time, and have not come back.
+     * Reports members that were removed when their grace time ended, and have not come back.
      *
-     * @param recent oldest first
+     * @param recent the recent history, oldest entry first
      */
     static Optional<Finding.Builder> ofRemoved(GroupFacts facts, KnownMembers members, List<HistoryEntry> recent) {
         List<HistoryEntry> removals = recent.stream()

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Finds internal topics whose settings differ from the topology's. Topics that differ alike share a finding. */
+/** Reports internal topics whose settings differ from the topology's. Topics with the same difference share one finding. */
 final class DriftFindings {
     private static final int MAX_FINDINGS = 10;
     private static final int MAX_VALUE_LENGTH = 200;

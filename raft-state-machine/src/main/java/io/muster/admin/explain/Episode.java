@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The times that the same thing happened to one client within an hour. It is a problem while it goes on, a warning for an hour, and
- * worth knowing for a day.
+ * The occurrences of one kind of event for one client within an hour. An episode is a problem while the event keeps repeating, a warning until an hour after
+ * the last occurrence, and then only information.
  *
- * @param entries oldest first, not empty
+ * @param entries the occurrences, oldest first; never empty
  */
 record Episode(List<HistoryEntry> entries, long nowMillis) {
     static final long HOUR_MILLIS = 3_600_000;
@@ -23,10 +23,10 @@ record Episode(List<HistoryEntry> entries, long nowMillis) {
     private static final long GOES_ON_MILLIS = 600_000;
 
     /**
-     * The latest episode of each client, the most severe and then the longest first. One that ended over an hour ago must have had
-     * {@link #OFTEN} entries.
+     * Returns the latest episode of each client, ordered by severity and then by number of entries, and limited to the worst few. An episode that ended over an
+     * hour ago needs {@link #OFTEN} entries.
      *
-     * @param least how many entries a more recent one must have
+     * @param least how many entries a more recent episode needs
      */
     static Stream<Episode> worst(Collection<List<HistoryEntry>> byClient, int least, long nowMillis) {
         return byClient.stream()
@@ -79,7 +79,7 @@ record Episode(List<HistoryEntry> entries, long nowMillis) {
                 .setSinceMillis(entries.get(0).atMillis());
     }
 
-    /** As in {@code 5 s ago}, or {@code twice in 4 min, most recently 5 s ago}. */
+    /** Returns a phrase such as {@code 5 s ago} or {@code twice in 4 min, most recently 5 s ago}. */
     String howOften() {
         String ago = Phrases.ago(agoMillis());
         long endMillis = isRecent() ? nowMillis : last().atMillis();

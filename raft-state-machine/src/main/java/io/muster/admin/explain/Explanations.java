@@ -23,11 +23,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Builds the answer to ExplainGroup. The leader explains what it holds; the node that was asked adds refusals and lag. */
+/** Builds the response to ExplainGroup. The leader explains the group's state, and the node that received the call adds refusals and lag. */
 public final class Explanations {
     private Explanations() {}
 
-    /** Explains a group, which need not exist. Costs O(members + partitions), so it does not belong on a shard's thread. */
+    /** Explains a group, which need not exist. The cost is O(members + partitions), so do not call this on a shard's thread. */
     public static GroupExplanation of(LeaderSnapshot leader) {
         List<HistoryEntry> history = leader.snapshot().history();
         KnownMembers members = new KnownMembers(leader.snapshot().group().typed(), history);
@@ -87,7 +87,7 @@ public final class Explanations {
                 HistoryFindings.of(facts, members, rebalances));
     }
 
-    /** Adds the group's refusals, the latest first, and what they suggest. */
+    /** Adds the group's refusals, latest first, and the findings that follow from them. */
     public static GroupExplanation withRefusals(GroupExplanation explanation, List<Refusal> refusals) {
         GroupExplanation refused =
                 explanation.toBuilder().addAllRefusals(refusals).build();
@@ -98,7 +98,7 @@ public final class Explanations {
         return with(known, RefusalFindings.of(known));
     }
 
-    /** Adds what the group's lag suggests. */
+    /** Adds the findings and the verdict that follow from the group's lag. */
     public static GroupExplanation withLag(GroupExplanation explanation, GroupLagResponse lag) {
         StallFindings stalls = new StallFindings(explanation, lag);
         GroupExplanation found = with(
@@ -118,12 +118,12 @@ public final class Explanations {
         return new Verdicts(lag).addTo(all.build());
     }
 
-    /** Adds what the last offsets of a group that is gone suggest. */
+    /** Adds the possible skips that follow from the last known offsets of a group that no longer exists. */
     public static GroupExplanation withSkips(GroupExplanation explanation, GroupLagResponse lag) {
         return with(explanation, new SkipFindings(explanation, lag).all());
     }
 
-    /** Adds how the internal topics differ from the topology. */
+    /** Adds findings about internal topics whose settings differ from the topology. */
     public static GroupExplanation withDrift(GroupExplanation explanation, TopicDrift drift) {
         GroupExplanation.Builder found = with(explanation, DriftFindings.of(drift)).toBuilder();
         drift.gap().ifPresent(found::addGaps);

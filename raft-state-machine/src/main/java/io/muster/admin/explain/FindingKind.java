@@ -91,7 +91,7 @@ enum FindingKind {
         return finding.getKind().equals(name());
     }
 
-    /** The member ids that a finding lists. */
+    /** Returns the ids of as many of the members as a finding may list. */
     static List<String> ids(List<MemberOrigin> members) {
         return limited(members.stream().map(MemberOrigin::memberId).toList());
     }

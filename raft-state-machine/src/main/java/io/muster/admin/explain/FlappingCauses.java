@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Says why a member left and came back. Its request does not tell, so the times and the refusals must. */
+/** Explains why a member left and came back. The heartbeat with which it leaves gives no reason, so the cause is inferred from timing and refusals. */
 final class FlappingCauses {
     private static final String SAME_PROCESS = ". It kept its member id, so the process did not restart.";
     private static final Set<String> FENCES = Set.of("INVALID_PRODUCER_EPOCH", "PRODUCER_FENCED");
@@ -22,18 +22,18 @@ final class FlappingCauses {
     static final String FENCED_ADVICE =
             "The brokers abort a transaction that lasts longer than transaction.timeout.ms, and fence its producer. Look for what stalls the client, or raise that timeout. A second producer with the same transactional.id has the same effect.";
 
-    /** A client's poll timer runs while it joins. */
+    /** An allowance for the time that a join takes, because a client's poll timer already runs while it joins. */
     private static final long JOIN_MILLIS = 10_000;
 
-    /** A fenced client closes its tasks before it leaves. */
+    /** How long a fenced client may take to leave, because it closes its tasks first. */
     private static final long REACTION_MILLIS = 60_000;
 
-    /** A gateway's clock dates a refusal, and the leader's a leave. */
+    /** An allowance for clock skew, because a refusal has a gateway's timestamp and a leave has the leader's. */
     private static final long SKEW_MILLIS = 2_000;
 
     private FlappingCauses() {}
 
-    /** @param returns of a member to the group */
+    /** @param returns the times that one member came back to the group */
     static Finding.Builder finding(GroupFacts facts, String name, Episode returns) {
         String start = name + " left and came back " + returns.howOften() + SAME_PROCESS;
         boolean streams = facts.type() == GroupType.STREAMS;
@@ -61,7 +61,7 @@ final class FlappingCauses {
                         "Look for \"poll timeout has expired\" in the client's log. If it is there, lower max.poll.records, make the processing faster, or raise max.poll.interval.ms.");
     }
 
-    /** @param leaves of a classic client that has given this reason each time */
+    /** @param leaves the leaves of a classic client that gave a poll timeout as the reason each time */
     static Finding.Builder ofPollTimeouts(Episode leaves) {
         return leaves.finding(
                         FindingKind.FLAPPING,
@@ -71,7 +71,7 @@ final class FlappingCauses {
                 .setAdvice("Lower max.poll.records, make the processing faster, or raise max.poll.interval.ms.");
     }
 
-    /** A sentence if the member's stay before this return was too short for its poll timer, which it sends as its rebalance timeout. */
+    /** Returns a sentence that rules out a poll timeout, if the member left too soon for one. A client sends its poll timeout as its rebalance timeout. */
     private static Optional<String> stayTooShort(GroupFacts facts, HistoryEntry back) {
         Optional<GroupMember> member = facts.typed().find(back.memberId());
         long joinedMillis = -1;
@@ -97,7 +97,7 @@ final class FlappingCauses {
                         + ", so its poll timeout of " + Durations.text(timeoutMillis) + " is not the cause.");
     }
 
-    /** The finding with its real cause, if it is of flapping that a fenced transaction explains. */
+    /** Rewrites a finding about flapping if a fenced transaction explains it. Any other finding is returned unchanged. */
     static Finding withRefusals(Finding finding, GroupExplanation explanation) {
         if (!FindingKind.FLAPPING.is(finding) || finding.getObservation().isEmpty()) {
             return finding;
@@ -118,7 +118,7 @@ final class FlappingCauses {
         return FENCES.contains(refusal.getError());
     }
 
-    /** A client that exceeds its poll timeout is fenced too, but after it has left. */
+    /** Whether the fence came shortly before the member left. The order matters, because a client that exceeds its poll timeout is fenced after leaving. */
     private static boolean explains(Refusal fence, Finding flapping, GroupExplanation explanation) {
         String memberId = flapping.getMemberIds(0);
         Optional<Long> own = fence.getClientsList().stream()
@@ -136,7 +136,7 @@ final class FlappingCauses {
                         && entry.getMemberId().equals(memberId))
                 .map(GroupHistoryEntry::getAtMillis)
                 .toList();
-        // A static member's leave has no entry.
+        // There may be no leaves to compare, because the history does not record a static member's leave.
         boolean precedesLeave = leaves.isEmpty()
                 || leaves.stream()
                         .anyMatch(left -> left >= firstMillis - SKEW_MILLIS && left <= lastMillis + REACTION_MILLIS);

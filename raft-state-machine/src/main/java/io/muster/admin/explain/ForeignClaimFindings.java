@@ -4,11 +4,11 @@ import io.muster.rpc.proto.AdminWire.Finding;
 import io.muster.rpc.proto.AdminWire.ForeignClaims.Kind;
 import io.muster.rpc.proto.AdminWire.GroupExplanation;
 
-/** Says what the claim of another cluster of the same name means, in the same words for doctor, the list and explain. */
+/** Describes a claim by another cluster of the same name, so that doctor, the list of groups and explain all use the same words. */
 public final class ForeignClaimFindings {
     private ForeignClaimFindings() {}
 
-    /** For one group. Its text is the same for all groups, so a list needs it only once. */
+    /** Returns the finding for one group. The text does not name the group, so a list needs to show it only once. */
     public static Finding of(Kind kind, String clusterName) {
         return FindingKind.FOREIGN_CLAIM
                 .of(
@@ -33,7 +33,7 @@ public final class ForeignClaimFindings {
                 .build();
     }
 
-    /** The subject of a sentence. */
+    /** Names the claim, worded as the subject of a sentence. */
     public static String holder(Kind kind, String clusterName) {
         return switch (kind) {
             case KIND_LEFT_BEHIND -> "the claim of an earlier cluster named " + clusterName;

@@ -25,9 +25,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** An existing group as its leader saw it, in the terms that explanations need. Times are milliseconds since 1970. */
+/** A leader's snapshot of an existing group, with the queries that explanations need. Times are epoch milliseconds. */
 record GroupFacts(LeaderSnapshot leader, GroupInspection inspection, GroupType type, List<MemberFacts> members) {
-    /** How many members get a finding of their own for one cause. */
+    /** The most members that get a finding of their own for the same cause. */
     static final int MAX_NAMED = 5;
 
     record MemberFacts(GroupMember member, MemberOrigin origin, MemberAssignments shares) {
@@ -39,7 +39,7 @@ record GroupFacts(LeaderSnapshot leader, GroupInspection inspection, GroupType t
             return shares.target();
         }
 
-        /** What it is assigned, and what it has yet to give up. */
+        /** Returns what the member is assigned, plus what it has yet to revoke. */
         TaskAssignment held() {
             return shares.assigned().plus(shares.pendingRevocation());
         }
@@ -48,13 +48,13 @@ record GroupFacts(LeaderSnapshot leader, GroupInspection inspection, GroupType t
             return member.epoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH;
         }
 
-        /** The partitions or active tasks of its target that it does not have yet. */
+        /** Returns the partitions or active tasks in the member's target assignment that it does not have yet. */
         Partitions<String> awaited() {
             return shares.target().active().minus(shares.assigned().active());
         }
     }
 
-    /** Empty if the group does not exist. */
+    /** Returns empty if the group does not exist. */
     static Optional<GroupFacts> of(LeaderSnapshot leader) {
         Group group = leader.snapshot().group();
         return leader.snapshot()
@@ -96,13 +96,13 @@ record GroupFacts(LeaderSnapshot leader, GroupInspection inspection, GroupType t
         return leader.snapshot().config(GroupConfigs.heartbeatInterval(type));
     }
 
-    /** How long until this timer fires; empty if it is not armed. */
+    /** Returns the time until the timer fires, or empty if it is not armed. */
     Optional<Long> remainingMillis(TimerKey.Kind kind, String subject) {
         return Optional.ofNullable(leader.dueMillis().get(new TimerKey(kind, subject)))
                 .map(due -> Math.max(0, due - nowMillis()));
     }
 
-    /** The time since the member's last heartbeat. If this leader has had none, it follows from the session timer. */
+    /** Returns the time since the member's last heartbeat. If this leader has received none, the time is derived from the session timer. */
     long silentMillis(MemberFacts member) {
         Long heartbeatMillis = leader.lastHeartbeatMillis().get(member.id());
         int sessionMillis = sessionTimeoutMillis(member);
@@ -119,7 +119,7 @@ record GroupFacts(LeaderSnapshot leader, GroupInspection inspection, GroupType t
 
     /** Whether the member has missed two heartbeats. */
     boolean isSilent(MemberFacts member) {
-        // A classic member chooses its own interval, usually at most a third of its session.
+        // A classic member chooses its own heartbeat interval, usually at most a third of its session timeout.
         long intervalMillis =
                 member.member().isClassic() ? sessionTimeoutMillis(member) / 3 : heartbeatIntervalMillis();
         return !member.isAway() && silentMillis(member) > 2 * intervalMillis + 1_000;
@@ -129,29 +129,29 @@ record GroupFacts(LeaderSnapshot leader, GroupInspection inspection, GroupType t
         return member.member().isClassic() ? TimerKey.Kind.JOIN : TimerKey.Kind.REBALANCE;
     }
 
-    /** How long ago the member was asked to give something up. A new leader counts from its own start. */
+    /** Returns how long ago the member was asked to revoke partitions or tasks. A new leader counts from the start of its leadership. */
     long askedMillis(MemberFacts member) {
         return remainingMillis(revocationTimer(member), member.id())
                 .map(left -> Math.max(0, member.member().profile().rebalanceTimeoutMillis() - left))
                 .orElse(0L);
     }
 
-    /** The group's id as a word of a shell command. */
+    /** Returns the group id, quoted for a shell if necessary. */
     String groupArgument() {
         return ClientText.shellWord(group().id());
     }
 
-    /** The command that removes this member. Costs O(members). */
+    /** Returns the command line that removes this member. The cost is O(members). */
     String removal(MemberFacts member) {
         return "muster members remove " + groupArgument() + " " + argument(member);
     }
 
-    /** The member's most readable name that no other has, as a word of a shell command. Costs O(members). */
+    /** Returns the member's most readable unique name, quoted for a shell if necessary. The cost is O(members). */
     String argument(MemberFacts member) {
         return ClientText.shellWord(MemberNames.argument(origins(any -> true), member.origin()));
     }
 
-    /** As in {@code in 12 s}, or {@code soon} if the timer is not armed yet. */
+    /** Returns when the member's timer fires, as in {@code in 12 s}, or {@code soon} if the timer is not armed yet. */
     String when(TimerKey.Kind kind, MemberFacts member) {
         return remainingMillis(kind, member.id())
                 .map(left -> "in " + Durations.text(left))
@@ -181,7 +181,7 @@ record GroupFacts(LeaderSnapshot leader, GroupInspection inspection, GroupType t
         return Phrases.unit(type) + "s";
     }
 
-    /** Empty for a consumer group. */
+    /** Returns the description of a Streams group, or empty for a consumer group. */
     Optional<GroupDescription.Streams> streams() {
         return inspection.description().match(consumer -> Optional.empty(), Optional::of);
     }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * Finds patterns in the last day of a group's history. A client keeps its member id for as long as it lives (KIP-1082), so the id
  * distinguishes a client that left and came back from one that was restarted.
  *
- * @param recent oldest first
+ * @param recent the last day's history, oldest entry first
  */
 record HistoryFindings(GroupFacts facts, KnownMembers members, List<HistoryEntry> recent) {
     private static final int MANY_REBALANCES = 20;
@@ -86,7 +86,7 @@ record HistoryFindings(GroupFacts facts, KnownMembers members, List<HistoryEntry
                                         + timeoutOf(returns) + "."));
     }
 
-    /** The config whose time ran out before the member's last return. */
+    /** Returns the name of the config whose timeout expired before the member's last return. */
     private String timeoutOf(Episode returns) {
         boolean disconnected = recent.stream()
                 .filter(entry -> entry.memberId().equals(returns.memberId())
@@ -114,7 +114,7 @@ record HistoryFindings(GroupFacts facts, KnownMembers members, List<HistoryEntry
                                         "A client confirms from within poll(). Look for processing or a rebalance listener that blocks for longer than max.poll.interval.ms."));
     }
 
-    /** The joins of members that had been removed for this reason. A static member's return counts as one after a leave. */
+    /** Returns the joins of members that had been removed for this reason. A static member's return counts as a join after a leave. */
     private List<HistoryEntry> returnsAfter(Reason removal) {
         Map<String, Reason> previous = new HashMap<>();
         List<HistoryEntry> returns = new ArrayList<>();
@@ -128,7 +128,7 @@ record HistoryFindings(GroupFacts facts, KnownMembers members, List<HistoryEntry
         return returns;
     }
 
-    /** A classic member comes back under a new id, so its client's name has to do. */
+    /** Finds repeated poll timeouts. They are grouped by client, because a classic member comes back under a new member id. */
     private Stream<Finding.Builder> pollTimeouts() {
         return per(
                         entry -> entry.facts().who().text(),
@@ -138,7 +138,7 @@ record HistoryFindings(GroupFacts facts, KnownMembers members, List<HistoryEntry
                 .map(FlappingCauses::ofPollTimeouts);
     }
 
-    /** The request stays in force until the members that were there have gone. */
+    /** Reports a request to shut the application down, which stays in force until the members that were present then have gone. */
     private Optional<Finding.Builder> shutdown() {
         Optional<HistoryEntry> request = Optional.empty();
         for (HistoryEntry entry : recent) {
@@ -172,7 +172,7 @@ record HistoryFindings(GroupFacts facts, KnownMembers members, List<HistoryEntry
                 .count();
     }
 
-    /** A roll takes two rebalances for each member, and a job's first join and last leave disturb nobody. */
+    /** Warns of frequent rebalances. The two rebalances of each member's rolling restart, and the first join and last leave of a job's run, do not count. */
     private static Optional<Finding.Builder> frequent(List<Rebalance> rebalances, long newMembers) {
         long rests = IntStream.range(1, rebalances.size())
                 .filter(i -> rebalances.get(i - 1).getOutcome() == Rebalance.Outcome.OUTCOME_EMPTY

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Names the members that held a rebalance up in the last day. One that does so now is a wait. */
+/** Reports the members that delayed a rebalance in the last day. A member that is delaying one now is reported by {@link WaitFindings}. */
 record HoldUpFindings(GroupFacts facts, KnownMembers members) {
-    /** The latest for each member, the latest first. */
+    /** Returns the latest delay by each member other than the given ones, most recent first. */
     Stream<Finding.Builder> except(Set<String> memberIds) {
         List<HistoryEntry> history = facts.inspection().history();
         Set<String> named = new HashSet<>(memberIds);
@@ -28,7 +28,7 @@ record HoldUpFindings(GroupFacts facts, KnownMembers members) {
         return found.build().limit(GroupFacts.MAX_NAMED).map(this::finding);
     }
 
-    /** What to look for in a client that does not confirm a revocation. */
+    /** Returns the likely causes when a client does not confirm a revocation, worded for use in advice. */
     static String causes(GroupType type) {
         return type == GroupType.STREAMS
                 ? "a slow processor, a long commit or a state store that is being flushed"

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Knows who is behind a member id: from the group, and for a member that has gone from the history. */
+/** Resolves a member id to its client, from the group or, for a member that has left, from the history. */
 final class KnownMembers {
     private final TypedGroup group;
     private final Map<String, MemberOrigin> former = new HashMap<>();
@@ -19,7 +19,7 @@ final class KnownMembers {
         history.forEach(entry -> entry.origin().ifPresent(origin -> former.put(entry.memberId(), origin)));
     }
 
-    /** Has nothing but the id if the member is unknown. */
+    /** Returns the member's origin, which has only the member id if the member is unknown. */
     MemberOrigin origin(String memberId) {
         return group.find(memberId)
                 .map(GroupMember::origin)
@@ -27,7 +27,7 @@ final class KnownMembers {
                         former.getOrDefault(memberId, new MemberOrigin(memberId, "", "", new ClientInfo("", ""))));
     }
 
-    /** As {@link Phrases#name}. */
+    /** Returns the member's name in the form of {@link Phrases#name}. */
     String name(String memberId) {
         return Phrases.name(origin(memberId));
     }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds members that fall behind, or are further behind than the others. Those that have stopped are left to {@link StallFindings}. */
+/** Reports members that fall behind, or are further behind than the others. Members that have stopped are left to {@link StallFindings}. */
 final class LagFindings {
 
     private static final long NOTABLE_RECORDS = 1_000;
@@ -50,7 +50,7 @@ final class LagFindings {
                 .toList();
     }
 
-    /** It never warns, because the findings on the lag do. */
+    /** Returns the advice on the group's load. The finding is never a warning, because the findings on the lag already warn. */
     private static Optional<Finding.Builder> ofLoad(GroupLoad load) {
         return Optional.of(load.getAdvice())
                 .filter(advice -> !advice.isEmpty())
@@ -67,7 +67,7 @@ final class LagFindings {
                 .toList();
     }
 
-    /** The lag alone does not show why a member is behind, so its advice gives way to that of the load. */
+    /** Whether the load shows why a member is behind. Lag alone does not, so the advice from the load then replaces the advice from the lag. */
     private static boolean loadKnowsWhy(GroupLoad load) {
         return !load.getAdvice().isEmpty()
                 && load.getVerdict() != GroupLoad.Verdict.VERDICT_STUCK

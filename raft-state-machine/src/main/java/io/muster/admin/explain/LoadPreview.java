@@ -21,12 +21,12 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Works out each member's rate under another target assignment.
+ * Computes each member's rate under a hypothetical target assignment.
  *
- * @param advice has weights, and may be older than the layout
+ * @param advice the last advice, which must have weights, and may be older than the layout
  */
 record LoadPreview(GroupFacts facts, Layout layout, LoadAdvice advice) {
-    /** @param plan what the target was computed from */
+    /** @param plan the plan from which the target assignment was computed */
     GroupLoad of(SortedMap<String, TaskAssignment> target, LoadPlan plan) {
         Map<UnitId, String> owners = ownersAfterWarmUps(target, plan);
         Map<String, Double> before = new HashMap<>();
@@ -37,7 +37,7 @@ record LoadPreview(GroupFacts facts, Layout layout, LoadAdvice advice) {
         for (Layout.Unit unit : layout.units()) {
             String from = ownerOf(unit);
             String to = owners.get(unit.id());
-            // A paused unit is in no target.
+            // A paused unit is in no target assignment, and is left out.
             if (to != null) {
                 double rate = rates.getOrDefault(unit.id(), 0.0);
                 before.merge(from, rate, Double::sum);
@@ -72,7 +72,7 @@ record LoadPreview(GroupFacts facts, Layout layout, LoadAdvice advice) {
                 .build();
     }
 
-    /** Whether the group has the advice's members, and has made none of its moves. */
+    /** Whether the advice still applies: the group has the same members, and has made none of the advised moves. */
     private boolean isCurrent() {
         Map<UnitId, String> from = new HashMap<>();
         advice.plan().moves().forEach(move -> from.put(move.unit(), move.from()));
@@ -82,14 +82,14 @@ record LoadPreview(GroupFacts facts, Layout layout, LoadAdvice advice) {
                         .allMatch(unit -> ownerOf(unit).equals(from.getOrDefault(unit.id(), ownerOf(unit))));
     }
 
-    /** Empty if it has none. */
+    /** Returns the member id of the unit's owner, or an empty string if it has none. */
     private String ownerOf(Layout.Unit unit) {
         return unit.owner() == Layout.NOBODY
                 ? ""
                 : layout.members().get(unit.owner()).id();
     }
 
-    /** @param poolOf by member id; the rates of a pool's members are divided among their units by weight */
+    /** @param poolOf maps a member id to a pool; the total rate of a pool's members is divided among their units by weight */
     private Map<UnitId, Double> rates(Function<String, String> poolOf) {
         LoadWeights weights = advice.plan().weights();
         Map<String, Double> poolRates = new HashMap<>();
@@ -111,7 +111,7 @@ record LoadPreview(GroupFacts facts, Layout layout, LoadAdvice advice) {
         return rates;
     }
 
-    /** A planned move of a task may wait for its turn to warm up, and then the target does not show it. */
+    /** Returns the eventual owners. The plan's moves are applied too, because the target does not show a task's move that still awaits its warm-up. */
     private Map<UnitId, String> ownersAfterWarmUps(Map<String, TaskAssignment> target, LoadPlan plan) {
         Map<UnitId, String> owners = holders(target, TaskAssignment::active);
         if (facts.type() == GroupType.STREAMS) {
@@ -131,7 +131,7 @@ record LoadPreview(GroupFacts facts, Layout layout, LoadAdvice advice) {
         return holders;
     }
 
-    /** The present and the added ones. */
+    /** Returns the current members and those that the target assignment adds, by member id. */
     private SortedMap<String, MemberLoad> members(Map<String, TaskAssignment> target) {
         SortedMap<String, MemberLoad> members = new TreeMap<>();
         facts.members().forEach(member -> members.put(member.id(), unmeasured(member.id())));

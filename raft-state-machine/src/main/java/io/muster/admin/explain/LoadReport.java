@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
 
 /** Describes a group's load for the admin API and for its history. */
 public final class LoadReport {
-    /** The answer about 10,000 members is large without their load. */
+    /** The most members that a report lists, because a response about 10,000 members is large even without their load. */
     static final int MAX_MEMBERS = 1_000;
 
-    /** Why a group that should be assigned by load has no samples of it. */
+    /** Why the load of a group that is assigned by load is not being measured. */
     public enum Unmeasured {
         SAMPLER_OFF,
         NO_ROOM
@@ -29,14 +29,14 @@ public final class LoadReport {
     private final KnownMembers members;
     private final LoadSentences sentences;
 
-    /** @param snapshot may be later than the advice */
+    /** @param snapshot the group's state, which may be newer than the advice */
     public LoadReport(GroupSnapshot snapshot) {
         this.snapshot = snapshot;
         this.members = new KnownMembers(snapshot.group().typed(), snapshot.history());
         this.sentences = new LoadSentences(snapshot, members);
     }
 
-    /** @param obstacle that of the advice's layout */
+    /** @param obstacle why no unit could move when the advice was made; empty if moves were allowed */
     public GroupLoad of(LoadAdvice advice, String obstacle) {
         LoadSentences.Said said = sentences.of(advice, obstacle);
         GroupLoad.Builder load = GroupLoad.newBuilder()
@@ -59,7 +59,7 @@ public final class LoadReport {
         return load.build();
     }
 
-    /** The load takes longer to measure than the lag. Until it knows more, it must not call a member well that the lag finds fault with. */
+    /** Corrects the load, which takes longer to measure than the lag, so that it does not report a member as keeping up while the lag shows a fault. */
     public static GroupLoad reconciled(GroupLoad load, GroupLagResponse lag) {
         Set<String> faulty = lag.getPartitionsList().stream()
                 .filter(each -> each.getStuck()
@@ -81,7 +81,7 @@ public final class LoadReport {
         return told.build();
     }
 
-    /** For a group whose config is on. */
+    /** Reports why the load is not measured, for a group that has assignment by load turned on. */
     public GroupLoad unmeasured(Unmeasured why) {
         String obstacle = LoadSentences.obstacle(why);
         LoadSentences.Said said = LoadSentences.of(why);
@@ -94,7 +94,7 @@ public final class LoadReport {
                 .build();
     }
 
-    /** Each move with its cause; empty if there are none. */
+    /** Describes the moves and their causes for the history. The text is empty if there are no moves. */
     public String reason(LoadAdvice advice) {
         return sentences.reason(advice);
     }

@@ -26,14 +26,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** All that is said about a group's load: in its lag, its explanation and its history. */
+/** Writes every sentence about a group's load, for the group's lag, its explanation and its history. */
 final class LoadSentences {
     private static final int MAX_NAMED_MOVES = 10;
 
-    /** The history cuts a text at 2,000 characters. */
+    /** No more moves are named beyond this length, because the history truncates a text at 2,000 characters. */
     private static final int MAX_REASON_LENGTH = 1_500;
 
-    /** @param advice empty if there is nothing to point out */
+    /** @param advice what the operator can do; empty if there is nothing to suggest */
     record Said(String text, String advice) {}
 
     private final GroupSnapshot snapshot;
@@ -134,7 +134,7 @@ final class LoadSentences {
                 .orElse(1);
     }
 
-    /** As in {@code a got 79 records a second and handled 50, so it gives orders-3 to b}. */
+    /** Describes the moves, as in {@code a got 79 records a second and handled 50, so it gives orders-3 to b}. */
     String reason(LoadAdvice advice) {
         Map<String, List<String>> byOwner = new LinkedHashMap<>();
         Set<String> overloaded = advice.members().stream()
@@ -172,7 +172,7 @@ final class LoadSentences {
                 .orElse(" makes room, and gives");
     }
 
-    /** As in {@code orders-3} or {@code 0_3}. */
+    /** Names a partition or a task, as in {@code orders-3} or {@code 0_3}. */
     String name(UnitId id) {
         return id.key() + (isStreams ? "_" : "-") + id.number();
     }
@@ -181,7 +181,7 @@ final class LoadSentences {
         return MemberNames.label(members.origin(memberId));
     }
 
-    /** Ends with a space, unless it is empty. */
+    /** Returns the sentences about the overloaded members, with a trailing space, or an empty string if there are none. */
     private String overloaded(LoadAdvice advice) {
         Predicate<MemberLoad> isOverloaded = member -> member.state() == State.OVERLOADED;
         long others = advice.members().stream().filter(isOverloaded).count() - 1;
@@ -195,12 +195,12 @@ final class LoadSentences {
                 .orElse("");
     }
 
-    /** Only where the rates alone show no overload. */
+    /** Mentions the backlog only if the rates alone would not show an overload. */
     private static String backlog(MemberLoad member) {
         return member.rate() < capacity(member) ? ", with " + count(member.backlog(), "record") + " waiting" : "";
     }
 
-    /** Only the members that give are compared, because the capacity of one that keeps up is not known. */
+    /** Describes the gain for an overloaded member that gives up units. Receivers are left out, because the capacity of a member that keeps up is unknown. */
     private String gain(LoadAdvice advice) {
         return "Moving " + moved(advice) + " would "
                 + busiest(
@@ -229,7 +229,7 @@ final class LoadSentences {
         return count(names.size(), unit) + " (" + HistoryMessages.abbreviated(names) + ")";
     }
 
-    /** A member that keeps up does not show how much more it could handle. */
+    /** Says why no move helps. The wording is cautious if a member keeps up, because such a member does not show how much more it could handle. */
     private static String noRoom(LoadAdvice advice) {
         return advice.members().stream().anyMatch(member -> member.state() == State.KEEPS_UP)
                 ? "No move is known to help, because the other members have not shown that they have room."

@@ -1,7 +1,7 @@
 package io.muster.admin.explain;
 
-import io.muster.core.state.OwnRequest;
 import io.muster.core.state.OffsetCheck;
+import io.muster.core.state.OwnRequest;
 import io.muster.core.value.history.HistoryEntry;
 import io.muster.core.value.history.HistoryEntry.Ending;
 import io.muster.core.value.history.HistoryEntry.Reason;
@@ -9,12 +9,16 @@ import io.muster.rpc.proto.AdminWire.Finding;
 import io.muster.rpc.proto.AdminWire.GroupExplanation;
 import java.util.Optional;
 
-/** Reports what the leader itself knows of lost records and state: start offsets that it could not give, and deleted changelogs. */
+/** Reports possible losses that the leader knows of without samples: start offsets that it could not commit, and deleted changelogs. */
 record LossFindings(GroupFacts facts) {
     void addTo(GroupExplanation.Builder explanation) {
         OffsetCheck check = facts.snapshot().context().memory().offsetCheck();
         if (!check.unusable().isEmpty()) {
-            String error = facts.snapshot().context().memory().ownRequest(OwnRequest.Purpose.START_OFFSETS).error();
+            String error = facts.snapshot()
+                    .context()
+                    .memory()
+                    .ownRequest(OwnRequest.Purpose.START_OFFSETS)
+                    .error();
             explanation.addWaits(FindingKind.START_OFFSETS.info("Muster is committing a start offset for "
                     + Phrases.count(check.unusable().size(), "partition") + "."
                     + (error.isEmpty() ? "" : " The last try has failed: " + error + ".")));
@@ -35,7 +39,7 @@ record LossFindings(GroupFacts facts) {
                 .setSinceMillis(failure.atMillis());
     }
 
-    /** An operator who resets an application deletes its changelogs on purpose, together with its offsets. */
+    /** Reports deleted changelogs. After an offset reset this is only information, because resetting an application deletes them on purpose. */
     private Optional<Finding.Builder> stateLost() {
         Optional<Finding.Builder> found = Optional.empty();
         boolean wasReset = false;

@@ -22,7 +22,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Finds what is wrong with a group's present members. */
+/** Finds what is wrong with a group's current members. */
 record MemberFindings(GroupFacts facts) {
     List<Finding.Builder> all() {
         return Stream.of(
@@ -63,7 +63,7 @@ record MemberFindings(GroupFacts facts) {
         });
     }
 
-    /** A Streams group's missing topics keep it from being ready, which {@link WaitFindings} reports. */
+    /** Reports a consumer group's missing topics. In a Streams group they keep the group from being ready, which {@link WaitFindings} reports. */
     private Optional<Finding.Builder> missingTopics() {
         if (!(facts.inspection().description() instanceof GroupDescription.Consumer group)
                 || group.state() != GroupState.STABLE) {
@@ -115,7 +115,7 @@ record MemberFindings(GroupFacts facts) {
                 .anyMatch(part -> !part.stateChangelogTopics().isEmpty());
     }
 
-    /** The group's assignor would warm up tasks before it moves them, but cannot. */
+    /** Reports that the group's assignor would warm tasks up before it moves them, but cannot. */
     private Optional<Finding.Builder> coldMoves() {
         boolean followsLag = facts.streams()
                 .flatMap(group ->

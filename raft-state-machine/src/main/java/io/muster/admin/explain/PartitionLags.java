@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-/** The partitions that one finding is about. There is at least one. */
+/** The partitions that one finding is about. The list is never empty. */
 record PartitionLags(List<PartitionLag> all) {
     static Optional<PartitionLags> where(GroupLagResponse lag, Predicate<PartitionLag> test) {
         List<PartitionLag> found = lag.getPartitionsList().stream().filter(test).toList();

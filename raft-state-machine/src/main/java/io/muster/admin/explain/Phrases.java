@@ -12,11 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The pieces that explanations are made of. */
+/** Formats the counts, times and names from which explanations are built. */
 public final class Phrases {
     private Phrases() {}
 
-    /** As in {@code 1 member} or {@code 1,200 members}. */
+    /** Formats a count, as in {@code 1 member} or {@code 1,200 members}. */
     static String count(long number, String noun) {
         return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : "s");
     }
@@ -37,7 +37,7 @@ public final class Phrases {
         return capitalize(text) + (text.endsWith(".") ? "" : ".");
     }
 
-    /** Leaves out the slash that Kafka puts before an address. */
+    /** Removes the slash that Kafka puts before a client's address. */
     static String plain(String text) {
         return text.replace(" at /", " at ");
     }
@@ -46,12 +46,12 @@ public final class Phrases {
         return plain((clientId.isEmpty() ? "a client" : clientId) + " at " + host);
     }
 
-    /** As in {@code member billing-1 (7Kq at 10.0.0.7)}. A static member goes by its instance id. */
+    /** Names a member, as in {@code member billing-1 (7Kq at 10.0.0.7)}. A static member is named by its instance id. */
     static String name(MemberOrigin member) {
         return (member.instanceId().isEmpty() ? "member " : "instance ") + MemberNames.label(member);
     }
 
-    /** As in {@code member billing-1 (7Kq)}. */
+    /** Names a partition's owner, as in {@code member billing-1 (7Kq)}. */
     static String owner(PartitionLag lag) {
         return name(new MemberOrigin(lag.getMemberId(), "", "", new ClientInfo(lag.getClientId(), "")));
     }
@@ -60,17 +60,17 @@ public final class Phrases {
         return lag.getTopic() + "-" + lag.getPartition();
     }
 
-    /** The member's name if there is only one, otherwise their number. */
+    /** Returns the member's name if there is only one, and otherwise the number of members. */
     static String names(List<MemberOrigin> members) {
         return members.size() == 1 ? name(members.get(0)) : count(members.size(), "member");
     }
 
-    /** What groups of this type distribute. */
+    /** Returns the noun for what groups of this type assign. */
     static String unit(GroupType type) {
         return type == GroupType.STREAMS ? "task" : "partition";
     }
 
-    /** As in {@code orders-0, orders-1} or {@code tasks 0_1, 0_2 (standby)}. */
+    /** Lists an assignment, as in {@code orders-0, orders-1} or {@code tasks 0_1, 0_2 (standby)}. */
     static String share(GroupType type, TaskAssignment share) {
         List<String> labels = new ArrayList<>();
         String separator = type == GroupType.STREAMS ? "_" : "-";

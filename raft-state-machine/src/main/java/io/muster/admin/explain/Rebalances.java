@@ -32,7 +32,7 @@ record Rebalances(KnownMembers members, long nowMillis) {
             Reason.CHANGELOG_DELETED);
     private static final int MAX_CAUSES = 3;
 
-    /** Both lists are oldest first. */
+    /** Returns the rebalances, oldest first. The history must be in the same order. */
     List<Rebalance> of(List<HistoryEntry> history) {
         List<Rebalance> rebalances = new ArrayList<>();
         List<HistoryEntry> open = new ArrayList<>();
@@ -56,7 +56,7 @@ record Rebalances(KnownMembers members, long nowMillis) {
         return rebalances;
     }
 
-    /** Names the member that holds the last rebalance up now, if one does. */
+    /** Adds the member that is currently delaying the last rebalance to its cause, if there is such a member. */
     List<Rebalance> withPresentHoldUp(List<Rebalance> rebalances, GroupFacts facts) {
         int last = rebalances.size() - 1;
         Optional<MemberFacts> slowest = facts.members().stream()
@@ -85,7 +85,7 @@ record Rebalances(KnownMembers members, long nowMillis) {
         }
     }
 
-    /** A rebalance's first entry. If the history has dropped it, it is rebuilt without its detail. */
+    /** Returns a rebalance's first entry. If the history has dropped that entry, it is rebuilt without its detail. */
     private static HistoryEntry firstOf(List<HistoryEntry> entries, List<HistoryEntry> history) {
         HistoryEntry kept = entries.get(0);
         return kept.start()
@@ -141,7 +141,7 @@ record Rebalances(KnownMembers members, long nowMillis) {
         return entry.reason() == Reason.MEMBER_CHANGED && HoldUps.in(entry).isPresent();
     }
 
-    /** A clause that can follow "because". */
+    /** Describes the entry as a clause that can follow "because". */
     String cause(HistoryEntry entry) {
         String detail = entry.detail();
         String member = members.name(entry.memberId());
@@ -179,7 +179,7 @@ record Rebalances(KnownMembers members, long nowMillis) {
             case LOAD_MOVED -> with("load was moved", detail);
             case OFFSETS_RESET -> with("offsets were reset", detail);
             case CHANGELOG_DELETED -> with("changelogs were deleted", detail);
-            // A group that the brokers have again is deleted only in Muster.
+            // A group that has returned to the brokers is deleted only in Muster.
             case DELETED ->
                 with(
                         detail.contains("the brokers") && !entry.is(HistoryDetail.Kind.OFFSETS_EXPIRED)

@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Explains the refusals of the last quarter of an hour, and of the last day if they left the group without members. Errors that clients
- * recover from by themselves count only if they are frequent.
+ * Explains the refusals of the last 15 minutes, and those of the last day that left the group without members. Errors from which clients recover by themselves
+ * count only if they are frequent.
  */
 final class RefusalFindings {
     private static final long WINDOW_MILLIS = 900_000;
@@ -34,7 +34,7 @@ final class RefusalFindings {
     private static final Set<String> MEMBERSHIP =
             Set.of("FindCoordinator", "ConsumerGroupHeartbeat", "StreamsGroupHeartbeat", "JoinGroup");
 
-    /** The errors of those requests on which a client gives up. */
+    /** The errors in response to a membership request after which a client gives up. */
     private static final Set<String> FATAL = Set.of(
             "GROUP_ID_NOT_FOUND",
             "GROUP_MAX_SIZE_REACHED",
@@ -48,7 +48,7 @@ final class RefusalFindings {
             "UNSUPPORTED_ASSIGNOR",
             "UNSUPPORTED_VERSION");
 
-    /** As fatal. But beside live members they may have hit a stranger, or a process that has been replaced since. */
+    /** These errors count as fatal only in a group without members. Otherwise they may have hit an unrelated client, or a process since replaced. */
     private static final Set<String> FATAL_IF_ALONE =
             Set.of("GROUP_AUTHORIZATION_FAILED", "UNRELEASED_INSTANCE_ID", "FENCED_INSTANCE_ID");
 
@@ -59,7 +59,7 @@ final class RefusalFindings {
     private static final String REMOVED =
             "The member had been removed or had missed an epoch, and joins again. muster groups history says why.";
 
-    /** Advice by error, for errors that are part of normal operation. */
+    /** The advice for each error that is part of normal operation. */
     private static final Map<String, String> ROUTINE = Map.ofEntries(
             entry("NOT_COORDINATOR", NO_COORDINATOR),
             entry("COORDINATOR_NOT_AVAILABLE", NO_COORDINATOR),
@@ -72,7 +72,7 @@ final class RefusalFindings {
                     "UNSTABLE_OFFSET_COMMIT",
                     "A transaction with offsets of this group is open. If this lasts, look for a producer that hangs."));
 
-    /** Advice by the limit or other cause of a refusal. It replaces that of the error. */
+    /** The advice for each limit or other cause of a refusal, which takes precedence over the advice for the error. */
     private static final Map<RefusalCause, String> CAUSES = Map.ofEntries(
             entry(
                     ServiceLimit.SHARD_STATE_BYTES,
@@ -132,7 +132,7 @@ final class RefusalFindings {
 
     private RefusalFindings() {}
 
-    /** The problems first, and then the latest. */
+    /** Returns the findings, problems first and otherwise the latest first. */
     static List<Finding.Builder> of(GroupExplanation explanation) {
         long nowMillis = explanation.getObservedAtMillis();
         boolean fenceIsNamed = explanation.getFindingsList().stream().anyMatch(FindingKind.TRANSACTION_FENCED::is);
@@ -150,8 +150,8 @@ final class RefusalFindings {
     }
 
     private static boolean isRoutine(Refusal refusal) {
-        // Each member gets it when its group returns to the brokers. A Java consumer that closes in a rebalance can
-        // sync after its leave.
+        // Every member gets this error when its group returns to the brokers. A Java consumer that closes during a
+        // rebalance can also send a SyncGroup after it has left.
         if (REBALANCE.contains(refusal.getRequest()) && refusal.getError().equals("UNKNOWN_MEMBER_ID")) {
             return true;
         }
@@ -167,7 +167,7 @@ final class RefusalFindings {
                 || explanation.getState().equals(GroupState.DEAD.name());
     }
 
-    /** Whether a client gave up and nobody has joined since. Muster does not see the joins of a classic group. */
+    /** Whether a client gave up and no member has joined since. Always false for a group at the brokers, whose joins Muster does not see. */
     private static boolean hasStoppedClient(Refusal refusal, GroupExplanation explanation) {
         boolean fatal = FATAL.contains(refusal.getError())
                 || (FATAL_IF_ALONE.contains(refusal.getError()) && hasNoMembers(explanation));
@@ -186,7 +186,7 @@ final class RefusalFindings {
                 .filter(entry -> entry.getAtMillis() > refusal.getLastAtMillis());
     }
 
-    /** Whether a topology was refused before a member brought a new one. An instance that is still refused tries again. */
+    /** Whether a topology's refusal is obsolete, because a member has since brought a new topology. An instance that is still refused will retry. */
     private static boolean isOvertaken(Refusal refusal, GroupExplanation explanation) {
         return refusal.getError().equals(CHANGED_TOPOLOGY)
                 && entriesAfter(refusal, explanation)
@@ -194,7 +194,7 @@ final class RefusalFindings {
                                 && !entry.getMemberId().isEmpty());
     }
 
-    /** A tally keeps only the start of a long message. The sentence in which it breaks off is left out, unless it is most of that. */
+    /** Returns the error message. A tally truncates long messages, so the cut-off sentence is dropped, unless that would lose too much. */
     private static String reason(Refusal.Client client) {
         String message = client.getMessage();
         int end = message.endsWith("...") ? message.lastIndexOf(". ") : -1;

@@ -16,22 +16,22 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the joins of clients that came back under a new member id. Several clients may share a client id and a host, so joins that follow
- * each other count as one, and a roll in which each of them restarts once is a single round. Restarts in a freeze are planned, and so is a job's next run. A job that gets nowhere is left to
- * {@link StallFindings}.
+ * Finds clients that keep coming back under a new member id. Several clients may share a client id and a host, so consecutive joins count as one, and a rolling
+ * restart of all of them is a single round. Restarts during a freeze and a job's next run are planned, and do not count. A job that makes no progress is left
+ * to {@link StallFindings}.
  */
 public final class Restarts {
     static final long MIN_REST_MILLIS = 10_000;
     private static final long LONG_REST_MILLIS = 120_000;
 
-    /** A member that comes later than this was added, as by an autoscaler. Kubernetes restarts one within five minutes. */
+    /** A member that joins later than this after a removal is an addition, as by an autoscaler. Kubernetes restarts a process within five minutes. */
     private static final long MAX_BACK_OFF_MILLIS = 360_000;
 
     private Restarts() {}
 
     /**
-     * @param history oldest first
-     * @param mayBeClassic whether a new member id does not prove a new client
+     * @param history the group's history, oldest entry first
+     * @param mayBeClassic whether members may use the classic protocol, in which a new member id does not prove a restart
      */
     public static Stream<Finding.Builder> findings(
             List<HistoryEntry> history, boolean mayBeClassic, Predicate<String> isMember, long nowMillis) {
@@ -42,7 +42,8 @@ public final class Restarts {
                 ? "See its log for which it is."
                 : "See its log for why it stops. For planned restarts, set group.instance.id or use muster groups freeze.";
         return Episode.worst(in(history), Episode.OFTEN, nowMillis).map(joins -> {
-            // If several clients with one name are each killed once, the new members stay.
+            // In a crash loop the new members vanish again. If several clients with one name are each killed once, they
+            // stay.
             long goneAgain = joins.entries().stream()
                     .filter(join -> !isMember.test(join.memberId()))
                     .count();
@@ -59,7 +60,7 @@ public final class Restarts {
         });
     }
 
-    /** A list for each client, which is empty unless it has had several rounds. The history and the lists are oldest first. */
+    /** Returns each client's rejoins, or an empty list for a client with too few rounds of restarts. The history and the lists are oldest first. */
     static Collection<List<HistoryEntry>> in(List<HistoryEntry> history) {
         Map<Who, List<HistoryEntry>> gone = new HashMap<>();
         Map<Who, List<HistoryEntry>> restarts = new LinkedHashMap<>();
@@ -87,8 +88,8 @@ public final class Restarts {
                         && entry.atMillis() - before.get(before.size() - 1).atMillis() <= MAX_BACK_OFF_MILLIS
                         && before.stream().noneMatch(old -> old.memberId().equals(entry.memberId()))) {
                     List<HistoryEntry> joins = restarts.computeIfAbsent(client, unused -> new ArrayList<>());
-                    // A killed process is removed long after its successor has joined, so it does not show who follows
-                    // whom.
+                    // A killed process is removed long after its successor has joined, so its removal does not identify
+                    // that successor.
                     List<HistoryEntry> predecessors = before.stream().allMatch(Restarts::isOrderly) ? before : joins;
                     rounds.put(entry.memberId(), Round.after(predecessors, rounds, entry.atMillis()));
                     joins.add(entry);
@@ -114,7 +115,7 @@ public final class Restarts {
         return joins.subList(0, end);
     }
 
-    /** How many restarts, each within an hour of the last, have led to a member, and when it joined. */
+    /** The number of successive restarts, each within an hour of the previous one, that led to a member, and the time of that member's join. */
     private record Round(int number, long atMillis) {
         static final Round NONE = new Round(0, 0);
 
@@ -129,7 +130,7 @@ public final class Restarts {
         }
     }
 
-    /** Whether the group was empty for too long to have waited only for a process to start again. */
+    /** Whether the group was empty for longer than a mere restart of a process would explain. */
     private static boolean isRest(long emptyMillis, long runMillis) {
         return emptyMillis >= Math.max(MIN_REST_MILLIS, Math.min(runMillis, LONG_REST_MILLIS));
     }

@@ -1,6 +1,5 @@
 package io.muster.admin.explain;
 
-import io.muster.core.state.OwnRequest;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.limit.ClientText;
 import io.muster.core.message.BrokerOutcome;
@@ -9,6 +8,7 @@ import io.muster.core.seek.SeekPlan;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupMember;
 import io.muster.core.state.HistoryMessages;
+import io.muster.core.state.OwnRequest;
 import io.muster.core.streams.state.TaskInputs;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.member.MemberOrigin;
@@ -22,9 +22,9 @@ import io.muster.runtime.query.LeaderSnapshot;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells what a seek would do, or how far it has come. Costs O(partitions), so it does not belong on a shard's thread. */
+/** Reports what a seek would do, or how far it has come. The cost is O(partitions), so do not use this class on a shard's thread. */
 public final class SeekReports {
-    /** After this long, a seek needs an operator. */
+    /** A seek that takes longer than this is reported as a problem. */
     private static final long STUCK_MILLIS = 60_000;
 
     private static final String UNCHANGED = " No offset was changed.";
@@ -43,7 +43,7 @@ public final class SeekReports {
         this.tasks = group.is(GroupType.STREAMS) ? Optional.of(new TaskInputs(group)) : Optional.empty();
     }
 
-    /** What a seek that is under way waits for. */
+    /** Returns a finding that says what the running seek waits for, or empty if no seek is running. */
     static Optional<Finding.Builder> waitOf(LeaderSnapshot leader) {
         return leader.snapshot()
                 .group()
@@ -68,7 +68,7 @@ public final class SeekReports {
                                 : ""));
     }
 
-    /** Until a seek has read its offsets, the warnings of an earlier report say what to expect. */
+    /** Copies the warnings of an earlier report into the status of a seek that has not read its offsets yet, and so cannot compute its own. */
     public static SeekReport withExpectedWarnings(SeekReport status, SeekReport earlier) {
         boolean undecided = status.getStage() == SeekReport.Stage.STAGE_REVOKING
                 || status.getStage() == SeekReport.Stage.STAGE_READING;
@@ -80,7 +80,7 @@ public final class SeekReports {
                 : status;
     }
 
-    /** @param plan must not be a refusal */
+    /** @param plan the plan for the request, which must not be a refusal */
     public SeekReport preview(SeekRequest request, SeekPlan plan, BrokerOutcome.OffsetsRead offsets) {
         if (plan.action() == SeekPlan.Action.NOTHING) {
             PartitionOffsets only = offsets.partitions().get(0);
@@ -111,7 +111,7 @@ public final class SeekReports {
         return report.build();
     }
 
-    /** @param seek the group's latest */
+    /** @param seek the group's latest seek */
     public SeekReport status(Seek seek) {
         List<MemberOrigin> holders = seek.stage() == Seek.Stage.REVOKING ? holders(seek.request()) : List.of();
         SeekReport.Builder report = of(seek.request())
@@ -144,7 +144,11 @@ public final class SeekReports {
     }
 
     private String trouble() {
-        String failure = leader.snapshot().context().memory().ownRequest(OwnRequest.Purpose.SEEK).error();
+        String failure = leader.snapshot()
+                .context()
+                .memory()
+                .ownRequest(OwnRequest.Purpose.SEEK)
+                .error();
         if (!failure.isEmpty()) {
             return " The last try failed: " + failure + ".";
         }

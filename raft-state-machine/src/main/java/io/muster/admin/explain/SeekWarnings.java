@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Tells what a seek drops, and where its position looks like a mistake. It needs only what is stored, so a preview and a result agree.
+ * Warns of the records that a seek drops, and of a position that looks like a mistake. Only stored facts are used, so a preview and a result agree.
  *
- * @param moves empty if they are not decided
+ * @param moves the changes of offsets; empty if they are not decided yet
  */
 record SeekWarnings(SeekRequest request, List<OffsetMove> moves, long askedAtMillis) {
     void addTo(SeekReport.Builder report) {
@@ -39,7 +39,7 @@ record SeekWarnings(SeekRequest request, List<OffsetMove> moves, long askedAtMil
         }
     }
 
-    /** Markers and compaction leave fewer records than offsets. */
+    /** Warns of dropped records. The count is an upper bound, because transaction markers and compaction leave fewer records than offsets. */
     private void addDropped(SeekReport.Builder report) {
         Predicate<OffsetMove> hadOffset = move -> move.from() != PartitionOffsets.NONE;
         long dropped = sum(hadOffset);

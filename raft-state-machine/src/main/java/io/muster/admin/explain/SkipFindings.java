@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Names the offsets that a consumer's {@code auto.offset.reset} may have skipped or may yet skip, and the command that reads them. */
+/** Reports the offsets that a consumer's {@code auto.offset.reset} may have skipped or may yet skip, with the command to have them read. */
 record SkipFindings(GroupExplanation explanation, GroupLagResponse lag) {
     private static final int MAX_COMMANDS = 10;
 
@@ -60,7 +60,7 @@ record SkipFindings(GroupExplanation explanation, GroupLagResponse lag) {
         };
     }
 
-    /** After an offset beyond the end, the consumer has either skipped records or repeated them all. */
+    /** Reports a past skip. Only an offset beyond the end gets a warning, because the consumer has then either skipped records or repeated them all. */
     private Finding.Builder after(Cause cause, List<Skip> skips) {
         String why = switch (cause) {
             case CAUSE_BEYOND_END -> "The committed offset was beyond the end of the log.";
@@ -84,7 +84,7 @@ record SkipFindings(GroupExplanation explanation, GroupLagResponse lag) {
         return skips.stream().mapToLong(Skip::getSinceMillis).max().orElseThrow();
     }
 
-    /** As in {@code up to 60 records (orders-2 at offsets 0 to 59)}. */
+    /** Describes the ranges, as in {@code up to 60 records (orders-2 at offsets 0 to 59)}. */
     private static String ranges(List<Skip> skips) {
         List<Skip> some = skips.stream().filter(skip -> !isEmpty(skip)).toList();
         long records = some.stream()
@@ -106,7 +106,7 @@ record SkipFindings(GroupExplanation explanation, GroupLagResponse lag) {
         return skip.getTopic() + "-" + skip.getPartition();
     }
 
-    /** One command for each offset. Only a group that Muster has can be moved while it runs. */
+    /** Returns one command line per target offset. Only a group that Muster coordinates can have its offsets changed while it runs. */
     private String commands(List<Skip> skips) {
         String group = ClientText.shellWord(explanation.getGroupId());
         boolean isOwn = !explanation.hasMigration() && explanation.getType() != GroupType.GROUP_TYPE_UNSPECIFIED;

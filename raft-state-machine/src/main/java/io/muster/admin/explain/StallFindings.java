@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Says why records wait without a commit. The offsets do not show which record a member fails on, so no advice names one. */
+/** Explains why records wait without a commit. The offsets do not show which record a member fails on, so the advice never names an offset. */
 record StallFindings(GroupExplanation explanation, GroupLagResponse lag) {
     static final long NO_COMMITS_MILLIS = 120_000;
     private static final long LONG_RESTORE_MILLIS = 1_800_000;
@@ -37,7 +37,7 @@ record StallFindings(GroupExplanation explanation, GroupLagResponse lag) {
     private static final long MAX_TRANSACTION_MILLIS = 900_000;
 
     List<Finding.Builder> all() {
-        // Muster's own groups have these from their leader's state.
+        // For Muster's own groups, missing topics are reported from the leader's state instead.
         boolean lacksTopics = explanation.hasMigration() && lag.getMissingTopicsCount() > 0;
         return Stream.of(
                         stuck(),
@@ -65,7 +65,7 @@ record StallFindings(GroupExplanation explanation, GroupLagResponse lag) {
         return PartitionLags.with(lag, progress).stream();
     }
 
-    /** Most clusters have abandoned groups, which must not rank with one that has just broken. */
+    /** Lowers the severity for a dormant group. Most clusters have abandoned groups, which must not rank with a group that has just broken. */
     Finding.Builder tempered(Finding.Builder finding) {
         if (!lag.getWatched().getDormant() || finding.getSeverity() == Severity.SEVERITY_INFO) {
             return finding;
@@ -73,7 +73,7 @@ record StallFindings(GroupExplanation explanation, GroupLagResponse lag) {
         return finding.setSeverity(mayStillGetRecords() ? Severity.SEVERITY_WARNING : Severity.SEVERITY_INFO);
     }
 
-    /** What Muster's rights, or the brokers' answers, leave open. */
+    /** Returns sentences about what cannot be known, because of Muster's permissions, the short observation or the brokers' answers. */
     List<String> gaps() {
         List<String> gaps = new ArrayList<>();
         PartitionLags.where(lag, each -> each.getMayHoldNoRecords() && each.getProgress() != Progress.PROGRESS_OK)
@@ -96,7 +96,7 @@ record StallFindings(GroupExplanation explanation, GroupLagResponse lag) {
         return gaps;
     }
 
-    /** A hung member stalls all its partitions, and the first to reach the limit need not hold the cause. */
+    /** Reports stuck partitions by member, with the nearly stuck ones. A hung member stalls them all, and the first to reach the limit may not be the cause. */
     private Stream<Finding.Builder> stuck() {
         Set<String> absent = absentMembers();
         Map<String, List<PartitionLag>> byMember = lag.getPartitionsList().stream()
@@ -136,7 +136,7 @@ record StallFindings(GroupExplanation explanation, GroupLagResponse lag) {
                 && partition.getProgress() != Progress.PROGRESS_OPEN_TRANSACTION;
     }
 
-    /** Their own findings say more. */
+    /** Returns the members that are away or silent. They are not reported as stuck, because their own findings say more. */
     private Set<String> absentMembers() {
         return Stream.concat(explanation.getWaitsList().stream(), explanation.getFindingsList().stream())
                 .filter(finding -> FindingKind.STATIC_MEMBER_AWAY.is(finding) || FindingKind.SILENT.is(finding))
@@ -194,7 +194,7 @@ record StallFindings(GroupExplanation explanation, GroupLagResponse lag) {
                 .addAllMemberIds(some.owners());
     }
 
-    /** It is a problem once records wait, unless the members' own assignor may have its reasons. */
+    /** Reports partitions without an owner. This is a problem once records wait, unless a custom assignor may leave them out on purpose. */
     private Finding.Builder noOwner(PartitionLags some) {
         Watched watched = lag.getSamples();
         boolean isProblem =
@@ -234,7 +234,7 @@ record StallFindings(GroupExplanation explanation, GroupLagResponse lag) {
                         + ", and has no members in between.";
     }
 
-    /** A retired application leaves a backlog too, but one that does not grow. Incomplete samples are not kept. */
+    /** Whether the lag has grown in the last hour, or may have, since incomplete samples are not kept. A retired application's backlog does not grow. */
     private boolean mayStillGetRecords() {
         return (!lag.getTrouble().isEmpty() && !lag.getWatched().getDormant())
                 || IntStream.range(1, lag.getPastCount())
@@ -288,7 +288,8 @@ record StallFindings(GroupExplanation explanation, GroupLagResponse lag) {
                     period() + " Its next commit is not due yet on",
                     some));
         }
-        // Of a group that another cluster has claimed, only that cluster knows whether its members commit at all.
+        // A group that another cluster has claimed gets no warning, because only that cluster knows whether its members
+        // commit at all.
         boolean isLong = waitedMillis(some) >= LONG_CHECKPOINT_MILLIS
                 && mayStillGetRecords()
                 && explanation.getMigration().getClients() == Clients.CLIENTS_OFFSETS_ONLY;
@@ -300,7 +301,7 @@ record StallFindings(GroupExplanation explanation, GroupLagResponse lag) {
                 .setAdvice("Check that the application runs, because the brokers cannot tell. " + configAdvice()));
     }
 
-    /** The lag counts offsets, of which a compacted topic has more than records. */
+    /** Builds a finding about waiting records. The text says "up to", because lag counts offsets, and a compacted topic has fewer records than offsets. */
     private Finding.Builder finding(FindingKind kind, Severity severity, String cause, PartitionLags some) {
         long offsets = some.all().stream().mapToLong(PartitionLag::getLag).sum();
         String records = !some.all().stream().allMatch(PartitionLag::hasLag)

@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An explanation reduced to what a list or an alert needs. Only problems set the three flags.
+ * An explanation reduced to what a list or an alert needs. The three flags are set only by findings whose severity is problem.
  *
  * @param worst the first of the most severe waits and findings; empty unless it is a warning or a problem
  * @param stuck whether a member has stopped committing or sending heartbeats, or does not take up its assignment, or a rebalance cannot go on
  * @param flapping whether members keep leaving and coming back
  * @param readsNothing whether topics or partitions are left without a reader
- * @param stuckPartitions how many partitions stand still; if no lag shows any, those that members do not give up or take up
+ * @param stuckPartitions how many partitions make no progress; if the lag shows none, how many the members fail to revoke or to take up
  */
 public record Symptoms(
         Optional<Finding> worst, boolean stuck, boolean flapping, boolean readsNothing, int stuckPartitions) {
-    /** Sums up an explanation, to which its refusals and lag should have been added. */
+    /** Summarizes an explanation, to which the refusals and the lag should already have been added. */
     public static Symptoms of(GroupExplanation explanation) {
         List<Finding> notable = Stream.concat(
                         explanation.getWaitsList().stream(), explanation.getFindingsList().stream())

@@ -30,7 +30,7 @@ public record TopicDrift(List<Difference> differences, Optional<String> gap) {
     /** The name under which the replication factor is listed among the configs. */
     public static final String REPLICATION_FACTOR = "replication.factor";
 
-    /** Short enough to be parsed at no cost, whatever a client sent. */
+    /** Matches only short numbers, so that parsing stays cheap whatever a client has sent. */
     private static final Pattern NUMBER = Pattern.compile("[-+]?\\d{0,30}\\.?\\d{1,30}(e[-+]?\\d{1,3})?");
 
     /** One setting of one topic. */
@@ -45,7 +45,7 @@ public record TopicDrift(List<Difference> differences, Optional<String> gap) {
                 List.of(), Optional.of("The configs of the internal topics are unknown: " + reason + "."));
     }
 
-    /** The configs that the brokers must be asked for, by topic. */
+    /** Returns the names of the configs to request from the brokers, by topic. */
     public static Map<String, Set<String>> configNames(Topology topology) {
         SortedMap<String, Set<String>> names = new TreeMap<>();
         topology.internalTopics().forEach((name, topic) -> {
@@ -90,7 +90,7 @@ public record TopicDrift(List<Difference> differences, Optional<String> gap) {
         return differences;
     }
 
-    /** The brokers parse a value and print it anew, so spaces, case, the order of a list and the form of a number do not count. */
+    /** Normalizes a value. The brokers parse and reformat values, so spaces, case, the order of a list and the form of a number must not matter. */
     private static Set<String> meaning(String value) {
         return Arrays.stream(value.toLowerCase(Locale.ROOT).split(","))
                 .map(String::strip)

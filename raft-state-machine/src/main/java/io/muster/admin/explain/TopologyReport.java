@@ -16,14 +16,14 @@ import io.muster.rpc.proto.AdminWire.GroupTopology;
 import java.util.List;
 import java.util.Optional;
 
-/** Builds the answer to DescribeTopology. Costs O(members + topics) per version, so it does not belong on a shard's thread. */
+/** Builds the response to DescribeTopology. The cost is O(members + topics) per version, so do not use this class on a shard's thread. */
 public record TopologyReport(GroupSnapshot snapshot, TopologyOverview overview) {
-    /** The versions, with the difference between two that the group has. */
+    /** Returns the versions, with the difference between the two given ones, which the group must have. */
     public GroupTopology comparing(int from, int to) {
         return versions().addDifferences(difference(from, to)).build();
     }
 
-    /** The versions, with the differences that matter now, and with how the internal topics differ from the current one. */
+    /** Returns the versions, with the differences between them that matter now, and the drift of the internal topics from the current version. */
     public GroupTopology withDrift(TopicDrift drift) {
         GroupTopology.Builder topology = versions();
         overview.current().ifPresent(current -> addDifferences(topology, current));
@@ -68,7 +68,7 @@ public record TopologyReport(GroupSnapshot snapshot, TopologyOverview overview) 
         }
     }
 
-    /** Whether a later version has become current instead of this one, which nobody runs or has approved. */
+    /** Whether this version is abandoned: a later one is current, no member runs this one, and it is not approved. */
     static boolean isGivenUp(TopologyOverview overview, Entry entry) {
         return entry.version().number() < overview.current().orElseThrow()
                 && entry.memberIds().isEmpty()

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the members whose heartbeats arrive, but which do not take up what they were assigned. Their group may well be stable. */
+/** Reports members that send heartbeats, but do not take up what they were assigned. Their group may be stable all the same. */
 record UnconfirmedFindings(GroupFacts facts) {
-    /** A client confirms after its next poll and its rebalance listener, and either may take some seconds. */
+    /** The shortest wait that is reported. A client confirms only after its next poll and its rebalance listener, and either may take seconds. */
     private static final long MIN_MILLIS = 20_000;
 
     private record Late(MemberFacts member, Partitions<String> partitions, long millis) {}
@@ -74,7 +74,7 @@ record UnconfirmedFindings(GroupFacts facts) {
         return finding(others, "The same is true of " + count(others.size(), "more member") + ".");
     }
 
-    /** @param some the longest wait first */
+    /** @param some the late members, with the longest wait first */
     private Finding.Builder finding(List<Late> some, String text) {
         long millis = some.get(0).millis();
         return (millis > HoldUps.LONG_MILLIS

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Counts the partitions, or active tasks, that are kept for members that are gone. A restart takes a while, so only a long wait is a problem. */
+/** Counts the partitions or active tasks that are reserved for absent members. A restart takes a while, so only a long wait is a problem. */
 record UnreadFindings(GroupFacts facts) {
     private static final long LONG_MILLIS = 60_000;
 
     private record Kept(int partitions, long sinceMillis) {}
 
-    /** How many a freeze keeps without an owner. */
+    /** Returns how many partitions or active tasks a freeze keeps without an owner. */
     int vacant() {
         return vacancies().mapToInt(Kept::partitions).sum();
     }

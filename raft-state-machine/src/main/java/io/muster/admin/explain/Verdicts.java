@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Decides whether a group without a warning is ok. That needs evidence: each subscribed partition has an owner, and its offset advances
- * or nothing waits there. Otherwise it is too early to tell, or Muster cannot tell at all.
+ * Decides whether a group without a warning is ok. That verdict needs evidence: each subscribed partition has an owner, and either its offset advances or no
+ * records wait there. Otherwise the verdict is "too early to tell" or "cannot tell".
  */
 record Verdicts(GroupLagResponse lag) {
     GroupExplanation addTo(GroupExplanation explanation) {

@@ -16,9 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds what the versions of a Streams group's topology are doing: a roll, stale members, and versions that were refused or withdrawn. */
+/** Reports on the versions of a Streams group's topology: a rollout, members on an old version, and versions that were refused or withdrawn. */
 record VersionFindings(GroupFacts facts, TopologyOverview overview, Entry current) {
-    /** A roll that lasts longer is probably stuck. A proposal that is older has probably been given up. */
+    /** A rollout that lasts longer than this is probably stuck, and an older proposal has probably been abandoned. */
     private static final long RECENT_MILLIS = 3_600_000;
 
     private static final int MAX_CLAUSES = 3;
@@ -63,7 +63,7 @@ record VersionFindings(GroupFacts facts, TopologyOverview overview, Entry curren
         return findings;
     }
 
-    /** For clients that send topology epochs of their own. */
+    /** Reports members on an older topology, for clients that send their own topology epochs. */
     private Finding.Builder olderEpochs(List<Entry> stale) {
         List<MemberOrigin> old =
                 stale.stream().flatMap(entry -> members(entry).stream()).toList();

@@ -36,9 +36,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds what a group waits for now. */
+/** Finds what a group is currently waiting for. */
 record WaitFindings(GroupFacts facts) {
-    /** Causes come before their effects. */
+    /** Returns the waits, with causes before their effects. */
     List<Finding.Builder> all() {
         if (facts.typed().migration().isUnderWay()) {
             return Stream.concat(
@@ -94,7 +94,7 @@ record WaitFindings(GroupFacts facts) {
         return waits.stream().map(wait -> topology(wait).setAdvice(topologyAdvice(wait.kind())));
     }
 
-    /** Every application starts without its internal topics. That is a problem only once their creation has failed. */
+    /** Missing internal topics are only information, because every application starts without them. They become a problem if their creation fails. */
     private static Finding.Builder topology(Wait wait) {
         String sentence = Phrases.sentence(wait.sentence());
         boolean beingCreated = wait.kind() == Wait.Kind.MISSING_INTERNAL_TOPICS;
@@ -214,7 +214,7 @@ record WaitFindings(GroupFacts facts) {
                         + ". To go on without it: " + facts.removal(member));
     }
 
-    /** Every planned restart has this wait. {@link UnreadFindings} reports one that lasts. */
+    /** Reports absent static members as information, because every planned restart has this wait. {@link UnreadFindings} reports a wait that lasts. */
     private Stream<Finding.Builder> away() {
         String then = facts.freeze().isFrozen()
                 ? "After that the freeze keeps its place."
@@ -235,7 +235,7 @@ record WaitFindings(GroupFacts facts) {
         return share.isEmpty() ? "" : " Nobody processes " + facts.share(share) + " meanwhile.";
     }
 
-    /** The members that can take their next step without waiting for another member. */
+    /** Reports the members whose next step needs only their next heartbeat, and does not wait for another member. */
     private Stream<Finding.Builder> nextHeartbeats() {
         int epoch = facts.typed().assignmentEpoch();
         TaskFootprints footprints = facts.footprints();

@@ -49,10 +49,10 @@ public final class WhatIf {
     private final GroupFacts facts;
     private final WhatIfRequest request;
 
-    /** Empty until a sample has seen records arrive. */
+    /** The group's load, or empty until a sample has seen records arrive. */
     private final Optional<LoadAdvice> measured;
 
-    /** The request does not fit the group. */
+    /** Thrown if the request cannot be applied to the group. */
     public static final class InvalidWhatIfException extends Exception {
 
         private final String field;
@@ -62,7 +62,7 @@ public final class WhatIf {
             this.field = field;
         }
 
-        /** The name of the request's field that is at fault. */
+        /** Returns the name of the request's invalid field. */
         public String field() {
             return field;
         }
@@ -75,9 +75,9 @@ public final class WhatIf {
     }
 
     /**
-     * Empty if the group does not exist. Takes as long as the assignor does.
+     * Answers the request, or returns empty if the group does not exist. The call takes as long as the assignor does.
      *
-     * @param advice of the group's last sample
+     * @param advice the advice from the group's last sample
      */
     public static Optional<WhatIfResponse> of(LeaderSnapshot leader, WhatIfRequest request, Optional<LoadAdvice> advice)
             throws InvalidWhatIfException {
@@ -138,7 +138,7 @@ public final class WhatIf {
         if (!obstacle.isEmpty()) {
             throw new InvalidWhatIfException("by_load", "nothing can be moved by load while " + obstacle);
         }
-        // The moves are for the present members. A join or a leave is placed by the weights alone.
+        // The planned moves are valid only for the current members. A join or a leave is placed by the weights alone.
         boolean isSameGroup = request.getAdd() == 0 && request.getRemoveCount() == 0;
         return measured.map(last ->
                         isSameGroup ? last.plan() : new LoadPlan(last.plan().weights(), List.of()))
@@ -148,7 +148,7 @@ public final class WhatIf {
                                 "the group's load has not been measured yet; that takes a few samples in which records arrive"));
     }
 
-    /** Some obstacles leave the target to the assignor, and others only delay the plan's moves. */
+    /** Whether the plan determined the target. An obstacle may or may not leave the target to the assignor, so it is compared with one without a plan. */
     private boolean followsPlan(Layout layout, HypotheticalChange hypothesis, Map<String, TaskAssignment> target)
             throws InvalidWhatIfException {
         return (layout.obstacle().isEmpty() && isOwn(hypothesis.assignor()))
