@@ -75,9 +75,9 @@ class TimeConstantsTest {
             ClassicAnswers.PARTIAL_SYNC_MILLIS | GroupMailbox.MAX_SYNC_WAIT_MILLIS | a partial assignment must come before the SyncGroup is given up
             retryTimeout | request.timeout.ms | a client that has given up repeats its commit through another gateway
             retryTimeout | AdmissionTimeouts.TIMEOUT_MILLIS | a commit that the gateway still retries must not cause a fence
-            ConnectionPool.TIMEOUT_MILLIS | OperationRouter.TIMEOUT_MILLIS | the leader must hear that a broker does not answer
-            ClaimCalls.FIRST_JOIN_TIMEOUT_MILLIS | OperationRouter.JOIN_TIMEOUT_MILLIS | the leader must hear that a join has failed
-            OperationRouter.AHEAD_MILLIS | OperationRouter.OBSERVATION_TIMEOUT_MILLIS | the shortest operation needs some time
+            ConnectionPool.TIMEOUT_MILLIS | PendingOperations.TIMEOUT_MILLIS | the leader must hear that a broker does not answer
+            ClaimCalls.FIRST_JOIN_TIMEOUT_MILLIS | PendingOperations.JOIN_TIMEOUT_MILLIS | the leader must hear that a join has failed
+            PendingOperations.AHEAD_MILLIS | PendingOperations.OBSERVATION_TIMEOUT_MILLIS | the shortest operation needs some time
             ClaimWindow.SILENCE | ConnectionPool.CONNECT_TIMEOUT_MILLIS | a silent broker is noticed before the operations fail one by one
             UncommittedReader.TIMEOUT_MILLIS | StartOffsets.TIMEOUT_MILLIS | a hung broker must not hide the partitions of the others
             OffsetReader.MAX_QUEUED_MILLIS | HealthSampler.BATCH_TIMEOUT_MILLIS | one slow broker must not fail a whole batch
@@ -100,7 +100,7 @@ class TimeConstantsTest {
             electionTimeoutMax | StartSummary.QUIET_WAIT | an ordinary start gives no warning
             RaftSettings.FIRST_ELECTION_MILLIS | electionTimeoutMin | the first election comes sooner than later ones
             ConnectedGateways.SILENCE_NOTICED_AFTER | minSessionTimeout | the members of a silent gateway must still have their sessions
-            request.timeout.ms | OperationRouter.RECONNECT_NANOS | a client leaves a dead machine only after a request timeout
+            request.timeout.ms | GatewayPoll.RECONNECT_NANOS | a client leaves a dead machine only after a request timeout
             request.timeout.ms | StuckClients.REMEMBERED_NANOS | a client asks again only after its attempt has failed
             reconnect.backoff.max.ms | Disconnects.RECONNECT_MILLIS | a client that backs off has not crashed
             Disconnects.RECONNECT_MILLIS | GroupConfigs.MIN_DISCONNECT_GRACE_MILLIS | a grace time must leave room for a heartbeat
