@@ -43,7 +43,7 @@ record HealthCalls(
         boolean leads = leaders.shards().leadership(shard).here();
         return leaders.ask(AdminServiceGrpc.getGroupLagMethod(), shard, request, this::lagHere)
                 .exceptionallyComposeAsync(
-                        failure -> !leads && LagCalls.isUpstreamFailure(failure) && lags.knowsBrokers()
+                        failure -> !leads && UpstreamErrors.isUpstreamFailure(failure) && lags.knowsBrokers()
                                 ? lagHere(request)
                                 : failedFuture(failure),
                         CallDeadlines.sameCall());
@@ -62,7 +62,7 @@ record HealthCalls(
             return completedFuture(explanation);
         }
         return describe(request).handle((group, failure) -> {
-            if (failure != null && LagCalls.isUpstreamFailure(failure) && required) {
+            if (failure != null && UpstreamErrors.isUpstreamFailure(failure) && required) {
                 throw AdminErrors.errorOf(failure);
             }
             return failure == null && group.hasMigration() ? BrokerExplanations.of(explanation, group) : explanation;
@@ -125,7 +125,7 @@ record HealthCalls(
                         return Optional.empty();
                     }
                     throw ErrorDetails.reasonOf(failure).isEmpty()
-                            ? LagCalls.upstreamFailure("group " + groupId + " cannot be described", failure)
+                            ? UpstreamErrors.upstreamFailure("group " + groupId + " cannot be described", failure)
                             : AdminErrors.errorOf(failure);
                 })
                 .thenApply(found -> found.orElseGet(otherwise).toBuilder()

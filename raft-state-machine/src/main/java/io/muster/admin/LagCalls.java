@@ -1,6 +1,5 @@
 package io.muster.admin;
 
-import io.grpc.Status;
 import io.muster.admin.explain.LoadReport;
 import io.muster.admin.health.LagHistory;
 import io.muster.admin.health.LeaderFacts;
@@ -12,11 +11,8 @@ import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
 import io.muster.rpc.proto.AdminWire.GroupTopology;
 import io.muster.rpc.proto.AdminWire.TopologyVersion;
-import io.muster.rpc.transport.ErrorDetails;
 import io.muster.session.BrokerOffsets;
-import io.muster.support.Futures;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -30,16 +26,10 @@ import java.util.function.Function;
  * @param thread takes the work on a reading off the thread that talks to the brokers
  */
 record LagCalls(Optional<BrokerOffsets> offsets, LagHistory history, Executor thread) {
-    private static final String NO_UPSTREAM = "NO_UPSTREAM";
-    static final String UPSTREAM_FAILED = "UPSTREAM_FAILED";
     private static final long VANISHED_TIMEOUT_MILLIS = 1_000;
 
     boolean knowsBrokers() {
         return offsets.isPresent();
-    }
-
-    static boolean isUpstreamFailure(Throwable failure) {
-        return List.of(NO_UPSTREAM, UPSTREAM_FAILED).contains(ErrorDetails.reasonOf(failure));
     }
 
     /** As {@link #of}, on the group's leader. */
@@ -82,7 +72,7 @@ record LagCalls(Optional<BrokerOffsets> offsets, LagHistory history, Executor th
     private CompletableFuture<GroupLagResponse> of(
             GroupDetails group, LeaderFacts facts, List<TopologyVersion> versions) {
         if (offsets.isEmpty()) {
-            return CompletableFuture.failedFuture(noUpstream());
+            return CompletableFuture.failedFuture(UpstreamErrors.noUpstream());
         }
         PartitionOwners owners = new PartitionOwners(group, versions);
         return offsets.get()
@@ -90,7 +80,7 @@ record LagCalls(Optional<BrokerOffsets> offsets, LagHistory history, Executor th
                 .handleAsync(
                         (reading, failure) -> {
                             if (failure != null) {
-                                throw upstreamFailure("the committed offsets cannot be read", failure);
+                                throw UpstreamErrors.upstreamFailure("the committed offsets cannot be read", failure);
                             }
                             return history.add(group.getGroupId(), reading, owners, facts);
                         },
@@ -116,22 +106,5 @@ record LagCalls(Optional<BrokerOffsets> offsets, LagHistory history, Executor th
                 .exceptionally(failure -> Optional.empty())
                 .completeOnTimeout(
                         Optional.empty(), CallDeadlines.partMillis(VANISHED_TIMEOUT_MILLIS), TimeUnit.MILLISECONDS);
-    }
-
-    static RuntimeException upstreamFailure(String what, Throwable cause) {
-        return failure(
-                UPSTREAM_FAILED,
-                what + ": "
-                        + Objects.requireNonNullElse(
-                                Futures.unwrap(cause).getMessage(), "the brokers did not answer in time"));
-    }
-
-    static RuntimeException noUpstream() {
-        return failure(
-                NO_UPSTREAM, "this node knows no brokers; set its upstream.bootstrapServers, or ask another node");
-    }
-
-    static RuntimeException failure(String reason, String message) {
-        return ErrorDetails.error(Status.FAILED_PRECONDITION.withDescription(message), reason);
     }
 }

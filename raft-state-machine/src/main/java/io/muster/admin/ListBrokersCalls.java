@@ -18,11 +18,11 @@ record ListBrokersCalls(Optional<BrokerListing> listing) {
     }
 
     CompletableFuture<ListBrokersResponse> list() {
-        return listing.orElseThrow(LagCalls::noUpstream)
+        return listing.orElseThrow(UpstreamErrors::noUpstream)
                 .read()
                 .exceptionally(cause -> {
-                    throw LagCalls.failure(
-                            LagCalls.UPSTREAM_FAILED,
+                    throw UpstreamErrors.failure(
+                            UpstreamErrors.UPSTREAM_FAILED,
                             "no broker answers: " + Futures.unwrap(cause).getMessage());
                 })
                 .thenApply(ListBrokersCalls::encode);

@@ -1,5 +1,6 @@
 package io.muster.cli.groups;
 
+import io.muster.cli.client.AdminSteps;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.muster.cli.client.AdminOptions.Output;
@@ -89,7 +90,7 @@ final class BulkRemoval {
                 reported = unfinished.size();
                 progress.accept("Waiting for " + reported + " group(s).");
             }
-        } while (GroupRelease.pause(stub));
+        } while (AdminSteps.pause(stub));
         return false;
     }
 

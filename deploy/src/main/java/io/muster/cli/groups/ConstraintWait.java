@@ -1,5 +1,6 @@
 package io.muster.cli.groups;
 
+import io.muster.cli.client.AdminSteps;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire.ConstraintProgress;
 import java.util.function.Consumer;
@@ -28,7 +29,7 @@ final class ConstraintWait {
                 reported = progress.getText();
                 report.accept(reported);
             }
-            if (!GroupRelease.pause(stub)) {
+            if (!AdminSteps.pause(stub)) {
                 break;
             }
             progress = read.apply(stub);

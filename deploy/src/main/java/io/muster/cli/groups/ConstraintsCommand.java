@@ -1,6 +1,7 @@
 package io.muster.cli.groups;
 
 import io.muster.cli.client.AdminOptions;
+import io.muster.cli.client.AdminSteps;
 import io.muster.cli.client.WatchOption;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
 import java.util.concurrent.Callable;
@@ -26,7 +27,7 @@ final class ConstraintsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        GroupRequest group = GroupsCommand.request(groupId);
+        GroupRequest group = AdminSteps.request(groupId);
         return options.read(
                 watch,
                 stub -> stub.watchGroup(group),

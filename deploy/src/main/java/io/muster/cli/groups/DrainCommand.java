@@ -1,5 +1,6 @@
 package io.muster.cli.groups;
 
+import io.muster.cli.client.AdminSteps;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.muster.cli.client.AdminOptions;
@@ -107,7 +108,7 @@ final class DrainCommand implements Callable<Integer> {
         Set<String> undrained = new HashSet<>(ids);
         List<ConstraintProgress> drains = new ArrayList<>();
         for (ConstraintProgress each :
-                stub.listConstraints(GroupsCommand.request(groupId)).getConstraintsList()) {
+                stub.listConstraints(AdminSteps.request(groupId)).getConstraintsList()) {
             if (undrained.removeAll(new HashSet<>(each.getConstraint().getMemberIdsList()))) {
                 drains.add(each);
             }
@@ -139,7 +140,7 @@ final class DrainCommand implements Callable<Integer> {
     }
 
     private boolean hasAnyOf(AdminServiceBlockingStub stub, Set<String> memberIds) {
-        return stub.describeGroup(GroupsCommand.request(groupId)).getMembersList().stream()
+        return stub.describeGroup(AdminSteps.request(groupId)).getMembersList().stream()
                 .anyMatch(each -> memberIds.contains(each.getMemberId()));
     }
 

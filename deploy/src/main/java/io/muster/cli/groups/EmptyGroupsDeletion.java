@@ -1,5 +1,6 @@
 package io.muster.cli.groups;
 
+import io.muster.cli.client.AdminSteps;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.FailoverClient;
 import io.muster.cli.client.Json;
@@ -31,7 +32,7 @@ record EmptyGroupsDeletion(Pattern pattern, boolean execute, Consumer<String> pr
 
     private static BulkRemoval.Step stepOf(String groupId) {
         return stub -> {
-            var unused = stub.deleteGroup(GroupsCommand.request(groupId));
+            var unused = stub.deleteGroup(AdminSteps.request(groupId));
             return Optional.empty();
         };
     }

@@ -1,5 +1,6 @@
 package io.muster.cli.groups;
 
+import io.muster.cli.client.AdminSteps;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
@@ -53,7 +54,7 @@ final class GroupConfigCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (settings.isEmpty() && deletions.isEmpty()) {
-            return options.read(stub -> show(stub.describeGroupConfigs(GroupsCommand.request(groupId))));
+            return options.read(stub -> show(stub.describeGroupConfigs(AdminSteps.request(groupId))));
         }
         AlterGroupConfigsRequest.Builder request =
                 AlterGroupConfigsRequest.newBuilder().setGroupId(groupId);
@@ -61,7 +62,7 @@ final class GroupConfigCommand implements Callable<Integer> {
         deletions.forEach(name -> request.addChangesBuilder().setName(name.strip()));
         return options.change(stub -> {
             var unused = stub.alterGroupConfigs(request.build());
-            DescribeGroupConfigsResponse group = stub.describeGroupConfigs(GroupsCommand.request(groupId));
+            DescribeGroupConfigsResponse group = stub.describeGroupConfigs(AdminSteps.request(groupId));
             group.getConfigsList().stream()
                     .filter(config -> config.getIgnored()
                             && request.getChangesList().stream()

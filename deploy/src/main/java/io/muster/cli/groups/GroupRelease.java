@@ -1,9 +1,9 @@
 package io.muster.cli.groups;
 
-import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.AdminSteps;
 import io.muster.cli.client.CommandFailure;
 import io.muster.cli.client.FailoverClient;
 import io.muster.cli.client.Json;
@@ -18,18 +18,15 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Gives one group back to the brokers through its leader, step by step. */
 final class GroupRelease {
-    private static final long PAUSE_MILLIS = 500;
+
     private static final String NL = System.lineSeparator();
 
     private final AdminWire.GroupRequest request;
@@ -40,7 +37,7 @@ final class GroupRelease {
     private List<Constraint> pauses = List.of();
 
     GroupRelease(String groupId, boolean awaitsMembers) {
-        this.request = GroupsCommand.request(groupId);
+        this.request = AdminSteps.request(groupId);
         this.awaitsMembers = awaitsMembers;
     }
 
@@ -80,7 +77,7 @@ final class GroupRelease {
                 reported = awaited.get();
                 progress.accept(reported);
             }
-            if (!pause(stub)) {
+            if (!AdminSteps.pause(stub)) {
                 endedPauses().forEach(pause -> progress.accept(text(pause)));
                 throw new CommandFailure("group " + request.getGroupId() + " was not released within --timeout");
             }
@@ -120,16 +117,6 @@ final class GroupRelease {
     Optional<String> step(AdminServiceBlockingStub stub) {
         accepted = accepted || tryRelease(stub);
         return accepted ? awaitedDowngrade(stub) : Optional.of(obstacle(stub.describeGroup(request)));
-    }
-
-    /** Waits between two steps. Returns false at once if {@code --timeout} leaves no time for another one. */
-    static boolean pause(AdminServiceBlockingStub stub) {
-        Deadline deadline = Objects.requireNonNull(stub.getCallOptions().getDeadline());
-        if (deadline.timeRemaining(TimeUnit.MILLISECONDS) < 2 * PAUSE_MILLIS) {
-            return false;
-        }
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
-        return true;
     }
 
     /** Returns false after a refusal, which means that Muster still owns the group. */

@@ -3,6 +3,7 @@ package io.muster.cli.groups;
 import io.grpc.StatusRuntimeException;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.AdminSteps;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.WatchOption;
 import io.muster.cli.cluster.ClusterCommand;
@@ -82,8 +83,8 @@ public final class GroupsCommand {
             @Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId, @Mixin WatchOption watch) {
         return watch.isOn()
                 ? watch(options, groupId, group -> show(groupId, group.getHistoryList()), stub -> Optional.empty())
-                : options.read(stub ->
-                        show(groupId, stub.groupHistory(request(groupId)).getEntriesList()));
+                : options.read(stub -> show(
+                        groupId, stub.groupHistory(AdminSteps.request(groupId)).getEntriesList()));
     }
 
     @Command(
@@ -157,8 +158,8 @@ public final class GroupsCommand {
             description = "The errors that a group's clients got during the last day. Works without a quorum.",
             footer = {"%nExample:", "  muster groups refusals orders --admin muster1:7070"})
     int refusals(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId) {
-        return options.read(stub ->
-                RefusalOutput.of(groupId, stub.listRefusals(request(groupId)).getRefusalsList()));
+        return options.read(stub -> RefusalOutput.of(
+                groupId, stub.listRefusals(AdminSteps.request(groupId)).getRefusalsList()));
     }
 
     @Command(
@@ -274,7 +275,7 @@ public final class GroupsCommand {
             footer = {"%nExample:", "  muster groups thaw orders --admin muster1:7070"})
     int thaw(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId) {
         return options.change(stub -> {
-            var unused = stub.thawGroup(request(groupId));
+            var unused = stub.thawGroup(AdminSteps.request(groupId));
             return new Output("Group " + groupId + " is not frozen now.", Map.of("thawed", groupId));
         });
     }
@@ -310,7 +311,7 @@ public final class GroupsCommand {
             throw options.usageError("give either GROUP, or --matching with or without --execute");
         }
         return options.change(stub -> {
-            var unused = stub.deleteGroup(request(groupId));
+            var unused = stub.deleteGroup(AdminSteps.request(groupId));
             return new Output("Group " + groupId + " is deleted.", Map.of("deleted", groupId));
         });
     }
@@ -362,17 +363,13 @@ public final class GroupsCommand {
                     "Forgets all topologies of an empty Streams group, so that the next is not checked. The offsets stay.")
     int resetTopology(@Mixin AdminOptions options, @Parameters(paramLabel = "GROUP") String groupId) {
         return options.change(stub -> {
-            var unused = stub.resetTopology(request(groupId));
+            var unused = stub.resetTopology(AdminSteps.request(groupId));
             return new Output("The topology of group " + groupId + " is reset.", Map.of("reset", groupId));
         });
     }
 
-    static GroupRequest request(String groupId) {
-        return GroupRequest.newBuilder().setGroupId(groupId).build();
-    }
-
     private static GroupRequest orClassic(String groupId) {
-        return request(groupId).toBuilder().setIncludeClassic(true).build();
+        return AdminSteps.request(groupId).toBuilder().setIncludeClassic(true).build();
     }
 
     private static int watch(
@@ -381,7 +378,8 @@ public final class GroupsCommand {
             Function<GroupDetails, Output> show,
             Function<AdminServiceBlockingStub, Optional<Output>> absent) {
         return options.watch(
-                stub -> stub.watchGroup(request(groupId)), (stub, update) -> switch (update.getUpdateCase()) {
+                stub -> stub.watchGroup(AdminSteps.request(groupId)),
+                (stub, update) -> switch (update.getUpdateCase()) {
                     case GROUP -> show.apply(update.getGroup());
                     case ABSENT ->
                         absent.apply(stub)

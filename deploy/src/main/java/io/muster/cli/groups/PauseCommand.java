@@ -2,6 +2,7 @@ package io.muster.cli.groups;
 
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.AdminSteps;
 import io.muster.cli.client.CommandFailure;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire;
@@ -77,7 +78,7 @@ final class PauseCommand implements Callable<Integer> {
     }
 
     private ConstraintProgress progress(AdminServiceBlockingStub stub, AdminWire.PartitionScope scope) {
-        return stub.listConstraints(GroupsCommand.request(groupId)).getConstraintsList().stream()
+        return stub.listConstraints(AdminSteps.request(groupId)).getConstraintsList().stream()
                 .filter(each -> each.getConstraint().getKind() == AdminWire.Constraint.Kind.KIND_PAUSE)
                 .filter(each -> each.getConstraint().getScope().equals(scope))
                 .findAny()

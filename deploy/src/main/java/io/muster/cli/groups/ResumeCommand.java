@@ -1,6 +1,7 @@
 package io.muster.cli.groups;
 
 import io.muster.cli.client.AdminOptions;
+import io.muster.cli.client.AdminSteps;
 import io.muster.rpc.proto.AdminWire;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -41,7 +42,7 @@ final class ResumeCommand implements Callable<Integer> {
         return options.read(stub -> {
             AdminWire.GroupResponse done = stub.resumeGroup(request);
             return UncommittedOutput.addTo(
-                    ConstraintOutput.of(groupId, stub.listConstraints(GroupsCommand.request(groupId))),
+                    ConstraintOutput.of(groupId, stub.listConstraints(AdminSteps.request(groupId))),
                     groupId,
                     done.getUncommitted());
         });

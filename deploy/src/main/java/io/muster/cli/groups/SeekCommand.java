@@ -2,6 +2,7 @@ package io.muster.cli.groups;
 
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.AdminSteps;
 import io.muster.cli.client.CommandFailure;
 import io.muster.cli.client.FailoverClient;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
@@ -165,6 +166,6 @@ final class SeekCommand implements Callable<Integer> {
     }
 
     private SeekReport latest(AdminServiceBlockingStub stub) {
-        return stub.getSeek(GroupsCommand.request(groupId));
+        return stub.getSeek(AdminSteps.request(groupId));
     }
 }

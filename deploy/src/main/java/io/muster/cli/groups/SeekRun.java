@@ -5,6 +5,7 @@ import io.grpc.StatusRuntimeException;
 import io.muster.admin.explain.SeekReports;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.AdminSteps;
 import io.muster.cli.client.CommandFailure;
 import io.muster.cli.client.FailoverClient;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
@@ -87,13 +88,13 @@ final class SeekRun {
                 reported = report.getText();
                 options.progress(reported);
             }
-            if (!SeekOutput.isUnderWay(report) || !GroupRelease.pause(stub)) {
+            if (!SeekOutput.isUnderWay(report) || !AdminSteps.pause(stub)) {
                 return report;
             }
         }
     }
 
     private SeekReport latest(AdminServiceBlockingStub stub) {
-        return stub.getSeek(GroupsCommand.request(groupId));
+        return stub.getSeek(AdminSteps.request(groupId));
     }
 }

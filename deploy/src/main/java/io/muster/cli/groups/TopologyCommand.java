@@ -4,6 +4,7 @@ import io.muster.admin.check.DeployComparison;
 import io.muster.admin.check.ProcessorGraph;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.AdminSteps;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.WatchOption;
 import io.muster.rpc.proto.AdminWire.ApproveTopologyRequest;
@@ -69,7 +70,7 @@ final class TopologyCommand implements Callable<Integer> {
             throw showOptions.usageError("Missing required parameter: 'GROUP'");
         }
         DescribeTopologyRequest request = request(shownGroupId);
-        return showOptions.read(watch, stub -> stub.watchGroup(GroupsCommand.request(request.getGroupId())), stub -> {
+        return showOptions.read(watch, stub -> stub.watchGroup(AdminSteps.request(request.getGroupId())), stub -> {
             GroupTopology topology = stub.describeTopology(request);
             return new Output(
                     diff == null ? TopologyText.overview(topology) : TopologyText.differences(topology),

@@ -1,6 +1,7 @@
 package io.muster.cli.groups;
 
 import io.muster.cli.client.AdminOptions;
+import io.muster.cli.client.AdminSteps;
 import io.muster.rpc.proto.AdminWire;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -39,7 +40,7 @@ final class UndrainCommand implements Callable<Integer> {
         return options.read(stub -> {
             AdminWire.GroupResponse done = stub.undrainMembers(request);
             return UncommittedOutput.addTo(
-                    ConstraintOutput.of(groupId, stub.listConstraints(GroupsCommand.request(groupId))),
+                    ConstraintOutput.of(groupId, stub.listConstraints(AdminSteps.request(groupId))),
                     groupId,
                     done.getUncommitted());
         });

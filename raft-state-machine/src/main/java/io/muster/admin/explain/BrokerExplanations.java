@@ -3,7 +3,6 @@ package io.muster.admin.explain;
 import static io.muster.admin.explain.Phrases.count;
 
 import io.muster.core.state.HistoryMessages;
-import io.muster.core.value.GroupState;
 import io.muster.core.value.claim.MusterMembers;
 import io.muster.rpc.proto.AdminWire.Finding;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
@@ -93,14 +92,7 @@ public final class BrokerExplanations {
                         : "The brokers coordinate the group. ")
                 + (group.getMembersCount() == 0
                         ? "It has no members."
-                        : "It is " + activity(group.getState()) + ", with " + count(group.getMembersCount(), "member")
-                                + ".");
-    }
-
-    static String activity(String state) {
-        if (state.equals(GroupState.NOT_READY.name())) {
-            return "waiting for its topics";
-        }
-        return state.equals(GroupState.STABLE.name()) ? "stable" : "rebalancing";
+                        : "It is " + Phrases.activity(group.getState()) + ", with "
+                                + count(group.getMembersCount(), "member") + ".");
     }
 }

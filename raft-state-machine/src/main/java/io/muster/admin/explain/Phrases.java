@@ -2,6 +2,7 @@ package io.muster.admin.explain;
 
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.value.Durations;
+import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.member.ClientInfo;
@@ -79,5 +80,12 @@ public final class Phrases {
         share.warmup().forEach((key, number) -> labels.add(key + separator + number + " (warm-up)"));
         String noun = labels.size() == 1 ? "task " : "tasks ";
         return (type == GroupType.STREAMS ? noun : "") + HistoryMessages.abbreviated(labels);
+    }
+
+    static String activity(String state) {
+        if (state.equals(GroupState.NOT_READY.name())) {
+            return "waiting for its topics";
+        }
+        return state.equals(GroupState.STABLE.name()) ? "stable" : "rebalancing";
     }
 }

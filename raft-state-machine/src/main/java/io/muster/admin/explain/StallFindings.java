@@ -200,7 +200,7 @@ record StallFindings(GroupExplanation explanation, GroupLagResponse lag) {
         boolean isProblem =
                 !watched.getCustomAssignor() && some.all().stream().anyMatch(PartitionLag::hasStalledSinceMillis);
         String state = watched.hasUnstableSinceMillis()
-                ? "has been " + BrokerExplanations.activity(explanation.getState()) + " at every sample for "
+                ? "has been " + Phrases.activity(explanation.getState()) + " at every sample for "
                         + Durations.text(lag.getSampledAtMillis() - watched.getUnstableSinceMillis()) + ", and"
                 : "is stable, but";
         String advice = watched.hasUnstableSinceMillis()

@@ -127,7 +127,7 @@ final class OperationsAtBroker {
 
             @Override
             public CompletableFuture<BrokerOutcome> on(BrokerOperation.SetOffsets set) {
-                return shared.seeks().set(broker, task, set);
+                return shared.seeks().set(broker, task.groupId(), set, task::begin);
             }
 
             @Override

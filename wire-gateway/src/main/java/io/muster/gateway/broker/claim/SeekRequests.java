@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -143,21 +144,25 @@ final class SeekRequests {
         return result.values();
     }
 
-    /** Commits with the claim's identity, so that a fence stops it like any other commit. */
-    CompletableFuture<BrokerOutcome> set(Node coordinator, OperationTask task, BrokerOperation.SetOffsets set) {
+    /**
+     * Commits with the claim's identity, so that a fence stops it like any other commit.
+     *
+     * @param begin called just before the commit is sent; returns false if the operation was given up
+     */
+    CompletableFuture<BrokerOutcome> set(
+            Node coordinator, String groupId, BrokerOperation.SetOffsets set, BooleanSupplier begin) {
         List<TopicPartition> partitions = set.moves().stream()
                 .map(move -> new TopicPartition(move.topic(), move.partition()))
                 .toList();
         CompletableFuture<Map<TopicPartition, OffsetAndMetadata>> kept =
                 set.keepsMetadata() || !set.truncated().isEmpty()
-                        ? committed(task.groupId(), partitions, false)
+                        ? committed(groupId, partitions, false)
                         : completedFuture(Map.of());
         return kept.thenCompose(committed -> calls.use(coordinator, connection -> {
-                    if (!task.begin()) {
+                    if (!begin.getAsBoolean()) {
                         throw SeekPartitions.unavailable("the operation was given up");
                     }
-                    return connection.call(
-                            commitRequest(task.groupId(), set, committed), ConnectionPool.TIMEOUT_MILLIS);
+                    return connection.call(commitRequest(groupId, set, committed), ConnectionPool.TIMEOUT_MILLIS);
                 }))
                 .thenCompose(response -> outcomeOf(coordinator, (OffsetCommitResponse) response))
                 .exceptionallyCompose(SeekRefusal::toOutcome);
