@@ -69,7 +69,7 @@ class TimeConstantsTest {
             AnsweredRequests.MAX_HEARTBEAT_DELAY | heartbeatInterval | librdkafka gives up a heartbeat after one interval
             Answers.PERMISSION_TIMEOUT | heartbeatInterval | librdkafka gives up a heartbeat after one interval
             brokerWaitTimeout | MemberRequests.MIN_WAIT_NANOS | the gateway must get the answer of a leader that has waited for the claim
-            ShardLeader.DEFAULT_TIMEOUT_MILLIS | GatewayNode.MIN_RESPONSE_TIMEOUT_MILLIS | the gateway must get the leader's answer
+            Command.DEFAULT_TIMEOUT_MILLIS | GatewayNode.MIN_RESPONSE_TIMEOUT_MILLIS | the gateway must get the leader's answer
             GroupMailbox.EXISTENCE_CHECK_TIMEOUT_MILLIS | GatewayNode.MIN_RESPONSE_TIMEOUT_MILLIS | the gateway must get the leader's answer
             GroupMailbox.MAX_SYNC_WAIT_MILLIS | GatewayNode.MIN_RESPONSE_TIMEOUT_MILLIS | the gateway must get the leader's answer
             ClassicAnswers.PARTIAL_SYNC_MILLIS | GroupMailbox.MAX_SYNC_WAIT_MILLIS | a partial assignment must come before the SyncGroup is given up

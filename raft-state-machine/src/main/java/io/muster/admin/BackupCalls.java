@@ -3,7 +3,6 @@ package io.muster.admin;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
-import io.muster.backup.BackupException;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.support.ByteSizes;
 import java.io.IOException;
@@ -49,7 +48,7 @@ final class BackupCalls {
                 chunks.send(true);
                 call.onCompleted();
                 LOG.atInfo().addKeyValue("size", ByteSizes.text(chunks.offset)).log("a backup was sent");
-            } catch (BackupException e) {
+            } catch (LocalNode.NotUpToDateException e) {
                 call.onError(AdminErrors.errorOf(
                         Status.UNAVAILABLE.withDescription(e.getMessage()).asRuntimeException()));
             } catch (IOException | RuntimeException e) {

@@ -45,7 +45,7 @@ public interface LocalNode {
      * Writes a backup file of all shards, and flushes the target whenever a slow step is done. One at a time.
      *
      * @param allowStale whether the backup may lack what a leader has acknowledged
-     * @throws io.muster.backup.BackupException if the node is not up to date, before anything is written
+     * @throws NotUpToDateException if the node is not up to date, before anything is written
      */
     void backup(boolean allowStale, OutputStream target) throws IOException;
 
@@ -98,4 +98,11 @@ public interface LocalNode {
             long snapshotIndex,
             int featureLevel,
             long leaderChanges) {}
+
+    /** The message is one line for an operator. */
+    final class NotUpToDateException extends IOException {
+        public NotUpToDateException(IOException cause) {
+            super(cause.getMessage(), cause);
+        }
+    }
 }

@@ -2,6 +2,7 @@ package io.muster.node;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.admin.LocalNode;
+import io.muster.backup.BackupException;
 import io.muster.capacity.DiskReading;
 import io.muster.capacity.DiskState;
 import io.muster.capacity.DiskWatch;
@@ -216,7 +217,11 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
 
     @Override
     public void backup(boolean allowStale, OutputStream target) throws IOException {
-        raft().backup(allowStale, target);
+        try {
+            raft().backup(allowStale, target);
+        } catch (BackupException e) {
+            throw new NotUpToDateException(e);
+        }
     }
 
     @Override

@@ -16,7 +16,6 @@ import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.SendQueue;
-import io.muster.runtime.ShardLeader;
 import io.muster.runtime.port.TopicReport;
 import io.muster.security.RefusedPeerLog;
 import io.muster.session.ConnectedGateway;
@@ -417,8 +416,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
             refuseUnknown(correlationId, String.valueOf(e.getMessage()));
             return;
         }
-        long timeoutMillis =
-                request.hasTimeoutMillis() ? request.getTimeoutMillis() : ShardLeader.DEFAULT_TIMEOUT_MILLIS;
+        long timeoutMillis = request.hasTimeoutMillis() ? request.getTimeoutMillis() : Command.DEFAULT_TIMEOUT_MILLIS;
         opened.submit(command, timeoutMillis, answer -> reply(correlationId, answer));
     }
 

@@ -57,9 +57,6 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
     static final Response.Refused NOT_LEADER =
             new Response.Refused(GroupError.NOT_COORDINATOR, "This node does not lead the group's shard.");
 
-    /** How long a sender that names no timeout waits: just under the request timeout of an older gateway. */
-    public static final long DEFAULT_TIMEOUT_MILLIS = 8_000;
-
     private final GroupEngine engine;
     private final CoordinatorConfig config;
     private final ShardPorts ports;
@@ -107,7 +104,7 @@ public final class ShardLeader implements LeadershipListener, GroupQueries {
 
     /** Hands a command to its group; NOT_COORDINATOR if this node does not lead. Never completes exceptionally. */
     public CompletableFuture<Response> submit(Command command) {
-        return submit(command, DEFAULT_TIMEOUT_MILLIS);
+        return submit(command, Command.DEFAULT_TIMEOUT_MILLIS);
     }
 
     /** @param timeoutMillis for how long the sender waits; after that the command is answered as it stands, or dropped */

@@ -12,10 +12,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Writes down what {@code explain}, {@code constraints} and {@code what-if} answer in a story. */
-final class ExplanationText {
+public final class ExplanationText {
     private ExplanationText() {}
 
-    static List<String> explain(LeaderSnapshot snapshot) {
+    public static List<String> of(String view, LeaderSnapshot snapshot, Map<String, String> options) {
+        return switch (view) {
+            case "explain" -> explain(snapshot);
+            case "constraints" -> constraints(snapshot);
+            default -> whatIf(snapshot, options);
+        };
+    }
+
+    private static List<String> explain(LeaderSnapshot snapshot) {
         AdminWire.GroupExplanation explanation = Explanations.of(snapshot);
         List<String> lines = new ArrayList<>(List.of(explanation.getSummary()));
         if (explanation.getRebalancesCount() > 0) {
@@ -29,7 +37,7 @@ final class ExplanationText {
         return lines;
     }
 
-    static List<String> constraints(LeaderSnapshot snapshot) {
+    private static List<String> constraints(LeaderSnapshot snapshot) {
         return ConstraintReport.list(snapshot).orElseThrow().getConstraintsList().stream()
                 .map(each -> "%s %s: %s %s"
                         .formatted(
@@ -53,7 +61,7 @@ final class ExplanationText {
         }
     }
 
-    static List<String> whatIf(LeaderSnapshot snapshot, Map<String, String> options) {
+    private static List<String> whatIf(LeaderSnapshot snapshot, Map<String, String> options) {
         AdminWire.WhatIfRequest.Builder request = AdminWire.WhatIfRequest.newBuilder()
                 .setAdd(Integer.parseInt(options.getOrDefault("add", "0")))
                 .setThreads(Integer.parseInt(options.getOrDefault("threads", "0")))

@@ -19,6 +19,7 @@ import io.muster.core.value.steering.SeekGuard;
 import io.muster.core.value.steering.SeekPosition;
 import io.muster.core.value.steering.SeekRequest;
 import io.muster.core.value.topic.PartitionRacks;
+import io.muster.runtime.query.LeaderSnapshot;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -65,13 +66,25 @@ public abstract class StoryScript {
         return scenes;
     }
 
-    /** The script again, with what followed each step. */
+    /** Answers the steps {@code explain}, {@code constraints} and {@code what-if}, which need the admin service. */
+    public interface Views {
+        List<String> show(String view, LeaderSnapshot snapshot, Map<String, String> options);
+    }
+
+    /** For a script that asks for no view. */
     public final String play(String script) {
+        return play(script, (view, snapshot, options) -> {
+            throw new IllegalArgumentException("this script cannot show " + view);
+        });
+    }
+
+    /** The script again, with what followed each step. */
+    public final String play(String script, Views views) {
         StringBuilder out = new StringBuilder();
         for (String line : script.split("\n")) {
             if (line.startsWith("> ")) {
                 out.append(line).append('\n');
-                linesOf(line.substring(2))
+                linesOf(line.substring(2), views)
                         .forEach(shown -> out.append("  ").append(shown).append('\n'));
             } else if (line.startsWith("#") || line.isBlank() || define(line)) {
                 out.append(line).append('\n');
@@ -81,13 +94,12 @@ public abstract class StoryScript {
     }
 
     /** {@code quietly STEP} plays a step without writing down what followed. */
-    private List<String> linesOf(String step) {
+    private List<String> linesOf(String step, Views views) {
         List<String> words = List.of(step.split(" "));
         return switch (words.get(0)) {
-            case "explain" -> ExplanationText.explain(story.snapshot());
-            case "constraints" -> ExplanationText.constraints(story.snapshot());
-            case "what-if" -> ExplanationText.whatIf(story.snapshot(), options(words));
-            case "quietly" -> linesOf(step.substring("quietly ".length())).subList(0, 0);
+            case "explain", "constraints", "what-if" -> views.show(words.get(0), story.snapshot(), options(words));
+            case "quietly" ->
+                linesOf(step.substring("quietly ".length()), views).subList(0, 0);
             default -> text.briefLines(followUp(step(step)));
         };
     }

@@ -4,6 +4,7 @@ import static io.muster.runtime.SampleHeartbeats.beat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.ConsumerHeartbeatResponse;
 import io.muster.core.value.GroupError;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** A commit waits for a new leader's fence, at no cost to its sender or its group. */
 final class WaitingCommitsTest extends RunningGroupFixture {
-    private static final long TIMEOUT_MILLIS = ShardLeader.DEFAULT_TIMEOUT_MILLIS + 4_000;
+    private static final long TIMEOUT_MILLIS = Command.DEFAULT_TIMEOUT_MILLIS + 4_000;
 
     /** Has room for two waiting commits of one group. */
     private static final long QUEUE_BYTES = 16 * 1024;
@@ -81,7 +82,7 @@ final class WaitingCommitsTest extends RunningGroupFixture {
                         Response.Refused.class,
                         refused -> assertThat(refused.error()).isEqualTo(GroupError.COORDINATOR_LOAD_IN_PROGRESS));
 
-        shard.run(ShardLeader.DEFAULT_TIMEOUT_MILLIS);
+        shard.run(Command.DEFAULT_TIMEOUT_MILLIS);
         assertThat(submit(commit("g", "connection", 2))).isNotDone();
     }
 }

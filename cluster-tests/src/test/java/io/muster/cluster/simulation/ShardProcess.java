@@ -146,7 +146,7 @@ final class ShardProcess implements ReplicatedLog, TimerService, RaftPeer.Host {
     }
 
     CompletableFuture<Response> submit(Command command) {
-        return submit(command, ShardLeader.DEFAULT_TIMEOUT_MILLIS);
+        return submit(command, Command.DEFAULT_TIMEOUT_MILLIS);
     }
 
     CompletableFuture<Response> submit(Command command, long timeoutMillis) {

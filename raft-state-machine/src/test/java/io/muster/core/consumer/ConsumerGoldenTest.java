@@ -1,5 +1,6 @@
 package io.muster.core.consumer;
 
+import io.muster.core.ExplanationText;
 import io.muster.core.GoldenStories;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,6 +13,6 @@ class ConsumerGoldenTest {
     List<DynamicTest> story_played_happensAsWritten() throws IOException {
         return GoldenStories.of(
                 Path.of("src", "test", "resources", "golden", "consumer"),
-                script -> new ConsumerStoryScript().play(script));
+                script -> new ConsumerStoryScript().play(script, ExplanationText::of));
     }
 }

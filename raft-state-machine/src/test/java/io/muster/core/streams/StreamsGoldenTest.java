@@ -1,5 +1,6 @@
 package io.muster.core.streams;
 
+import io.muster.core.ExplanationText;
 import io.muster.core.GoldenStories;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,6 +13,6 @@ class StreamsGoldenTest {
     List<DynamicTest> story_played_happensAsWritten() throws IOException {
         return GoldenStories.of(
                 Path.of("src", "test", "resources", "golden", "streams"),
-                script -> new StreamsStoryScript().play(script));
+                script -> new StreamsStoryScript().play(script, ExplanationText::of));
     }
 }

@@ -6,7 +6,6 @@ import io.muster.core.message.Command;
 import io.muster.core.message.GroupCommand;
 import io.muster.gateway.coordinator.CoordinatorClientConfig.NodeAddress;
 import io.muster.rpc.proto.Wire;
-import io.muster.runtime.ShardLeader;
 import io.muster.support.Scheduler;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +44,7 @@ final class SentRequestsTest {
             assertThat(remote.submit(OTHER, () -> true, Duration.ofMinutes(1))).succeedsWithin(Duration.ofSeconds(30));
 
             assertThat(node.timeoutsMillis).hasSize(1);
-            assertThat(node.timeoutsMillis.get(0)).isBetween(ShardLeader.DEFAULT_TIMEOUT_MILLIS + 1, 60_000L);
+            assertThat(node.timeoutsMillis.get(0)).isBetween(Command.DEFAULT_TIMEOUT_MILLIS + 1, 60_000L);
         } finally {
             node.server.close();
             timer.shutdownNow();

@@ -9,6 +9,9 @@ public sealed interface Command
                 CommitCommand,
                 OperatorCommand,
                 InternalCommand {
+    /** How long a sender that names no timeout waits: just under the request timeout of an older gateway. */
+    long DEFAULT_TIMEOUT_MILLIS = 8_000;
+
     /** One method per command family, so that an unhandled family is a compile error. */
     interface Handler<T> {
         T on(ConsumerCommand command);
