@@ -7,9 +7,9 @@ import io.muster.core.limit.ClientLimit;
 import io.muster.core.limit.ClientText;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
+import io.muster.core.state.GroupConfigUpdates;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.value.GroupError;
-import io.muster.core.value.GroupType;
 import io.muster.core.value.assignment.AssignorChoice;
 import io.muster.rpc.Callers;
 import io.muster.rpc.proto.AdminServiceGrpc;
@@ -74,7 +74,7 @@ record GroupConfigCalls(LocalGroups groups, LeaderCalls leaders, Executor counti
             if (!choice.offers(name.get())) {
                 throw ErrorDetails.error(
                         Status.INVALID_ARGUMENT.withDescription(
-                                GroupConfigs.unknownAssignor(name.get(), choice.names())),
+                                GroupConfigUpdates.unknownAssignor(name.get(), choice.names())),
                         GroupError.INVALID_CONFIG.name(),
                         ErrorDetails.resource("group", alter.groupId()));
             }
@@ -177,7 +177,7 @@ record GroupConfigCalls(LocalGroups groups, LeaderCalls leaders, Executor counti
             boolean applies = snapshot.group()
                     .typed()
                     .type()
-                    .map(type -> applies(name, type))
+                    .map(type -> type == GroupConfigs.get(name).groupType())
                     .orElse(true);
             if (own.containsKey(name) || applies) {
                 String standard =
@@ -191,12 +191,5 @@ record GroupConfigCalls(LocalGroups groups, LeaderCalls leaders, Executor counti
             }
         }
         return response.build();
-    }
-
-    private static boolean applies(String name, GroupType type) {
-        return switch (type) {
-            case CONSUMER -> !name.startsWith("streams.");
-            case STREAMS -> !name.startsWith("consumer.");
-        };
     }
 }

@@ -1,11 +1,13 @@
 package io.muster.cli.groups;
 
-import io.muster.cli.client.AdminSteps;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.AdminSteps;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.core.limit.ClientText;
+import io.muster.core.state.GroupConfigDefinition;
+import io.muster.core.state.GroupConfigDefinition.ValueType;
 import io.muster.core.state.GroupConfigs;
 import io.muster.rpc.proto.AdminWire.AlterGroupConfigsRequest;
 import io.muster.rpc.proto.AdminWire.AlterGroupConfigsRequest.Change;
@@ -87,7 +89,10 @@ final class GroupConfigCommand implements Callable<Integer> {
 
     /** Takes what a node's file takes, except that a leading zero means nothing. The node judges all other values. */
     static String inKafkasSpelling(String name, String value) {
-        Optional<?> meant = switch (GroupConfigs.typeOf(name)) {
+        // A newer node may know a name that this release does not.
+        ValueType type =
+                GroupConfigs.find(name).map(GroupConfigDefinition::type).orElse(ValueType.INT);
+        Optional<?> meant = switch (type) {
             case BOOLEAN -> ConfigScalars.flag(value);
             case INT, LONG ->
                 ConfigDurations.parse(value)

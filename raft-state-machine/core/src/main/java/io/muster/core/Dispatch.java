@@ -31,7 +31,7 @@ import io.muster.core.migration.Adoption;
 import io.muster.core.seek.SeekLogic;
 import io.muster.core.seek.SeekValidation;
 import io.muster.core.state.ClaimRules;
-import io.muster.core.state.GroupConfigs;
+import io.muster.core.state.GroupConfigUpdates;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.streams.assignment.StreamsGroupEpoch;
 import io.muster.core.streams.topology.TopologyUpdates;
@@ -178,19 +178,19 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
 
         @Override
         public Optional<GroupLogic<?, ?>> on(GroupCommand.AlterConfigs alter) {
-            Optional<String> error = GroupConfigs.validate(
+            Optional<String> error = GroupConfigUpdates.validate(
                             alter.changes(), draft.context().config())
-                    .or(() -> GroupConfigs.validateAlias(alter.changes(), draft.context()))
-                    .or(() -> GroupConfigs.validateLevel(
+                    .or(() -> GroupConfigUpdates.validateAlias(alter.changes(), draft.context()))
+                    .or(() -> GroupConfigUpdates.validateLevel(
                             alter.changes(), draft.context().featureLevel()))
                     .or(() -> Adoption.validate(draft, alter.changes()))
                     .or(() -> LoadPlans.validate(draft, types.consumer(), alter.changes()));
             if (error.isPresent()) {
                 return reply(new Refused(
                         GroupError.INVALID_CONFIG,
-                        GroupConfigs.limitExceededBy(alter.changes()).withMessage(error.get())));
+                        GroupConfigUpdates.limitExceededBy(alter.changes()).withMessage(error.get())));
             }
-            SortedMap<String, String> next = GroupConfigs.changed(draft.group(), alter.changes());
+            SortedMap<String, String> next = GroupConfigUpdates.changed(draft.group(), alter.changes());
             reply(new Response.Done());
             if (alter.validateOnly() || next.equals(draft.group().configs())) {
                 return Optional.empty();

@@ -35,7 +35,7 @@ class GroupConfigsTest {
                     streams.assignor.offload.enable | maybe | Invalid value maybe for configuration streams.assignor.offload.enable: Expected value to be either true or false
                     """)
     void validate_withBadValue_givesKafkasMessage(String name, String value, String error) {
-        assertThat(GroupConfigs.validate(Map.of(name, Optional.of(value)), CONFIG))
+        assertThat(GroupConfigUpdates.validate(Map.of(name, Optional.of(value)), CONFIG))
                 .contains(error);
     }
 
@@ -52,7 +52,7 @@ class GroupConfigsTest {
                     streams.disconnect.grace.ms | 3000
                     """)
     void validate_withGoodValue_isEmpty(String name, String value) {
-        assertThat(GroupConfigs.validate(Map.of(name, Optional.of(value)), CONFIG))
+        assertThat(GroupConfigUpdates.validate(Map.of(name, Optional.of(value)), CONFIG))
                 .isEmpty();
     }
 
@@ -82,7 +82,7 @@ class GroupConfigsTest {
     @Test
     void validate_withAnyRegisteredAssignor_isEmpty() {
         assertThat(TaskAssignors.BUILT_IN.names())
-                .allSatisfy(name -> assertThat(GroupConfigs.validate(
+                .allSatisfy(name -> assertThat(GroupConfigUpdates.validate(
                                 Map.of(GroupConfigs.STREAMS_ASSIGNOR_NAME, Optional.of(name)), CONFIG))
                         .isEmpty());
     }

@@ -9,6 +9,7 @@ import io.muster.core.message.Response;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
+import io.muster.core.state.GroupConfigUpdates;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
@@ -76,7 +77,7 @@ public final class LoadPlans {
      */
     public static Optional<String> validate(
             GroupDraft draft, GroupLogic<?, ?> consumers, Map<String, Optional<String>> changes) {
-        Map<String, String> next = GroupConfigs.changed(draft.group(), changes);
+        Map<String, String> next = GroupConfigUpdates.changed(draft.group(), changes);
         for (GroupType type : GroupType.values()) {
             String name = GroupConfigs.loadBalancing(type);
             if (Boolean.parseBoolean(next.get(name))

@@ -11,6 +11,7 @@ import io.muster.core.message.Response.Refused;
 import io.muster.core.state.ClaimProgress;
 import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
+import io.muster.core.state.GroupConfigUpdates;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.value.GroupError;
@@ -156,7 +157,7 @@ public final class Adoption {
         Group group = draft.group();
         if (!holds(draft)
                 || group.typed().hasModernMembers()
-                || isEnabled(group.withConfigs(GroupConfigs.changed(group, changes)), draft.context())) {
+                || isEnabled(group.withConfigs(GroupConfigUpdates.changed(group, changes)), draft.context())) {
             return Optional.empty();
         }
         return Downgrade.isSteered(group)
@@ -183,7 +184,7 @@ public final class Adoption {
             Optional<String> value =
                     draft.context().config().onlyConsumer().adoptsClassic() ? Optional.of("false") : Optional.empty();
             draft.emit(new CommonRecord.ConfigsSet(
-                    GroupConfigs.changed(draft.group(), Map.of(GroupConfigs.CONSUMER_ADOPT_CLASSIC, value))));
+                    GroupConfigUpdates.changed(draft.group(), Map.of(GroupConfigs.CONSUMER_ADOPT_CLASSIC, value))));
         }
     }
 

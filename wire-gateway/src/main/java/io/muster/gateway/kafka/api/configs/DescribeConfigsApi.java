@@ -181,7 +181,7 @@ record DescribeConfigsApi(CoordinatorConfig defaults, GroupConfigOwners owners) 
     }
 
     private static byte typeOf(String name) {
-        return switch (GroupConfigs.typeOf(name)) {
+        return switch (GroupConfigs.get(name).type()) {
             case BOOLEAN -> 1;
             case STRING -> 2;
             case INT -> 3;

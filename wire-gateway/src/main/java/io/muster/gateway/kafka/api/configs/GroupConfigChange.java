@@ -1,5 +1,6 @@
 package io.muster.gateway.kafka.api.configs;
 
+import io.muster.core.state.GroupConfigDefinition.Since;
 import io.muster.core.state.GroupConfigs;
 import io.muster.gateway.kafka.api.configs.ConfigAlteration.Entry;
 import io.muster.gateway.kafka.api.configs.ConfigAlteration.Resource;
@@ -94,9 +95,11 @@ record GroupConfigChange(
      */
     GroupConfigChange forOlderLeader() {
         SortedMap<String, Optional<String>> known = new TreeMap<>(own);
-        for (List<String> added : GroupConfigs.ADDED_BY_RELEASE) {
-            if (known.size() == own.size()) {
-                added.forEach(name -> known.remove(name, Optional.empty()));
+        for (Since release : Since.values()) {
+            if (release != Since.V0_3 && known.size() == own.size()) {
+                GroupConfigs.all().stream()
+                        .filter(name -> GroupConfigs.get(name).since() == release)
+                        .forEach(name -> known.remove(name, Optional.empty()));
             }
         }
         return new GroupConfigChange(groupId, known, hasUpstreams, refusal);
