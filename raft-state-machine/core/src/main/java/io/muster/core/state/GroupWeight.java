@@ -133,7 +133,11 @@ public record GroupWeight(long members, long shared) {
         if (group.typed().find(memberId).isEmpty()) {
             return 0;
         }
-        return group.commitConnections().find(memberId).orElse(RecordedConnections.NONE).byPurpose().entrySet().stream()
+        return weighProducers(group.commitConnections().find(memberId).orElse(RecordedConnections.NONE));
+    }
+
+    static long weighProducers(RecordedConnections connections) {
+        return connections.byPurpose().entrySet().stream()
                 .filter(entry -> ConnectionUse.isOfProducer(entry.getKey()))
                 .mapToLong(entry -> RECORDED_PRODUCER
                         + HeapBytes.of(entry.getKey())
@@ -154,7 +158,8 @@ public record GroupWeight(long members, long shared) {
         return bytes;
     }
 
-    private static long weighOfMember(GroupRecord record) {
+    /** MemberFieldsWeightTest fails if this leaves out a field whose size can vary. */
+    static long weighOfMember(GroupRecord record) {
         if (record instanceof ConsumerGroupRecord.MemberSet set) {
             ClassicProfile classic = set.classic();
             return weigh(set.details())
