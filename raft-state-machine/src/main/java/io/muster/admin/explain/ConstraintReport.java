@@ -2,7 +2,6 @@ package io.muster.admin.explain;
 
 import io.muster.admin.explain.GroupFacts.MemberFacts;
 import io.muster.core.collection.Partitions;
-import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.state.GroupMember;
 import io.muster.core.streams.state.TaskFootprints;
 import io.muster.core.value.Durations;
@@ -124,7 +123,7 @@ public final class ConstraintReport {
 
     private ConstraintProgress.Builder pause(Constraint pause) {
         List<MemberOrigin> holders = facts.snapshot().holders(pause::covers).stream()
-                .filter(member -> member.epoch() != MemberHeartbeat.TEMPORARY_LEAVE_EPOCH)
+                .filter(member -> !member.hasLeftTemporarily())
                 .map(GroupMember::origin)
                 .toList();
         return holders.isEmpty()

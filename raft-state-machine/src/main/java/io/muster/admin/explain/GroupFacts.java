@@ -5,7 +5,6 @@ import io.muster.core.collection.Partitions;
 import io.muster.core.limit.ClientText;
 import io.muster.core.message.GroupDescription;
 import io.muster.core.message.GroupInspection;
-import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupMember;
@@ -45,7 +44,7 @@ record GroupFacts(LeaderSnapshot leader, GroupInspection inspection, GroupType t
         }
 
         boolean isAway() {
-            return member.epoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH;
+            return member.hasLeftTemporarily();
         }
 
         /** Returns the partitions or active tasks in the member's target assignment that it does not have yet. */

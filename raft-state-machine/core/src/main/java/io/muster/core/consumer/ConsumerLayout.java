@@ -5,7 +5,6 @@ import io.muster.core.collection.Partitions;
 import io.muster.core.group.LoadPlans;
 import io.muster.core.load.Layout;
 import io.muster.core.load.WeightedPlacement;
-import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.state.Group;
 import io.muster.core.value.history.HistoryEntry.Reason;
 import io.muster.core.value.history.HistoryEntry.Start;
@@ -91,7 +90,7 @@ final class ConsumerLayout implements Layout.Fit {
     Layout layout() {
         Set<String> draining = group.constraints().draining();
         return layout(
-                member -> !isAway(member) && !draining.contains(member.id()),
+                member -> !member.hasLeftTemporarily() && !draining.contains(member.id()),
                 conflict.isEmpty() ? LoadPlans.obstacle(group, assignor) : conflict);
     }
 
@@ -138,13 +137,9 @@ final class ConsumerLayout implements Layout.Fit {
     }
 
     private static boolean reads(ConsumerMember member, Bundle bundle) {
-        return !isAway(member)
+        return !member.hasLeftTemporarily()
                 && bundle.topics().stream()
                         .allMatch(topic -> member.current().assigned().contains(topic.id(), bundle.number()));
-    }
-
-    private static boolean isAway(ConsumerMember member) {
-        return member.epoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH;
     }
 
     /**
@@ -153,7 +148,7 @@ final class ConsumerLayout implements Layout.Fit {
      */
     SortedMap<String, Partitions<UUID>> place(LoadPlan plan) {
         Set<String> away = members.stream()
-                .filter(ConsumerLayout::isAway)
+                .filter(ConsumerMember::hasLeftTemporarily)
                 .map(ConsumerMember::id)
                 .collect(Collectors.toSet());
         List<LoadMove> moves = plan.moves().stream()

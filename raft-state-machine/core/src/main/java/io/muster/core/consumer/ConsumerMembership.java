@@ -94,7 +94,7 @@ record ConsumerMembership(ClaimRules claims) {
         }
         Optional<ConsumerMember> known = ConsumerGroup.of(draft).members().find(report.memberId());
         if (known.isPresent()) {
-            if (known.get().epoch() == ConsumerHeartbeat.TEMPORARY_LEAVE_EPOCH) {
+            if (known.get().hasLeftTemporarily()) {
                 CurrentSet away = known.get().current();
                 draft.emit(atJoin(report.memberId(), away, away.assigned()));
                 EpochRecords.noteReturn(draft, report.memberId());

@@ -3,7 +3,6 @@ package io.muster.core.group;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.GroupCommand.ConnectionClosed;
 import io.muster.core.message.InternalCommand.TimerFired;
-import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
@@ -115,7 +114,7 @@ public final class Disconnects {
         long connectedSinceMillis = Long.MAX_VALUE;
         for (GroupMember member : group.typed().members().all()) {
             Optional<Newest> connection = connections.ofHeartbeats(member.id());
-            if (connection.isEmpty() || member.epoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH) {
+            if (connection.isEmpty() || member.hasLeftTemporarily()) {
                 continue;
             }
             if (connection.get().isClosed()) {

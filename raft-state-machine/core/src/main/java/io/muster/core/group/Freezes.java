@@ -5,7 +5,6 @@ import io.muster.core.message.Arrival;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.InternalCommand.TimerFired;
-import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.Refused;
@@ -149,7 +148,7 @@ public final class Freezes {
     /** A static member that left for a while did so on purpose, even if its session has ended since. */
     private static boolean covers(Terms terms, GroupMember member, Reason reason) {
         if (reason == Reason.SESSION_EXPIRED || reason == Reason.REVOCATION_TIMED_OUT) {
-            return terms.keepsLost() || member.epoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH;
+            return terms.keepsLost() || member.hasLeftTemporarily();
         }
         return reason == Reason.LEFT;
     }

@@ -18,7 +18,7 @@ public final class InstanceIds {
 
     /** Whether a static member has left for a while, or has closed its connection. */
     public static boolean isAway(GroupDraft draft, GroupMember member) {
-        return member.epoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH
+        return member.hasLeftTemporarily()
                 || MemberConnections.disconnectedAtMillis(draft, member.id()).isPresent();
     }
 
@@ -28,7 +28,7 @@ public final class InstanceIds {
                 .typed()
                 .findStatic(join.instanceId())
                 .filter(owner -> !owner.id().equals(join.memberId()))
-                .filter(owner -> owner.epoch() != MemberHeartbeat.TEMPORARY_LEAVE_EPOCH && !owner.isClassic())
+                .filter(owner -> !owner.hasLeftTemporarily() && !owner.isClassic())
                 .flatMap(owner -> refusal(draft, join, owner));
     }
 

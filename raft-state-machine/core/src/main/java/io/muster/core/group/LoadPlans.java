@@ -3,7 +3,6 @@ package io.muster.core.group;
 import io.muster.core.assignor.task.TaskAssignors;
 import io.muster.core.load.Layout;
 import io.muster.core.message.CommonRecord;
-import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.Refused;
@@ -62,7 +61,7 @@ public final class LoadPlans {
             return "the group is changing its protocol";
         }
         List<? extends GroupMember> members = typed.members().all();
-        if (members.stream().anyMatch(member -> member.epoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH)) {
+        if (members.stream().anyMatch(GroupMember::hasLeftTemporarily)) {
             return "a static member is away";
         }
         return members.stream().allMatch(member -> member.isReconciledTo(typed.groupEpoch()))

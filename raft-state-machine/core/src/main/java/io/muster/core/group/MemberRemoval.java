@@ -189,7 +189,7 @@ public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember
 
     private void expire(GroupDraft draft, TimerKey.Kind kind, GroupMember member, List<MemberHeartbeat> heartbeats) {
         if (kind == TimerKey.Kind.SESSION && heartbeats.isEmpty()) {
-            boolean wasAway = member.epoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH;
+            boolean wasAway = member.hasLeftTemporarily();
             remove(draft, List.of(member), Reason.SESSION_EXPIRED, HistoryMessages.ofSession(wasAway));
         } else if (kind == TimerKey.Kind.REBALANCE
                 && member.current().isRevoking()

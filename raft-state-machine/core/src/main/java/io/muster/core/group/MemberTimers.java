@@ -5,7 +5,6 @@ import io.muster.core.message.CurrentAssignment;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand.ShortenSession;
 import io.muster.core.message.InternalCommand.MemberSilent;
-import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
@@ -34,7 +33,7 @@ public final class MemberTimers {
             draft.reply(index, GroupValidation.unknownMember(draft, command.memberId()));
             return;
         }
-        if (member.get().epoch() != MemberHeartbeat.TEMPORARY_LEAVE_EPOCH) {
+        if (!member.get().hasLeftTemporarily()) {
             shortenSession(draft, member.get());
         }
         draft.reply(index, new Response.Done());

@@ -2,7 +2,6 @@ package io.muster.core.group;
 
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.Effect;
-import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
@@ -46,7 +45,7 @@ public final class ProducerFences {
         KnownProducers remaining = known;
         Map<String, TransactionalProducer> byTransactionalId = new TreeMap<>();
         for (GroupMember member : members) {
-            if (member.epoch() != MemberHeartbeat.TEMPORARY_LEAVE_EPOCH) {
+            if (!member.hasLeftTemporarily()) {
                 remaining = remaining.without(member.id());
                 known.byMemberId()
                         .find(member.id())

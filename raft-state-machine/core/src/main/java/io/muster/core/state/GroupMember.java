@@ -34,6 +34,11 @@ public interface GroupMember {
         return current().memberEpoch();
     }
 
+    /** Whether it is a static member that has left and keeps its place until it joins again. */
+    default boolean hasLeftTemporarily() {
+        return epoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH;
+    }
+
     /** Whether it speaks the classic protocol. */
     default boolean isClassic() {
         return profile().classic() != null;
@@ -53,7 +58,7 @@ public interface GroupMember {
 
     /** Whether it has, or has not yet given up, any partition or task. A static member that is away reads none. */
     default boolean mayBeReading() {
-        return epoch() != MemberHeartbeat.TEMPORARY_LEAVE_EPOCH && !current().isEmpty();
+        return !hasLeftTemporarily() && !current().isEmpty();
     }
 
     /** Whether the join names this member's process id. Kafka Streams keeps it in a directory that only one process can lock. */

@@ -1,7 +1,6 @@
 package io.muster.core.streams;
 
 import io.muster.core.collection.Partitions;
-import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response.EndpointPartitions;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.KnownTopics;
@@ -50,7 +49,7 @@ final class HostPartitions {
 
         /** A static member that is away keeps its copies, but answers no queries. */
         Partitions<String> copies() {
-            return member.epoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH
+            return member.hasLeftTemporarily()
                     ? Partitions.none()
                     : assigned().standby().plus(assigned().warmup());
         }

@@ -1,7 +1,6 @@
 package io.muster.core.streams;
 
 import io.muster.core.group.InstanceIds;
-import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.streams.state.StreamsGroup;
 import io.muster.core.streams.state.StreamsMember;
@@ -44,7 +43,7 @@ final class ReplacedThreads {
 
     /** Whether the other member is in its first epoch, and this one has not caught up with its join. A healthy thread soon does. */
     private static boolean isNewTo(StreamsMember member, StreamsMember other) {
-        return other.epoch() != StreamsHeartbeat.TEMPORARY_LEAVE_EPOCH
+        return !other.hasLeftTemporarily()
                 && other.current().previousMemberEpoch() == 0
                 && (other.epoch() > member.epoch() || other.target().isEmpty());
     }

@@ -197,7 +197,7 @@ record StreamsMembership(ClaimRules claims) {
     /** Resumes a member at its epoch, or at 0 after a temporary leave. A joining member has nothing left to revoke. */
     private static void rejoin(GroupDraft draft, StreamsHeartbeat heartbeat, StreamsMember member) {
         CurrentSet before = member.current();
-        boolean wasAway = member.epoch() == StreamsHeartbeat.TEMPORARY_LEAVE_EPOCH;
+        boolean wasAway = member.hasLeftTemporarily();
         CurrentSet resumed = new CurrentSet(
                 member.id(),
                 wasAway ? 0 : before.memberEpoch(),

@@ -2,7 +2,6 @@ package io.muster.core.versions;
 
 import io.muster.core.collection.Counts;
 import io.muster.core.message.StreamsGroupRecord.MemberSet;
-import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
@@ -81,7 +80,7 @@ public interface VersionedGroup {
     /** The running topologies, without those that only stopped static members have. Costs O(members). */
     default List<Topology> activeTopologies() {
         Set<Integer> active = allMembers().stream()
-                .filter(member -> member.epoch() != StreamsHeartbeat.TEMPORARY_LEAVE_EPOCH)
+                .filter(member -> !member.hasLeftTemporarily())
                 .map(member -> member.profile().topologyEpoch())
                 .collect(Collectors.toSet());
         return runningTopologies().stream()

@@ -7,7 +7,6 @@ import io.muster.core.group.LoadPlans;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.StreamsGroupRecord.TargetSet;
 import io.muster.core.message.StreamsGroupRecord.TaskOffsetsSet;
-import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.HistoryMessages;
@@ -194,7 +193,7 @@ public final class PendingMoves {
         for (StreamsMember member : StreamsGroup.of(draft).members().all()) {
             TaskOffsetsSet report = earlier.find(member.id()).orElse(TaskOffsetsSet.none(member.id()));
             Partitions<String> tasks = states.withoutProgress(member, report, mustGain);
-            if (!tasks.isEmpty() && member.epoch() != StreamsHeartbeat.TEMPORARY_LEAVE_EPOCH) {
+            if (!tasks.isEmpty() && !member.hasLeftTemporarily()) {
                 byMember = byMember.with(member.id(), tasks);
             }
         }

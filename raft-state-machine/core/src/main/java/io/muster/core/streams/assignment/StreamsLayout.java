@@ -6,7 +6,6 @@ import io.muster.core.collection.Partitions;
 import io.muster.core.collection.PersistentMap;
 import io.muster.core.group.LoadPlans;
 import io.muster.core.load.Layout;
-import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.streams.state.StreamsGroup;
@@ -74,7 +73,7 @@ public final class StreamsLayout {
         Set<String> draining = group.constraints().draining();
         List<Layout.Member> threads = members.stream()
                 .map(member -> new Layout.Member(
-                        member.id(), stableId(member), !isAway(member) && !draining.contains(member.id())))
+                        member.id(), stableId(member), !member.hasLeftTemporarily() && !draining.contains(member.id())))
                 .toList();
         List<Layout.Unit> units = tasks.units().stream()
                 .map(task -> new Layout.Unit(task.id(), partitionsOf(task.id()), task.owner(), isRead(task)))
@@ -114,13 +113,9 @@ public final class StreamsLayout {
             return false;
         }
         StreamsMember owner = members.get(task.owner());
-        return !isAway(owner)
+        return !owner.hasLeftTemporarily()
                 && contains(owner.target().active(), task.id())
                 && contains(owner.current().assigned().active(), task.id());
-    }
-
-    private static boolean isAway(StreamsMember member) {
-        return member.epoch() == MemberHeartbeat.TEMPORARY_LEAVE_EPOCH;
     }
 
     private static boolean contains(Partitions<String> some, UnitId task) {

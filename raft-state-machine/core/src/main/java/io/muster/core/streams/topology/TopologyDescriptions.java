@@ -118,8 +118,7 @@ public final class TopologyDescriptions {
         int epoch = group.topology().orElseThrow().epoch();
         return group.members()
                 .find(memberId)
-                .filter(member -> member.profile().topologyEpoch() == epoch
-                        && member.epoch() != StreamsHeartbeat.TEMPORARY_LEAVE_EPOCH)
+                .filter(member -> member.profile().topologyEpoch() == epoch && !member.hasLeftTemporarily())
                 .isPresent();
     }
 
