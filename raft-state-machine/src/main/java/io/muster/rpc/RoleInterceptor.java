@@ -140,7 +140,7 @@ final class RoleInterceptor implements ServerInterceptor {
 
     /** A refusal travels in trailers, of which clients accept 8 kB. */
     private static String shortened(String text) {
-        return text.length() <= MAX_TEXT_LENGTH ? text : ClientText.truncate(text, MAX_TEXT_LENGTH) + "...";
+        return ClientText.abbreviate(text, MAX_TEXT_LENGTH);
     }
 
     private <Q, A> ServerCall.Listener<Q> refuse(ServerCall<Q, A> call, String peer, String reason) {

@@ -185,12 +185,12 @@ record GroupReading(
         Symptoms symptoms = Symptoms.of(explained);
         symptoms.worst()
                 .ifPresent(worst -> health.setWorst(worst.toBuilder()
-                        .setText(shortened(worst.getText()))
+                        .setText(ClientText.abbreviate(worst.getText(), MAX_TEXT_LENGTH))
                         .clearAdvice()
                         .clearMemberIds()));
         health.setStuck(symptoms.stuck())
                 .setTooEarly(!explained.getTooEarly().isEmpty())
-                .setCannotTell(shortened(explained.getCannotTell()))
+                .setCannotTell(ClientText.abbreviate(explained.getCannotTell(), MAX_TEXT_LENGTH))
                 .setFlapping(symptoms.flapping())
                 .setReadsNothing(symptoms.readsNothing())
                 .setStuckPartitions(symptoms.stuckPartitions());
@@ -200,10 +200,6 @@ record GroupReading(
                 .map(Finding::getKind)
                 .distinct()
                 .forEach(health::addKinds);
-    }
-
-    private static String shortened(String text) {
-        return text.length() <= MAX_TEXT_LENGTH ? text : ClientText.truncate(text, MAX_TEXT_LENGTH) + "...";
     }
 
     private void addPauses(GroupHealth.Builder health) {

@@ -26,6 +26,11 @@ public final class ClientText {
         return text.substring(0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length);
     }
 
+    /** Like {@link #truncate}, but adds three dots if it has cut something off. */
+    public static String abbreviate(String text, int length) {
+        return text.length() <= length ? text : truncate(text, length) + "...";
+    }
+
     /** The text as one word of a command that an operator pastes into a shell. */
     public static String shellWord(String text) {
         boolean isPlain =

@@ -49,7 +49,7 @@ public final class TopicPattern {
 
     /** The text, cut to a length that suits a message. */
     public String quoted() {
-        return text.length() <= MAX_QUOTED_LENGTH ? text : ClientText.truncate(text, MAX_QUOTED_LENGTH) + "...";
+        return ClientText.abbreviate(text, MAX_QUOTED_LENGTH);
     }
 
     /** At least the number of instructions that it compiles to. Matching takes at most this many steps for each character. */
