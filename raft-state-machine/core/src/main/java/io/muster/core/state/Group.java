@@ -15,6 +15,7 @@ import io.muster.core.value.topic.TopicInfo;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 
 /**
  * The replicated state of a group. A deleted group keeps its history and configs. All components are immutable, so none is copied;
@@ -134,79 +135,35 @@ public record Group(
     }
 
     public Group withTyped(TypedGroup next) {
-        return new Group(
-                id,
-                next,
-                claim,
-                history,
-                configs,
-                topicBasis,
-                commitConnections,
-                sessionRemainders,
-                controls,
-                storedTenant);
+        return with(copy -> copy.typed = next);
     }
 
     public Group withClaim(Claim next) {
-        return new Group(
-                id,
-                typed,
-                next,
-                history,
-                configs,
-                topicBasis,
-                commitConnections,
-                sessionRemainders,
-                controls,
-                storedTenant);
+        return with(copy -> copy.claim = next);
     }
 
     public Group withHistory(HistoryTail next) {
-        return new Group(
-                id,
-                typed,
-                claim,
-                next,
-                configs,
-                topicBasis,
-                commitConnections,
-                sessionRemainders,
-                controls,
-                storedTenant);
+        return with(copy -> copy.history = next);
     }
 
     public Group withConfigs(SortedMap<String, String> next) {
-        return new Group(
-                id,
-                typed,
-                claim,
-                history,
-                next,
-                topicBasis,
-                commitConnections,
-                sessionRemainders,
-                controls,
-                storedTenant);
+        return with(copy -> copy.configs = next);
     }
 
     public Group withTopicBasis(SortedMap<String, TopicInfo> next) {
-        return new Group(
-                id, typed, claim, history, configs, next, commitConnections, sessionRemainders, controls, storedTenant);
+        return with(copy -> copy.topicBasis = next);
     }
 
     public Group withCommitConnections(PersistentMap<String, RecordedConnections> next) {
-        return new Group(
-                id, typed, claim, history, configs, topicBasis, next, sessionRemainders, controls, storedTenant);
+        return with(copy -> copy.commitConnections = next);
     }
 
     public Group withSessionRemainders(PersistentMap<String, Integer> next) {
-        return new Group(
-                id, typed, claim, history, configs, topicBasis, commitConnections, next, controls, storedTenant);
+        return with(copy -> copy.sessionRemainders = next);
     }
 
     Group withTenant(String next) {
-        return new Group(
-                id, typed, claim, history, configs, topicBasis, commitConnections, sessionRemainders, controls, next);
+        return with(copy -> copy.storedTenant = next);
     }
 
     Group withFreeze(FreezeState next) {
@@ -226,16 +183,35 @@ public record Group(
     }
 
     private Group withControls(Controls next) {
+        return with(copy -> copy.controls = next);
+    }
+
+    private Group with(Consumer<Copy> change) {
+        Copy copy = new Copy();
+        change.accept(copy);
         return new Group(
                 id,
-                typed,
-                claim,
-                history,
-                configs,
-                topicBasis,
-                commitConnections,
-                sessionRemainders,
-                next,
-                storedTenant);
+                copy.typed,
+                copy.claim,
+                copy.history,
+                copy.configs,
+                copy.topicBasis,
+                copy.commitConnections,
+                copy.sessionRemainders,
+                copy.controls,
+                copy.storedTenant);
+    }
+
+    /** Starts with the components of this instance. */
+    private final class Copy {
+        TypedGroup typed = typed();
+        Claim claim = claim();
+        HistoryTail history = history();
+        SortedMap<String, String> configs = configs();
+        SortedMap<String, TopicInfo> topicBasis = topicBasis();
+        PersistentMap<String, RecordedConnections> commitConnections = commitConnections();
+        PersistentMap<String, Integer> sessionRemainders = sessionRemainders();
+        Controls controls = controls();
+        String storedTenant = storedTenant();
     }
 }
