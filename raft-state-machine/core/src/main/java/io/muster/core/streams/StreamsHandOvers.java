@@ -8,7 +8,6 @@ import io.muster.core.state.GroupDraft;
 import io.muster.core.streams.state.StreamsGroup;
 import io.muster.core.topology.IndexedTopology;
 import io.muster.core.value.topology.Topology;
-import io.muster.core.value.topology.Topology.Subtopology;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,10 +40,7 @@ record StreamsHandOvers(ClaimRules claims) {
 
     /** A client may find a topic that matches its pattern before the group does, and commit offsets for it. */
     private static List<String> mayRead(GroupDraft draft, IndexedTopology indexed, String subtopologyId) {
-        List<String> sources = indexed.topology()
-                .find(subtopologyId)
-                .map(Subtopology::allSources)
-                .orElse(List.of());
+        List<String> sources = indexed.topology().sources(subtopologyId);
         boolean hasPatterns = indexed.sent()
                 .find(subtopologyId)
                 .filter(sent -> !sent.sourceTopicRegexes().isEmpty())

@@ -54,8 +54,7 @@ public final class InheritedTasks {
             Partitions<String> tasks, Topology from, IndexedTopology to, Map<String, Integer> taskCounts) {
         Map<String, SortedSet<Integer>> byTopic = new HashMap<>();
         tasks.byKey().forEach((id, numbers) -> {
-            for (String topic :
-                    from.find(id).map(Topology.Subtopology::allSources).orElse(List.of())) {
+            for (String topic : from.sources(id)) {
                 byTopic.computeIfAbsent(topic, name -> new TreeSet<>()).addAll(numbers);
             }
         });

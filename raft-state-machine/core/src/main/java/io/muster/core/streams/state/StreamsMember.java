@@ -97,14 +97,12 @@ public record StreamsMember(MemberSet profile, CurrentSet current, TaskAssignmen
         current.assigned()
                 .active()
                 .byKey()
-                .forEach((id, numbers) -> topology.find(id).stream()
-                        .flatMap(subtopology -> subtopology.allSources().stream())
-                        .forEach(topic -> {
-                            TopicInfo known = group.topicBasis().get(topic);
-                            int count = known == null ? 0 : known.partitions();
-                            numbers.stream()
-                                    .takeWhile(number -> number < count)
-                                    .forEach(number -> visitor.accept(topic, number));
-                        }));
+                .forEach((id, numbers) -> topology.sources(id).forEach(topic -> {
+                    TopicInfo known = group.topicBasis().get(topic);
+                    int count = known == null ? 0 : known.partitions();
+                    numbers.stream()
+                            .takeWhile(number -> number < count)
+                            .forEach(number -> visitor.accept(topic, number));
+                }));
     }
 }

@@ -12,7 +12,6 @@ import io.muster.core.topology.IndexedTopology;
 import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.steering.Constraints;
 import io.muster.core.value.topic.TopicInfo;
-import io.muster.core.value.topology.Topology;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,9 +89,7 @@ public final class StreamsParking implements TargetParking<TaskAssignment> {
         Map<String, List<String>> sources = new HashMap<>();
         Function<String, List<String>> sourcesOf = id -> topologyOf(member)
                 .topology()
-                .find(id)
-                .map(Topology.Subtopology::allSources)
-                .orElse(List.of());
+                .sources(id);
         return tasks.filter((id, partition) -> sources.computeIfAbsent(id, sourcesOf).stream()
                 .anyMatch(topic -> mayHave(topic, partition) && test.test(topic, partition)));
     }

@@ -8,7 +8,6 @@ import io.muster.core.value.topology.Topology;
 import io.muster.core.versions.VersionPreferences;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -47,8 +46,7 @@ public final class PartitionsWithoutReader {
         for (StreamsMember member : group.members().all()) {
             Topology topology = group.topologyOf(member);
             member.target().active().byKey().forEach((id, numbers) -> {
-                for (String topic :
-                        topology.find(id).map(Topology.Subtopology::allSources).orElse(List.of())) {
+                for (String topic : topology.sources(id)) {
                     numbers.forEach(read.computeIfAbsent(topic, name -> new BitSet())::set);
                 }
             });

@@ -68,6 +68,11 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
         return topics;
     }
 
+    /** The topics that a subtopology's tasks read; none if there is no such subtopology. */
+    public List<String> sources(String subtopologyId) {
+        return find(subtopologyId).map(Subtopology::allSources).orElse(List.of());
+    }
+
     /** The names of the changelogs of a subtopology's state; none if there is no such subtopology. */
     public List<String> changelogs(String subtopologyId) {
         return find(subtopologyId).map(Subtopology::changelogs).orElse(List.of());
