@@ -119,6 +119,15 @@ public record Group(
         return topicBasis.values().stream().mapToLong(TopicInfo::partitions).sum();
     }
 
+    /**
+     * False only if the basis shows that the topic has no such partition. The sources of a subtopology may differ in their numbers of
+     * partitions, and the brokers have the last word on a topic that is not in the basis.
+     */
+    public boolean mayHavePartition(String topic, int partition) {
+        TopicInfo known = topicBasis.get(topic);
+        return known == null || partition < known.partitions();
+    }
+
     /** An equal sender that shares this group's strings, so that it is cheap to keep. It must be a member. */
     public MemberHeartbeat.Sender intern(MemberHeartbeat.Sender sender) {
         MemberProfile known = typed.find(sender.memberId()).orElseThrow().profile();

@@ -11,7 +11,6 @@ import io.muster.core.state.GroupMember;
 import io.muster.core.topology.IndexedTopology;
 import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.steering.Constraints;
-import io.muster.core.value.topic.TopicInfo;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,17 +86,10 @@ public final class StreamsParking implements TargetParking<TaskAssignment> {
     private Partitions<String> reading(
             GroupMember member, Partitions<String> tasks, BiPredicate<String, Integer> test) {
         Map<String, List<String>> sources = new HashMap<>();
-        Function<String, List<String>> sourcesOf = id -> topologyOf(member)
-                .topology()
-                .sources(id);
+        Function<String, List<String>> sourcesOf =
+                id -> topologyOf(member).topology().sources(id);
         return tasks.filter((id, partition) -> sources.computeIfAbsent(id, sourcesOf).stream()
-                .anyMatch(topic -> mayHave(topic, partition) && test.test(topic, partition)));
-    }
-
-    /** The sources of a subtopology may differ in their numbers of partitions. */
-    private boolean mayHave(String topic, int partition) {
-        TopicInfo known = group.topicBasis().get(topic);
-        return known == null || partition < known.partitions();
+                .anyMatch(topic -> group.mayHavePartition(topic, partition) && test.test(topic, partition)));
     }
 
     private IndexedTopology topologyOf(GroupMember member) {

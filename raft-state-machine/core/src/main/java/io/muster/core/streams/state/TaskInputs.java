@@ -3,7 +3,6 @@ package io.muster.core.streams.state;
 import io.muster.core.collection.Partitions;
 import io.muster.core.state.Group;
 import io.muster.core.topology.IndexedTopology;
-import io.muster.core.value.topic.TopicInfo;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +34,7 @@ public final class TaskInputs {
         Map<String, List<Integer>> partitions = new HashMap<>();
         topology.flatMap(indexed -> indexed.topology().find(subtopologyId)).stream()
                 .flatMap(subtopology -> subtopology.allSources().stream())
-                .filter(topic -> exists(topic, number))
+                .filter(topic -> group.mayHavePartition(topic, number))
                 .forEach(topic -> partitions.put(topic, List.of(number)));
         return Partitions.copyOf(partitions);
     }
@@ -48,11 +47,5 @@ public final class TaskInputs {
     public boolean isStateful(String subtopologyId) {
         return topology.filter(indexed -> indexed.stateful().contains(subtopologyId))
                 .isPresent();
-    }
-
-    /** The brokers have the last word on a topic that is not in the group's basis. */
-    private boolean exists(String topic, int number) {
-        TopicInfo known = group.topicBasis().get(topic);
-        return known == null || number < known.partitions();
     }
 }
