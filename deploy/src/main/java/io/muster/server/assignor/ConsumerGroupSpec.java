@@ -3,6 +3,7 @@ package io.muster.server.assignor;
 import io.muster.core.assignor.partition.PartitionAssignor.Member;
 import io.muster.core.assignor.partition.PartitionAssignor.Subscription;
 import io.muster.core.assignor.partition.PartitionAssignor.Topic;
+import io.muster.gateway.message.TopicIds;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
@@ -39,7 +40,7 @@ final class ConsumerGroupSpec implements GroupSpec, SubscribedTopicDescriber {
             implements MemberSubscription, MemberAssignment {}
 
     ConsumerGroupSpec(SortedMap<String, Member> members, SortedMap<UUID, Topic> topics) {
-        topics.forEach((id, topic) -> this.topics.put(toKafka(id), topic));
+        topics.forEach((id, topic) -> this.topics.put(TopicIds.toKafka(id), topic));
         IdentityHashMap<Subscription, Set<Uuid>> subscriptions = new IdentityHashMap<>();
         members.forEach((id, member) -> {
             Set<Uuid> subscribed = subscriptions.computeIfAbsent(member.subscription(), ConsumerGroupSpec::topicIds);
@@ -58,7 +59,7 @@ final class ConsumerGroupSpec implements GroupSpec, SubscribedTopicDescriber {
 
     private static Set<Uuid> topicIds(Subscription subscription) {
         Set<Uuid> ids = new LinkedHashSet<>();
-        subscription.topics().forEach(id -> ids.add(toKafka(id)));
+        subscription.topics().forEach(id -> ids.add(TopicIds.toKafka(id)));
         return Collections.unmodifiableSet(ids);
     }
 
@@ -66,7 +67,7 @@ final class ConsumerGroupSpec implements GroupSpec, SubscribedTopicDescriber {
     private Map<Uuid, Set<Integer>> previous(Member member, Set<Uuid> subscribed) {
         Map<Uuid, Set<Integer>> partitions = new HashMap<>();
         member.before().forEach((topic, partition) -> {
-            Uuid id = toKafka(topic);
+            Uuid id = TopicIds.toKafka(topic);
             if (subscribed.contains(id) && partition < numPartitions(id)) {
                 partitions.computeIfAbsent(id, unused -> new HashSet<>()).add(partition);
                 assigned.computeIfAbsent(id, unused -> new BitSet()).set(partition);
@@ -74,10 +75,6 @@ final class ConsumerGroupSpec implements GroupSpec, SubscribedTopicDescriber {
         });
         // Kafka's uniform assignor accepts no other class of map.
         return Collections.unmodifiableMap(partitions);
-    }
-
-    private static Uuid toKafka(UUID id) {
-        return new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.muster.server.assignor;
 
 import io.muster.core.assignor.partition.PartitionAssignor;
 import io.muster.core.collection.Partitions;
+import io.muster.gateway.message.TopicIds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -64,7 +65,7 @@ final class PluginPartitionAssignor extends PluginAssignor implements PartitionA
         private Partitions<UUID> share(String memberId, Map<Uuid, Set<Integer>> given) {
             Map<UUID, List<Integer>> share = new HashMap<>();
             given.forEach((topicId, partitions) -> {
-                UUID id = new UUID(topicId.getMostSignificantBits(), topicId.getLeastSignificantBits());
+                UUID id = TopicIds.fromKafka(topicId);
                 for (int partition : partitions) {
                     Optional<String> fault = take(memberId, id, partition);
                     if (fault.isPresent()) {

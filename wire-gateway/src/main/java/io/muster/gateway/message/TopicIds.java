@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 
-/** Ids for the topics of an upstream that has none. KIP-848 assigns partitions by topic id (ADR 11). */
+/** Converts topic ids, and derives them for an upstream that has none. KIP-848 assigns partitions by topic id (ADR 11). */
 public final class TopicIds {
     private TopicIds() {}
 
@@ -14,7 +14,14 @@ public final class TopicIds {
         if (!Uuid.ZERO_UUID.equals(topic.topicId())) {
             return topic.topicId();
         }
-        UUID derived = TopicInfo.derivedId(topic.name());
-        return new Uuid(derived.getMostSignificantBits(), derived.getLeastSignificantBits());
+        return toKafka(TopicInfo.derivedId(topic.name()));
+    }
+
+    public static Uuid toKafka(UUID id) {
+        return new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
+    }
+
+    public static UUID fromKafka(Uuid id) {
+        return new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits());
     }
 }

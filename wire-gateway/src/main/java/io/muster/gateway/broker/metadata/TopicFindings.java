@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.MetadataResponse;
 
@@ -30,8 +29,7 @@ record TopicFindings(Map<String, TopicInfo> present, Set<String> absent) {
             if (error == Errors.UNKNOWN_TOPIC_OR_PARTITION || error == Errors.INVALID_TOPIC_EXCEPTION) {
                 absent.add(topic.name());
             } else if (!topic.partitions().isEmpty()) {
-                Uuid topicId = TopicIds.of(topic);
-                UUID id = new UUID(topicId.getMostSignificantBits(), topicId.getLeastSignificantBits());
+                UUID id = TopicIds.fromKafka(TopicIds.of(topic));
                 present.put(
                         topic.name(),
                         new TopicInfo(topic.name(), id, topic.partitions().size(), racks.of(topic.partitions())));

@@ -5,6 +5,7 @@ import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.TransactionalProducer;
+import io.muster.gateway.message.TopicIds;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -245,8 +246,7 @@ final class Commit {
         if (obsolete.isEmpty() || !isPlainCommitOfMember()) {
             return;
         }
-        Predicate<Uuid> isObsolete =
-                id -> obsolete.contains(new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()));
+        Predicate<Uuid> isObsolete = id -> obsolete.contains(TopicIds.fromKafka(id));
         request.topics().stream()
                 .filter(topic -> !isKnown(topic) && isObsolete.test(topic.topicId()))
                 .forEach(topic -> answer.topics().add(refused(topic, Errors.NONE)));

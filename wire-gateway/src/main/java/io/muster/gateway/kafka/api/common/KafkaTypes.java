@@ -6,10 +6,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between domain values and Kafka's message types. */
@@ -17,14 +15,6 @@ public final class KafkaTypes {
     private static final List<Integer> ANY_PARTITION = List.of(0);
 
     private KafkaTypes() {}
-
-    public static UUID uuid(Uuid id) {
-        return new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits());
-    }
-
-    public static Uuid uuid(UUID id) {
-        return new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
-    }
 
     /** Reads a list of keys with partitions, merging entries with the same key. */
     static <T, K extends Comparable<? super K>> Partitions<K> partitions(

@@ -5,6 +5,7 @@ import io.muster.core.message.GroupDescription;
 import io.muster.core.value.GroupType;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.api.common.KafkaTypes;
+import io.muster.gateway.message.TopicIds;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -118,7 +119,7 @@ final class ConsumerGroupDescribeApi
                 .setTopicPartitions(KafkaTypes.entries(
                         partitions,
                         (id, numbers) -> new TopicPartitions()
-                                .setTopicId(KafkaTypes.uuid(id))
+                                .setTopicId(TopicIds.toKafka(id))
                                 .setTopicName(names.getOrDefault(id, ""))
                                 .setPartitions(numbers)));
     }

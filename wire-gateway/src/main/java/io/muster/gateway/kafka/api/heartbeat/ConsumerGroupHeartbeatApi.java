@@ -20,6 +20,7 @@ import io.muster.gateway.message.ClientTrait;
 import io.muster.gateway.message.ErrorMapper;
 import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.message.MalformedRequestException;
+import io.muster.gateway.message.TopicIds;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -137,7 +138,7 @@ final class ConsumerGroupHeartbeatApi implements Api {
                 KafkaTypes.owned(
                         data.topicPartitions(),
                         data.memberEpoch() == ConsumerHeartbeat.JOIN_EPOCH,
-                        topic -> KafkaTypes.uuid(topic.topicId()),
+                        topic -> TopicIds.fromKafka(topic.topicId()),
                         topic -> topic.partitions()),
                 delivery);
     }
@@ -161,7 +162,7 @@ final class ConsumerGroupHeartbeatApi implements Api {
                                         .setTopicPartitions(KafkaTypes.entries(
                                                 assigned,
                                                 (id, numbers) -> new TopicPartitions()
-                                                        .setTopicId(KafkaTypes.uuid(id))
+                                                        .setTopicId(TopicIds.toKafka(id))
                                                         .setPartitions(numbers))));
     }
 }
