@@ -247,6 +247,9 @@ public final class AdminOptions {
 
     /** An answer: as text for people, and as a value that is written as JSON. */
     public record Output(String text, Object value, int exitCode) {
+        /** The exit code of a command that has reached only some of the shards or groups. */
+        public static final int INCOMPLETE_EXIT = 3;
+
         public Output {
             text = Printable.lines(text);
         }

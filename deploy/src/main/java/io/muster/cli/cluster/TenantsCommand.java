@@ -23,7 +23,6 @@ import picocli.CommandLine.Parameters;
 /** {@code muster tenants}. */
 @Command(name = "tenants", description = "Shows and limits what the groups of a principal or an address take.")
 public final class TenantsCommand {
-    private static final int INCOMPLETE_EXIT = 3;
     private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
     private static final String HEXTET = "(0|[1-9a-f][0-9a-f]{0,3})";
 
@@ -137,7 +136,7 @@ public final class TenantsCommand {
                 new Json()
                         .putEach("tenants", list.getTenantsList(), TenantsCommand::json)
                         .put("missingShards", list.getMissingShardsList()),
-                complete ? 0 : INCOMPLETE_EXIT);
+                complete ? 0 : Output.INCOMPLETE_EXIT);
     }
 
     private static Json json(Tenant tenant) {

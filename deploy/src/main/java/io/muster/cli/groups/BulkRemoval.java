@@ -1,9 +1,9 @@
 package io.muster.cli.groups;
 
-import io.muster.cli.client.AdminSteps;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.AdminSteps;
 import io.muster.cli.client.CommandFailure;
 import io.muster.cli.client.FailoverClient;
 import io.muster.cli.client.Json;
@@ -31,7 +31,6 @@ import java.util.function.Function;
  * group is meant to go, so a step whose outcome is unknown is repeated.
  */
 final class BulkRemoval {
-    static final int INCOMPLETE_EXIT = 3;
     private static final int CONCURRENT_CALLS = 16;
 
     private final Map<String, Step> unfinished = new ConcurrentSkipListMap<>();
@@ -159,6 +158,6 @@ final class BulkRemoval {
         return new Output(
                 String.join(System.lineSeparator(), lines),
                 json,
-                reasons.isEmpty() && missingShards.isEmpty() ? 0 : INCOMPLETE_EXIT);
+                reasons.isEmpty() && missingShards.isEmpty() ? 0 : Output.INCOMPLETE_EXIT);
     }
 }

@@ -40,7 +40,7 @@ record DirectReleaseOutput(String cluster, boolean executed) {
         return new Output(
                 String.join(System.lineSeparator(), lines),
                 json,
-                report.failed().isEmpty() && notListed.isEmpty() ? 0 : BulkRemoval.INCOMPLETE_EXIT);
+                report.failed().isEmpty() && notListed.isEmpty() ? 0 : Output.INCOMPLETE_EXIT);
     }
 
     private List<String> none() {

@@ -1,7 +1,7 @@
 package io.muster.cli.groups;
 
-import io.muster.cli.client.AdminSteps;
 import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.AdminSteps;
 import io.muster.cli.client.FailoverClient;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
@@ -55,6 +55,6 @@ record EmptyGroupsDeletion(Pattern pattern, boolean execute, Consumer<String> pr
                 new Json()
                         .putEach("wouldDelete", groups, GroupListing::getGroupId)
                         .put("missingShards", missingShards),
-                missingShards.isEmpty() ? 0 : BulkRemoval.INCOMPLETE_EXIT);
+                missingShards.isEmpty() ? 0 : Output.INCOMPLETE_EXIT);
     }
 }

@@ -28,7 +28,6 @@ import picocli.CommandLine.Option;
 /** The options of {@code groups list}, and its walk through the pages. */
 final class GroupList {
     private static final int PAGE_SIZE = 2_000;
-    private static final int INCOMPLETE_EXIT = 3;
     private static final GroupType[] TYPES = {
         GroupType.GROUP_TYPE_CONSUMER, GroupType.GROUP_TYPE_STREAMS, GroupType.GROUP_TYPE_CLASSIC
     };
@@ -230,7 +229,7 @@ final class GroupList {
                 .put("more", listing.more())
                 .putIf(!listing.gaps().isEmpty(), "gaps", listing.gaps())
                 .putIf(listing.unsampled() > 0, "unsampled", listing.unsampled());
-        return new Output(text, json, missing.isEmpty() ? 0 : INCOMPLETE_EXIT);
+        return new Output(text, json, missing.isEmpty() ? 0 : Output.INCOMPLETE_EXIT);
     }
 
     /** Accepts NotReady as well as NOT_READY, in any case. */

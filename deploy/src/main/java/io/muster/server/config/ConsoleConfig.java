@@ -15,15 +15,13 @@ import java.util.List;
  * @param useTls false to serve plain HTTP even in a cluster with TLS
  */
 public record ConsoleConfig(String listenHost, int port, List<String> hostNames, boolean useTls) {
-    private static final int MAX_PORT = 65_535;
-
     public ConsoleConfig {
         hostNames = List.copyOf(hostNames);
     }
 
     static ConsoleConfig read(ConfigSection root, OwnNode node, ConfiguredCluster cluster) {
         ConfigSection section = root.section("console");
-        int port = section.integer("port", 0, 1, MAX_PORT);
+        int port = section.integer("port", 0, 1, MusterConfig.Address.MAX_PORT);
         ConsoleConfig config = new ConsoleConfig(
                 ConfigHosts.host(section, "listenHost", "127.0.0.1", port != 0, "console.port"),
                 port,

@@ -19,8 +19,6 @@ import java.util.Optional;
  */
 public record MonitoringConfig(
         String listenHost, int port, boolean jsonLogs, String groups, int maxGroups, ConsoleConfig console) {
-    private static final int MAX_PORT = 65_535;
-
     /** Quotations, escapes, character classes and counts come first, because their commas and stars are deliberate. */
     private static final Pattern TOKEN =
             Pattern.compile("(?s)\\\\Q.*?\\\\E|\\\\[pP]\\w|\\\\.|\\[(?:\\\\.|\\[:\\w+:\\]|[^\\]])*\\]|\\{\\d+,\\d*\\}"
@@ -29,7 +27,7 @@ public record MonitoringConfig(
     static MonitoringConfig read(ConfigSection section, ConsoleConfig console) {
         String format =
                 section.choice("logFormat", "text", List.of("text", "json")).orElseThrow();
-        int port = section.integer("port", 0, 1, MAX_PORT);
+        int port = section.integer("port", 0, 1, MusterConfig.Address.MAX_PORT);
         MonitoringConfig config = new MonitoringConfig(
                 ConfigHosts.host(section, "listenHost", "127.0.0.1", port != 0, "monitoring.port"),
                 port,

@@ -93,7 +93,7 @@ public record MusterConfig(
 
     /** @param port 1 to 65535 */
     public record Address(String host, int port) {
-        private static final int MAX_PORT = 65_535;
+        static final int MAX_PORT = 65_535;
 
         /**
          * Reads {@code host:port}.
