@@ -1,5 +1,6 @@
 package io.muster.cli.cluster;
 
+import io.muster.cli.client.EnumNames;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.rpc.proto.AdminWire;
@@ -19,7 +20,7 @@ final class DiskText {
         Table table = new Table("NODE", "DISK", "FREE", "SIZE", "LOGS", "SNAPSHOTS", "STORES");
         nodes.forEach(node -> table.row(
                 node.getNodeId(),
-                stateName(node.getDisk()),
+                EnumNames.constant(node.getDisk().getState()),
                 ByteSizes.text(node.getDisk().getFreeBytes()),
                 ByteSizes.text(node.getDisk().getTotalBytes()),
                 sum(node, AdminWire.ShardState::getLogBytes),
@@ -33,14 +34,10 @@ final class DiskText {
                 .put("freeBytes", disk.getFreeBytes())
                 .put("logLimitBytes", disk.getLogLimitBytes())
                 .put("refuseBelowBytes", disk.getRefuseBelowBytes())
-                .put("state", stateName(disk))
+                .put("state", EnumNames.constant(disk.getState()))
                 .put("stopBelowBytes", disk.getStopBelowBytes())
                 .put("totalBytes", disk.getTotalBytes())
                 .put("warnBelowBytes", disk.getWarnBelowBytes());
-    }
-
-    private static String stateName(AdminWire.DiskStatus disk) {
-        return disk.getState().name().replace("STATE_", "");
     }
 
     private static String sum(NodeState node, ToLongFunction<AdminWire.ShardState> bytes) {

@@ -6,6 +6,7 @@ import io.muster.admin.doctor.ClusterReport;
 import io.muster.admin.doctor.Diagnosis;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.EnumNames;
 import io.muster.cli.client.Table;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire.CheckResult;
@@ -16,7 +17,6 @@ import io.muster.rpc.proto.AdminWire.DiagnoseResponse;
 import io.muster.support.Printable;
 import io.muster.wire.OlderPeers;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -112,7 +112,8 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     static Row row(CheckResult result) {
-        return new Row(result.getCheck(), severityName(result), result.getSummary(), result.getAdvice());
+        return new Row(
+                result.getCheck(), EnumNames.words(result.getSeverity()), result.getSummary(), result.getAdvice());
     }
 
     static Table table(List<Row> results) {
@@ -130,9 +131,5 @@ public final class DoctorCommand implements Callable<Integer> {
         return diagnosis.getResultsList().stream()
                 .filter(result -> result.getSeverity() == severity)
                 .count();
-    }
-
-    private static String severityName(CheckResult result) {
-        return result.getSeverity().name().replace("SEVERITY_", "").toLowerCase(Locale.ROOT);
     }
 }

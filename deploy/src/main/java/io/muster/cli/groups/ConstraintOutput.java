@@ -3,6 +3,7 @@ package io.muster.cli.groups;
 import static io.muster.cli.client.Table.orDash;
 
 import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.EnumNames;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.core.state.HistoryMessages;
@@ -15,7 +16,6 @@ import io.muster.support.Printable;
 import io.muster.wire.ConstraintCodec;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -39,9 +39,9 @@ final class ConstraintOutput {
         for (ConstraintProgress progress : list.getConstraintsList()) {
             Constraint constraint = progress.getConstraint();
             table.row(
-                    kind(constraint).toLowerCase(Locale.ROOT),
+                    EnumNames.words(constraint.getKind()),
                     subject(constraint),
-                    state(progress).toLowerCase(Locale.ROOT).replace('_', ' '),
+                    EnumNames.words(progress.getState()),
                     constraint.getSetBy(),
                     RefusalOutput.toSeconds(constraint.getSinceMillis()),
                     constraint.hasUntilMillis() ? RefusalOutput.toSeconds(constraint.getUntilMillis()) : "-",
@@ -65,7 +65,7 @@ final class ConstraintOutput {
 
     static Json withProgress(ConstraintProgress progress) {
         return json(progress.getConstraint())
-                .put("state", state(progress))
+                .put("state", EnumNames.constant(progress.getState()))
                 .put("progress", progress.getText())
                 .put("awaitedMemberIds", progress.getMemberIdsList());
     }
@@ -73,7 +73,7 @@ final class ConstraintOutput {
     static Json json(Constraint constraint) {
         return new Json()
                 .put("id", constraint.getId())
-                .put("kind", kind(constraint))
+                .put("kind", EnumNames.constant(constraint.getKind()))
                 .put("scope", json(constraint.getScope()))
                 .put("except", json(constraint.getExcept()))
                 .put("memberIds", constraint.getMemberIdsList())
@@ -91,14 +91,6 @@ final class ConstraintOutput {
                 .put("all", scope.getAll())
                 .put("topics", scope.getTopicsList())
                 .put("partitions", partitions);
-    }
-
-    static String state(ConstraintProgress progress) {
-        return progress.getState().name().replace("STATE_", "");
-    }
-
-    private static String kind(Constraint constraint) {
-        return constraint.getKind().name().replace("KIND_", "");
     }
 
     private static String subject(Constraint constraint) {

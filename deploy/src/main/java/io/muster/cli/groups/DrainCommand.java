@@ -1,11 +1,12 @@
 package io.muster.cli.groups;
 
-import io.muster.cli.client.AdminSteps;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.AdminSteps;
 import io.muster.cli.client.CommandFailure;
+import io.muster.cli.client.EnumNames;
 import io.muster.cli.client.Json;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire;
@@ -96,7 +97,7 @@ final class DrainCommand implements Callable<Integer> {
             Json json = new Json()
                     .put("groupId", groupId)
                     .put("memberIds", ids)
-                    .put("state", ConstraintOutput.state(last))
+                    .put("state", EnumNames.constant(last.getState()))
                     .put("progress", last.getText());
             Output output = new Output(Printable.line(text(last)), json, wait.exitCode(last));
             return UncommittedOutput.addTo(output, groupId, drained.getUncommitted());

@@ -2,6 +2,7 @@ package io.muster.cli.groups;
 
 import io.muster.admin.explain.Symptoms;
 import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.EnumNames;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.core.value.Durations;
@@ -115,7 +116,7 @@ final class ExplainOutput {
     }
 
     private static String text(Finding finding) {
-        String text = wrap("  %-9s".formatted(GroupTable.severity(finding)), finding.getText());
+        String text = wrap("  %-9s".formatted(EnumNames.words(finding.getSeverity())), finding.getText());
         return finding.getAdvice().isEmpty() ? text : text + NL + advice(" ".repeat(11) + "Try: ", finding.getAdvice());
     }
 
@@ -191,7 +192,7 @@ final class ExplainOutput {
     private static Json json(Finding finding) {
         return new Json()
                 .put("kind", finding.getKind())
-                .put("severity", GroupTable.severity(finding))
+                .put("severity", EnumNames.words(finding.getSeverity()))
                 .put("text", finding.getText())
                 .put("advice", finding.getAdvice())
                 .put("memberIds", finding.getMemberIdsList())
@@ -208,7 +209,7 @@ final class ExplainOutput {
                 .put("memberName", rebalance.getMemberName())
                 .put("cause", rebalance.getCause())
                 .put("heldUp", rebalance.hasHeldUp() ? json(rebalance.getHeldUp()) : null)
-                .put("outcome", rebalance.getOutcome().name().replace("OUTCOME_", ""))
+                .put("outcome", EnumNames.constant(rebalance.getOutcome()))
                 .put("durationMillis", rebalance.hasDurationMillis() ? rebalance.getDurationMillis() : null);
     }
 

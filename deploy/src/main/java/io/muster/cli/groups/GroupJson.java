@@ -1,5 +1,6 @@
 package io.muster.cli.groups;
 
+import io.muster.cli.client.EnumNames;
 import io.muster.cli.client.Json;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
@@ -36,7 +37,7 @@ public final class GroupJson {
                 .put("shard", group.getShard())
                 .put("leader", group.getLeaderId())
                 .put("claim", group.getClaim().getSummary())
-                .put("claimState", group.getClaim().getState().name().replace("STATE_", ""))
+                .put("claimState", EnumNames.constant(group.getClaim().getState()))
                 .put("claimDetail", group.getClaim().getDetail())
                 .putIf(group.hasMigration(), "migration", HealthJson.of(group.getMigration()))
                 .put("waiting", group.getWaitingList())

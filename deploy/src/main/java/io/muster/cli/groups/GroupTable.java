@@ -1,15 +1,14 @@
 package io.muster.cli.groups;
 
 import io.muster.admin.explain.ForeignClaimFindings;
+import io.muster.cli.client.EnumNames;
 import io.muster.cli.client.Table;
 import io.muster.core.value.Durations;
-import io.muster.rpc.proto.AdminWire.Finding;
 import io.muster.rpc.proto.AdminWire.GroupHealth;
 import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.rpc.proto.AdminWire.GroupType;
 import io.muster.rpc.proto.AdminWire.MigrationCheck.Verdict;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,14 +59,11 @@ final class GroupTable {
         return (isLowerBound ? ">" : "") + (wholeMillis <= 0 ? "0 s" : Durations.text(wholeMillis));
     }
 
-    static String severity(Finding finding) {
-        return finding.getSeverity().name().replace("SEVERITY_", "").toLowerCase(Locale.ROOT);
-    }
-
     private static String health(GroupListing group) {
         GroupHealth health = group.getHealth();
         if (health.hasWorst()) {
-            return severity(health.getWorst()) + ": " + health.getWorst().getKind();
+            return EnumNames.words(health.getWorst().getSeverity()) + ": "
+                    + health.getWorst().getKind();
         }
         if (!group.hasHealth()) {
             return "not sampled";

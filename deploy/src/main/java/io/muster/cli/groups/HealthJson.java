@@ -1,6 +1,7 @@
 package io.muster.cli.groups;
 
 import io.muster.admin.explain.ForeignClaimFindings;
+import io.muster.cli.client.EnumNames;
 import io.muster.cli.client.Json;
 import io.muster.rpc.proto.AdminWire.Finding;
 import io.muster.rpc.proto.AdminWire.GroupHealth;
@@ -40,11 +41,11 @@ final class HealthJson {
 
     static Json of(MigrationCheck check) {
         return new Json()
-                .put("verdict", check.getVerdict().name().replace("VERDICT_", ""))
+                .put("verdict", EnumNames.constant(check.getVerdict()))
                 .put("text", check.getText())
-                .put("clients", check.getClients().name().replace("CLIENTS_", ""))
+                .put("clients", EnumNames.constant(check.getClients()))
                 .put("gain", check.getGain())
-                .put("adoption", check.getAdoption().name().replace("VERDICT_", ""))
+                .put("adoption", EnumNames.constant(check.getAdoption()))
                 .put("adoptionText", check.getAdoptionText())
                 .put("adoptionEnabled", check.getAdoptionEnabled());
     }
@@ -52,7 +53,7 @@ final class HealthJson {
     private static Json of(Finding finding) {
         return new Json()
                 .put("kind", finding.getKind())
-                .put("severity", GroupTable.severity(finding))
+                .put("severity", EnumNames.words(finding.getSeverity()))
                 .put("text", finding.getText())
                 .putIf(ForeignClaimFindings.is(finding), "advice", finding.getAdvice());
     }
@@ -61,7 +62,7 @@ final class HealthJson {
         return new Json()
                 .put("startedAt", Json.time(rebalance.getStartedAtMillis()))
                 .put("reason", rebalance.getReason())
-                .put("outcome", rebalance.getOutcome().name().replace("OUTCOME_", ""))
+                .put("outcome", EnumNames.constant(rebalance.getOutcome()))
                 .put("durationMillis", rebalance.hasDurationMillis() ? rebalance.getDurationMillis() : null);
     }
 }

@@ -1,6 +1,7 @@
 package io.muster.cli.groups;
 
 import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.EnumNames;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
@@ -10,7 +11,6 @@ import io.muster.support.Printable;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -76,12 +76,8 @@ final class LagOutput {
     private static String cause(PartitionLag lag) {
         return switch (lag.getProgress()) {
             case PROGRESS_UNSPECIFIED, PROGRESS_OK, PROGRESS_BEHIND, UNRECOGNIZED -> lag.getStuck() ? ", stuck" : "";
-            default -> ", " + progress(lag).toLowerCase(Locale.ROOT).replace('_', ' ');
+            default -> ", " + EnumNames.words(lag.getProgress());
         };
-    }
-
-    private static String progress(PartitionLag lag) {
-        return lag.getProgress().name().replace("PROGRESS_", "");
     }
 
     private static String behind(PartitionLag lag) {
@@ -122,7 +118,7 @@ final class LagOutput {
                 .put("lagMillisIsLowerBound", lag.getLagMillisIsLowerBound())
                 .put("stalledSince", lag.hasStalledSinceMillis() ? Json.time(lag.getStalledSinceMillis()) : null)
                 .put("stuck", lag.getStuck())
-                .put("progress", progress(lag))
+                .put("progress", EnumNames.constant(lag.getProgress()))
                 .put("logStartOffset", lag.hasLogStartOffset() ? lag.getLogStartOffset() : null)
                 .put("lastStableOffset", lag.hasLastStableOffset() ? lag.getLastStableOffset() : null)
                 .put("deletedUnread", lag.getDeletedUnread())

@@ -2,6 +2,7 @@ package io.muster.cli.groups;
 
 import io.muster.admin.health.StandIns;
 import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.EnumNames;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.core.value.member.MemberNames;
@@ -71,7 +72,7 @@ final class LoadOutput {
             members.row(
                     each.getMemberId(),
                     Table.orDash(client),
-                    state(each).toLowerCase(Locale.ROOT).replace('_', ' '),
+                    constant(each.getState()).toLowerCase(Locale.ROOT).replace('_', ' '),
                     rate(each.getRate()),
                     capacity(each),
                     busy(each, each.getRate()),
@@ -92,13 +93,9 @@ final class LoadOutput {
                 + (load.getMovesCount() == 0 ? "" : moves + NL + NL);
     }
 
-    private static String state(GroupLoad.Member member) {
-        return constant(member.getState(), "STATE_");
-    }
-
     /** A value of a later release is unknown too. */
-    private static String constant(Enum<?> value, String prefix) {
-        return value.name().replace(prefix, "").replaceAll("UNSPECIFIED|UNRECOGNIZED", "UNKNOWN");
+    private static String constant(Enum<?> value) {
+        return EnumNames.constant(value).replaceAll("UNSPECIFIED|UNRECOGNIZED", "UNKNOWN");
     }
 
     private static String rate(double perSecond) {
@@ -119,7 +116,7 @@ final class LoadOutput {
     /** Adds the load's keys to an object. */
     static Json json(Json object, GroupLoad load) {
         return object.put("balancing", load.getBalancing())
-                .put("verdict", constant(load.getVerdict(), "VERDICT_"))
+                .put("verdict", constant(load.getVerdict()))
                 .put("text", load.getText())
                 .put("advice", load.getAdvice())
                 .put("obstacle", load.getObstacle().isEmpty() ? null : load.getObstacle())
@@ -134,7 +131,7 @@ final class LoadOutput {
         return new Json()
                 .put("memberId", member.getMemberId())
                 .put("clientId", member.getClientId())
-                .put("state", state(member))
+                .put("state", constant(member.getState()))
                 .put("rate", member.getRate())
                 .put("rateAfter", member.getRateAfter())
                 .put("capacity", member.hasCapacity() ? member.getCapacity() : null)

@@ -1,6 +1,7 @@
 package io.muster.cli.groups;
 
 import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.EnumNames;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.core.limit.ClientText;
@@ -98,7 +99,7 @@ final class SeekOutput {
         return new Json()
                 .put("groupId", groupId)
                 .put("seekId", hasBegun ? report.getSeekId() : null)
-                .put("stage", report.getStage().name().replace("STAGE_", ""))
+                .put("stage", EnumNames.constant(report.getStage()))
                 .put("summary", report.getSummary())
                 .put("text", report.getText())
                 .put("warnings", report.getWarningsList())

@@ -1,6 +1,7 @@
 package io.muster.cli.groups;
 
 import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.EnumNames;
 import io.muster.cli.client.Json;
 import io.muster.core.limit.ClientText;
 import io.muster.rpc.proto.AdminWire.TopologyCheck;
@@ -8,7 +9,6 @@ import io.muster.rpc.proto.AdminWire.TopologyCheck.Verdict;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +22,10 @@ final class TopologyCheckOutput {
 
     /** @param groupId null if two files were compared */
     static Output of(TopologyCheck check, @Nullable String groupId, String file) {
-        String verdict = check.getVerdict().name().replace("VERDICT_", "");
         List<String> lines = new ArrayList<>();
         lines.add(ExplainOutput.wrap(
                 "Verdict: ",
-                verdict.toLowerCase(Locale.ROOT).replace('_', ' ')
+                EnumNames.words(check.getVerdict())
                         + (check.getReason().isEmpty() ? "" : ", because " + check.getReason())));
         check.getChangesList().forEach(each -> lines.add(ExplainOutput.wrap("  change  ", each)));
         check.getLossesList().forEach(each -> lines.add(ExplainOutput.wrap("  loss    ", each)));
@@ -39,7 +38,7 @@ final class TopologyCheckOutput {
         }
         Json json = new Json()
                 .put("groupId", groupId)
-                .put("verdict", verdict)
+                .put("verdict", EnumNames.constant(check.getVerdict()))
                 .put("reason", check.getReason())
                 .put("currentVersion", check.hasCurrentVersion() ? check.getCurrentVersion() : null)
                 .put("version", check.hasVersion() ? check.getVersion() : null)

@@ -1,5 +1,6 @@
 package io.muster.cli.groups;
 
+import io.muster.cli.client.EnumNames;
 import io.muster.cli.client.Json;
 import io.muster.rpc.proto.AdminWire.GroupTopology;
 import io.muster.rpc.proto.AdminWire.TopologyDifference;
@@ -31,7 +32,7 @@ final class TopologyJson {
     private static Json json(TopologyVersion version) {
         return new Json()
                 .put("version", version.getVersion())
-                .put("state", version.getState().name().replace("STATE_", ""))
+                .put("state", EnumNames.constant(version.getState()))
                 .put("approved", version.getApproved())
                 .put("since", version.hasSinceMillis() ? Json.time(version.getSinceMillis()) : null)
                 .putEach("members", version.getMembersList(), TopologyJson::json)
@@ -70,7 +71,7 @@ final class TopologyJson {
         return new Json()
                 .put("from", difference.getFromVersion())
                 .put("to", difference.getToVersion())
-                .put("verdict", difference.getVerdict().name().replace("VERDICT_", ""))
+                .put("verdict", EnumNames.constant(difference.getVerdict()))
                 .put("changes", difference.getChangesList())
                 .put("losses", difference.getLossesList())
                 .put("obstacles", difference.getObstaclesList())

@@ -1,5 +1,6 @@
 package io.muster.cli.groups;
 
+import io.muster.cli.client.EnumNames;
 import io.muster.cli.client.Table;
 import io.muster.core.limit.ClientText;
 import io.muster.core.state.HistoryMessages;
@@ -11,7 +12,6 @@ import io.muster.rpc.proto.AdminWire.TopologyVersion;
 import io.muster.support.Printable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -44,8 +44,7 @@ final class TopologyText {
 
     static String differences(GroupTopology topology) {
         return topology.getDifferencesList().stream()
-                .map(difference ->
-                        text(difference, words(difference.getVerdict().name().replace("VERDICT_", ""))))
+                .map(difference -> text(difference, EnumNames.words(difference.getVerdict())))
                 .collect(Collectors.joining(NL + NL));
     }
 
@@ -81,7 +80,7 @@ final class TopologyText {
         Table table = new Table("VERSION", "STATE", "SINCE", "THREADS", "ACTIVE TASKS", "INSTANCES");
         versions.forEach(version -> table.row(
                 version.getVersion(),
-                words(version.getState().name().replace("STATE_", "")) + (version.getApproved() ? ", approved" : ""),
+                EnumNames.words(version.getState()) + (version.getApproved() ? ", approved" : ""),
                 version.hasSinceMillis() ? RefusalOutput.toSeconds(version.getSinceMillis()) : "-",
                 version.getMembersCount(),
                 version.getMembersList().stream()
@@ -146,9 +145,5 @@ final class TopologyText {
         drift.forEach(each -> table.row(
                 each.getTopic(), each.getConfig(), Table.orDash(each.getWanted()), Table.orDash(each.getActual())));
         return table.toString();
-    }
-
-    private static String words(String constant) {
-        return constant.toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 }
