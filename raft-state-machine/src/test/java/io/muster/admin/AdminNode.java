@@ -4,10 +4,7 @@ import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.muster.admin.health.SamplerSetup;
-import io.muster.capacity.DiskReading;
-import io.muster.capacity.ShardSizes;
 import io.muster.cluster.ClusterIdentity;
-import io.muster.cluster.NodeDirectory;
 import io.muster.cluster.ShardRouter;
 import io.muster.core.GroupStory;
 import io.muster.core.claim.ClaimStatus;
@@ -24,19 +21,16 @@ import io.muster.rpc.client.AdminPeers.Peer;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.runtime.log.TenantLimit;
-import io.muster.runtime.query.ClaimCounts;
 import io.muster.runtime.query.GroupObservation;
 import io.muster.runtime.query.GroupQueries;
 import io.muster.runtime.query.GroupSelection;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.runtime.query.LeaderSnapshot;
-import io.muster.runtime.query.ShardHealth;
 import io.muster.runtime.query.TenantUsage;
 import io.muster.session.BrokerOffsets;
 import io.muster.session.BrokerTopicSettings;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.NodeIdentity;
-import io.muster.session.OneShard;
 import io.muster.session.ShardLeadership;
 import io.muster.support.Scheduler;
 import java.io.IOException;
@@ -54,7 +48,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /** A real admin service over shards whose leader and groups the test sets. */
-final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
+final class AdminNode extends IdleNode implements AutoCloseable {
     /** More than any gRPC message of Muster's may have. */
     static final int BACKUP_MEGABYTES = 80;
 
@@ -168,26 +162,6 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<Optional<ClaimCounts>> countClaims(int shard) {
-        return CompletableFuture.completedFuture(Optional.empty());
-    }
-
-    @Override
-    public Optional<DiskReading> disk() {
-        return Optional.empty();
-    }
-
-    @Override
-    public ShardHealth health(int shard) {
-        return ShardHealth.GOOD;
-    }
-
-    @Override
-    public ShardSizes sizes(int shard) {
-        return new ShardSizes(0, 0, 0);
-    }
-
-    @Override
     public void backup(boolean allowStale, OutputStream target) throws IOException {
         byte[] megabyte = new byte[1 << 20];
         for (int i = 0; i < BACKUP_MEGABYTES; i++) {
@@ -199,21 +173,6 @@ final class AdminNode extends OneShard implements LocalNode, AutoCloseable {
     @Override
     public String storeDigest(int shard) {
         return "";
-    }
-
-    @Override
-    public void transferLeadership(int shard, String toNodeId) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public CompletableFuture<Boolean> proposeNodes(NodeDirectory next) {
-        return CompletableFuture.completedFuture(false);
-    }
-
-    @Override
-    public long takeSnapshot(int shard) {
-        throw new UnsupportedOperationException();
     }
 
     @Override

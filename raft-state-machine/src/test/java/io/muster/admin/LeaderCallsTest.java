@@ -9,10 +9,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.muster.admin.health.SamplerSetup;
-import io.muster.capacity.DiskReading;
-import io.muster.capacity.ShardSizes;
 import io.muster.cluster.ClusterIdentity;
-import io.muster.cluster.NodeDirectory;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.rpc.RpcServer;
@@ -21,22 +18,15 @@ import io.muster.rpc.client.AdminPeers.Peer;
 import io.muster.rpc.client.SecretClientInterceptor;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
-import io.muster.runtime.query.ClaimCounts;
-import io.muster.runtime.query.GroupQueries;
-import io.muster.runtime.query.ShardHealth;
 import io.muster.session.ConnectedGateways;
-import io.muster.session.LocalShards;
 import io.muster.session.NodeIdentity;
-import io.muster.session.OneShard;
 import io.muster.session.ShardLeadership;
 import io.muster.support.Scheduler;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -94,13 +84,13 @@ final class LeaderCallsTest {
     private int start(String nodeId, String leaderId, List<Peer> peers) throws IOException {
         NodeIdentity identity = new NodeIdentity(
                 nodeId, new ClusterIdentity("muster", "", 1, List.of("node1", "node2")), () -> "", false);
-        LocalShards shards = new Follower(nodeId, leaderId);
+        Follower node = new Follower(nodeId, leaderId);
         AdminService service = new AdminService(
                 identity,
-                shards,
-                new NoNode(),
+                node,
+                node,
                 new AdminPeers(peers, null),
-                new ConnectedGateways(shards, timer),
+                new ConnectedGateways(node, timer),
                 new NodeEnvironment(
                         Map.of(), Map::of, Optional.empty(), Optional.empty(), Optional.empty(), SamplerSetup.OFF));
         RpcServer server = new RpcServer(0, List.of(service));
@@ -125,7 +115,7 @@ final class LeaderCallsTest {
     }
 
     /** A node with one shard, which another node leads unless the leader is itself. */
-    private final class Follower extends OneShard {
+    private final class Follower extends IdleNode {
         private final String nodeId;
         private final String leaderId;
 
@@ -143,68 +133,6 @@ final class LeaderCallsTest {
         public CompletableFuture<Response> submit(Command command) {
             submitted.add(nodeId + " " + command.groupId());
             return CompletableFuture.completedFuture(new Response.Done());
-        }
-    }
-
-    private static final class NoNode implements LocalNode {
-        @Override
-        public Set<String> liveFollowers() {
-            return Set.of();
-        }
-
-        @Override
-        public List<ShardState> shardStates() {
-            return List.of();
-        }
-
-        @Override
-        public CompletableFuture<Optional<ClaimCounts>> countClaims(int shard) {
-            return CompletableFuture.completedFuture(Optional.empty());
-        }
-
-        @Override
-        public GroupQueries leader(int shard) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Optional<DiskReading> disk() {
-            return Optional.empty();
-        }
-
-        @Override
-        public ShardHealth health(int shard) {
-            return ShardHealth.GOOD;
-        }
-
-        @Override
-        public ShardSizes sizes(int shard) {
-            return new ShardSizes(0, 0, 0);
-        }
-
-        @Override
-        public void backup(boolean allowStale, OutputStream target) throws IOException {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public String storeDigest(int shard) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void transferLeadership(int shard, String toNodeId) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public CompletableFuture<Boolean> proposeNodes(NodeDirectory next) {
-            return CompletableFuture.completedFuture(false);
-        }
-
-        @Override
-        public long takeSnapshot(int shard) {
-            throw new UnsupportedOperationException();
         }
     }
 }

@@ -3,27 +3,19 @@ package io.muster.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
-import io.muster.capacity.DiskReading;
-import io.muster.capacity.ShardSizes;
-import io.muster.cluster.NodeDirectory;
 import io.muster.rpc.GatewayStream;
 import io.muster.rpc.RecordedFrames;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.Wire;
 import io.muster.runtime.query.ClaimCounts;
-import io.muster.runtime.query.GroupQueries;
-import io.muster.runtime.query.ShardHealth;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.OneShard;
 import io.muster.support.Scheduler;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
@@ -40,7 +32,7 @@ class NodeStatusCallsTest {
     private final CompletableFuture<Optional<ClaimCounts>> claims = new CompletableFuture<>();
     private final NodeStatusCalls states = new NodeStatusCalls(
             OneShard.NODE,
-            new SlowlyDigested(digested, claims),
+            new SlowlyDigested(),
             new AdminPeers(List.of(), null),
             gateways,
             ForkJoinPool.commonPool(),
@@ -136,13 +128,7 @@ class NodeStatusCallsTest {
     }
 
     /** A node whose store is so large that its digest waits for the test. */
-    private record SlowlyDigested(CountDownLatch digested, CompletableFuture<Optional<ClaimCounts>> claims)
-            implements LocalNode {
-        @Override
-        public Set<String> liveFollowers() {
-            return Set.of();
-        }
-
+    private final class SlowlyDigested extends IdleNode {
         @Override
         public List<ShardState> shardStates() {
             return List.of(new ShardState(0, "LEADER", "node1", 1, 2, 2, -1, 1, 0));
@@ -154,31 +140,6 @@ class NodeStatusCallsTest {
         }
 
         @Override
-        public GroupQueries leader(int shard) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Optional<DiskReading> disk() {
-            return Optional.empty();
-        }
-
-        @Override
-        public ShardHealth health(int shard) {
-            return ShardHealth.GOOD;
-        }
-
-        @Override
-        public ShardSizes sizes(int shard) {
-            return new ShardSizes(0, 0, 0);
-        }
-
-        @Override
-        public void backup(boolean allowStale, OutputStream target) throws IOException {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
         public String storeDigest(int shard) {
             try {
                 digested.await();
@@ -186,21 +147,6 @@ class NodeStatusCallsTest {
                 Thread.currentThread().interrupt();
             }
             return "d" + shard;
-        }
-
-        @Override
-        public void transferLeadership(int shard, String toNodeId) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public CompletableFuture<Boolean> proposeNodes(NodeDirectory next) {
-            return CompletableFuture.completedFuture(false);
-        }
-
-        @Override
-        public long takeSnapshot(int shard) {
-            throw new UnsupportedOperationException();
         }
     }
 }
