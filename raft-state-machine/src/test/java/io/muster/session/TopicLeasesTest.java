@@ -2,26 +2,18 @@ package io.muster.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.Command;
-import io.muster.core.message.Response;
-import io.muster.core.value.claim.ClaimMarks;
 import io.muster.rpc.RecordedFrames;
 import io.muster.rpc.proto.Wire;
-import io.muster.runtime.port.TopicReport;
-import io.muster.runtime.query.GroupSummary;
 import io.muster.support.Scheduler;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class TopicLeasesTest {
     private final RecordedFrames gateway = new RecordedFrames();
     private final Scheduler timer = new Scheduler("timer");
-    private final NoShards shards = new NoShards();
+    private final OneShard shards = new OneShard();
     private final ConnectedGateway holder = gateway.gateway(new ConnectedGateways(shards, timer), shards);
     private final TopicLeases leases = new TopicLeases(List.of(holder), any -> false, shards);
 
@@ -75,57 +67,5 @@ class TopicLeasesTest {
                 .map(Wire.NodeFrame::getTopicLease)
                 .map(lease -> "+" + lease.getAddedList() + " -" + lease.getRemovedList())
                 .containsExactly("+[dropped, kept] -[]", "+[new] -[dropped]", "+[kept, new] -[]");
-    }
-
-    /** A node without shards of its own. */
-    private static final class NoShards implements LocalShards {
-        @Override
-        public int count() {
-            return 1;
-        }
-
-        @Override
-        public long lastTermLed(int shard) {
-            return leadership(shard).term();
-        }
-
-        @Override
-        public ShardLeadership leadership(int shard) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public CompletableFuture<Response> submit(Command command) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public CompletableFuture<List<GroupSummary>> listGroups(int shard) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public CompletableFuture<Response> raiseFeatureLevel(int shard, int level) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void holdSessions(Predicate<String> groupIds) {}
-
-        @Override
-        public void gatewayLost(Duration ago) {}
-
-        @Override
-        public void topicsCreated() {}
-
-        @Override
-        public ClaimMarks claimMarks(int shard) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void topicsReported(int shard, TopicReport report) {
-            throw new UnsupportedOperationException();
-        }
     }
 }
