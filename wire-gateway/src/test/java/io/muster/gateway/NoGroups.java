@@ -5,8 +5,6 @@ import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.coordinator.FakeCoordinator;
-import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** A coordinator without groups. */
@@ -21,17 +19,4 @@ public class NoGroups extends FakeCoordinator {
     public boolean owns(String groupId) {
         return false;
     }
-
-    @Override
-    public boolean ownershipKnown(String groupId) {
-        return true;
-    }
-
-    @Override
-    public CompletableFuture<GroupListings> listGroups() {
-        return CompletableFuture.completedFuture(new GroupListings(List.of(), true));
-    }
-
-    @Override
-    public void topicsChanged(Set<String> names, Set<String> deleted) {}
 }

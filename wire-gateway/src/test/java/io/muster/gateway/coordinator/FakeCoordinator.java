@@ -6,10 +6,11 @@ import io.muster.core.value.GroupError;
 import io.muster.core.value.member.ShardTime;
 import io.muster.session.GatewayWarning;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-/** A coordinator that always has a leader, and ignores what the gateway reports. */
+/** A coordinator that always has a leader, lists no groups, and ignores what the gateway reports. */
 public abstract class FakeCoordinator implements Coordinator {
     private final ObservedGroups observed = new ObservedGroups(System::nanoTime);
     private final LimitReports limits = new LimitReports(System::nanoTime);
@@ -29,6 +30,19 @@ public abstract class FakeCoordinator implements Coordinator {
     public boolean hasLeader(String groupId) {
         return true;
     }
+
+    @Override
+    public boolean ownershipKnown(String groupId) {
+        return true;
+    }
+
+    @Override
+    public CompletableFuture<GroupListings> listGroups() {
+        return CompletableFuture.completedFuture(new GroupListings(List.of(), true));
+    }
+
+    @Override
+    public void topicsChanged(Set<String> names, Set<String> deleted) {}
 
     @Override
     public void onEpochBump(long producerId, int endedEpoch) {}

@@ -6,8 +6,6 @@ import io.muster.core.value.GroupError;
 import io.muster.gateway.coordinator.FakeCoordinator;
 import io.muster.wire.CommandCodec;
 import java.util.EnumSet;
-import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** A coordinator that owns one group, has each command go over the wire and back, and refuses it. */
@@ -35,17 +33,4 @@ final class FuzzedGroups extends FakeCoordinator {
     public boolean owns(String groupId) {
         return groupId.equals(OWNED);
     }
-
-    @Override
-    public boolean ownershipKnown(String groupId) {
-        return true;
-    }
-
-    @Override
-    public CompletableFuture<GroupListings> listGroups() {
-        return CompletableFuture.completedFuture(new GroupListings(List.of(), true));
-    }
-
-    @Override
-    public void topicsChanged(Set<String> names, Set<String> deleted) {}
 }

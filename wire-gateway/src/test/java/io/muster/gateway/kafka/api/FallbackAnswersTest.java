@@ -3,11 +3,11 @@ package io.muster.gateway.kafka.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.api.heartbeat.FixedAnswer;
 import io.muster.gateway.message.ClientSoftware;
 import io.muster.gateway.message.ErrorResponses;
 import io.muster.gateway.message.KafkaFrames;
@@ -244,7 +244,7 @@ class FallbackAnswersTest {
     }
 
     private static Api api(LiveBrokers live) {
-        return OpenSession.allApis(new Owner(), live);
+        return OpenSession.allApis(new FixedAnswer(new Response.Done()), live);
     }
 
     private MetadataResponseData metadata(short version, String softwareName) throws MalformedRequestException {
@@ -315,20 +315,13 @@ class FallbackAnswersTest {
                         .setPartitions(List.of(new FetchRequestData.FetchPartition().setPartition(7)))));
     }
 
-    private static final class Owner extends GroupOwner {
-        @Override
-        public CompletableFuture<Response> submit(Command command) {
-            return CompletableFuture.completedFuture(new Response.Done());
-        }
-    }
-
     /** Its broker has been abandoned. */
     private static final class Session extends OpenSession {
         private ClientSoftware software = ClientSoftware.JAVA;
         private short metadataVersion = ApiKeys.METADATA.latestVersion();
 
         Session() {
-            super(new Owner());
+            super(new FixedAnswer(new Response.Done()));
         }
 
         @Override

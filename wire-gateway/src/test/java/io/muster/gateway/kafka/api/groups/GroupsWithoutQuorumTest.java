@@ -2,13 +2,12 @@ package io.muster.gateway.kafka.api.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.Route;
-import io.muster.gateway.kafka.api.GroupOwner;
 import io.muster.gateway.kafka.api.OpenSession;
+import io.muster.gateway.kafka.api.heartbeat.FixedAnswer;
 import io.muster.gateway.message.KafkaFrames;
 import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.message.MalformedRequestException;
@@ -41,13 +40,8 @@ class GroupsWithoutQuorumTest {
             String what, String groupId, String state, @Nullable String instanceId, Errors expected)
             throws MalformedRequestException {
         // Given
-        GroupOwner coordinator = new GroupOwner() {
-            @Override
-            public CompletableFuture<Response> submit(Command command) {
-                return CompletableFuture.completedFuture(
-                        new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, "The shard has no leader."));
-            }
-        };
+        FixedAnswer coordinator =
+                new FixedAnswer(new Response.Refused(GroupError.COORDINATOR_NOT_AVAILABLE, "The shard has no leader."));
         DescribedGroup onBroker = new DescribedGroup()
                 .setGroupId(groupId)
                 .setGroupState(state)

@@ -10,10 +10,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** A coordinator that has one answer to every command. */
-final class FixedAnswer extends GroupOwner {
+public final class FixedAnswer extends GroupOwner {
     private final Response answer;
 
-    FixedAnswer(Response answer) {
+    public FixedAnswer(Response answer) {
         this.answer = answer;
     }
 
