@@ -317,16 +317,11 @@ class FallbackAnswersTest {
 
     /** Its broker has been abandoned. */
     private static final class Session extends OpenSession {
-        private ClientSoftware software = ClientSoftware.JAVA;
         private short metadataVersion = ApiKeys.METADATA.latestVersion();
 
         Session() {
             super(new FixedAnswer(new Response.Done()));
-        }
-
-        @Override
-        public ClientSoftware software() {
-            return software;
+            software = ClientSoftware.JAVA;
         }
 
         @Override

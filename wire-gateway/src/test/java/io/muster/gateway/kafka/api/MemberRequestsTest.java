@@ -8,7 +8,6 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
-import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.Route;
@@ -39,7 +38,7 @@ class MemberRequestsTest {
     private static final short VERSION = 1;
 
     private final Superseding coordinator = new Superseding();
-    private final Session session = new Session(coordinator);
+    private final OpenSession session = new OpenSession(coordinator);
 
     static List<ApiMessage> requests() {
         return List.of(
@@ -77,11 +76,11 @@ class MemberRequestsTest {
     @MethodSource("requests")
     void request_namesItsConnection_andFailsIfThatIsSuperseded(ApiMessage request) throws MalformedRequestException {
         // Given
-        session.advance(Duration.ofSeconds(7));
+        session.thread.advance(Duration.ofSeconds(7));
 
         // When
         CompletableFuture<ApiMessage> answer = send(request, session);
-        var unused = send(request, new Session(coordinator));
+        var unused = send(request, new OpenSession(coordinator));
 
         // Then
         assertThat(coordinator.asked)
@@ -105,7 +104,7 @@ class MemberRequestsTest {
                 .isEqualTo("t");
     }
 
-    private CompletableFuture<ApiMessage> send(ApiMessage request, Session on) throws MalformedRequestException {
+    private CompletableFuture<ApiMessage> send(ApiMessage request, OpenSession on) throws MalformedRequestException {
         ApiKeys key = ApiKeys.forId(request.apiKey());
         Api api = OpenSession.allApis(coordinator, new LiveBrokers(OpenSession.brokers(1), broker -> false));
         boolean hasReason = request instanceof LeaveGroupRequestData leave
@@ -122,22 +121,6 @@ class MemberRequestsTest {
         public CompletableFuture<Response> submit(Command command) {
             asked.add((MemberRequest) command);
             return CompletableFuture.completedFuture(new Response.Refused(GroupError.CONNECTION_SUPERSEDED, "late"));
-        }
-    }
-
-    /** A connection to a broker that refuses nothing. */
-    private static final class Session extends OpenSession {
-        Session(Coordinator coordinator) {
-            super(coordinator);
-        }
-
-        void advance(Duration by) {
-            thread.advance(by);
-        }
-
-        @Override
-        public CompletableFuture<ApiMessage> call(ApiKeys api, short version, ApiMessage request) {
-            return CompletableFuture.completedFuture(api.messageType.newResponse());
         }
     }
 }

@@ -31,16 +31,17 @@ import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** A client's connection, and the broker behind it, which knows all versions. */
-public abstract class OpenSession implements ClientSession, ClientUpstream {
+/** A client's connection, and the broker behind it, which knows all versions and refuses nothing. */
+public class OpenSession implements ClientSession, ClientUpstream {
     public final VirtualThread thread = new VirtualThread();
+    public ClientSoftware software = ClientSoftware.OTHER;
     private final ConnectedMember connectedMember = new ConnectedMember();
     private final OffsetRequests offsets;
     private final CachedCoordinators cachedCoordinators = new CachedCoordinators(System.nanoTime());
     private final Permissions permissions = new Permissions(
             this, new PermissionRefresh(Duration.ofMinutes(1), thread::nanoTime, () -> 0), PermissionMemory.ofHeap());
 
-    protected OpenSession(Coordinator coordinator) {
+    public OpenSession(Coordinator coordinator) {
         this.offsets = new OffsetRequests(new DirectCoordinator(coordinator::submit), this, new TopicNames(), thread);
     }
 
@@ -76,6 +77,11 @@ public abstract class OpenSession implements ClientSession, ClientUpstream {
     }
 
     @Override
+    public CompletableFuture<ApiMessage> call(ApiKeys api, short version, ApiMessage request) {
+        return CompletableFuture.completedFuture(api.messageType.newResponse());
+    }
+
+    @Override
     public short maxVersion(ApiKeys api) {
         return api.latestVersion();
     }
@@ -92,7 +98,7 @@ public abstract class OpenSession implements ClientSession, ClientUpstream {
 
     @Override
     public ClientSoftware software() {
-        return ClientSoftware.OTHER;
+        return software;
     }
 
     @Override

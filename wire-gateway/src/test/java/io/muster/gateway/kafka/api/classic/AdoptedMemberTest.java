@@ -240,15 +240,9 @@ final class AdoptedMemberTest {
 
     /** Its broker refuses the probe for its protocols, which shows that the client may join. */
     private static final class Session extends OpenSession {
-        private ClientSoftware software = ClientSoftware.JAVA;
-
         Session(Leader leader) {
             super(leader);
-        }
-
-        @Override
-        public ClientSoftware software() {
-            return software;
+            software = ClientSoftware.JAVA;
         }
 
         @Override

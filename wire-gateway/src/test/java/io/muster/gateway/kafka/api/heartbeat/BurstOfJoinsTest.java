@@ -98,11 +98,6 @@ final class BurstOfJoinsTest {
             public int brokerId() {
                 return brokerId;
             }
-
-            @Override
-            public CompletableFuture<ApiMessage> call(ApiKeys key, short version, ApiMessage request) {
-                return CompletableFuture.completedFuture(key.messageType.newResponse());
-            }
         };
     }
 }

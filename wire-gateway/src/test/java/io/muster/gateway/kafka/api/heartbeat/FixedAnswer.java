@@ -6,8 +6,6 @@ import io.muster.gateway.kafka.api.GroupOwner;
 import io.muster.gateway.kafka.api.OpenSession;
 import io.muster.gateway.message.ClientSoftware;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ApiMessage;
 
 /** A coordinator that has one answer to every command. */
 public final class FixedAnswer extends GroupOwner {
@@ -24,16 +22,8 @@ public final class FixedAnswer extends GroupOwner {
 
     /** A connection of this client, whose broker allows everything. */
     OpenSession sessionOf(ClientSoftware client) {
-        return new OpenSession(this) {
-            @Override
-            public ClientSoftware software() {
-                return client;
-            }
-
-            @Override
-            public CompletableFuture<ApiMessage> call(ApiKeys api, short version, ApiMessage request) {
-                return CompletableFuture.completedFuture(api.messageType.newResponse());
-            }
-        };
+        OpenSession session = new OpenSession(this);
+        session.software = client;
+        return session;
     }
 }

@@ -112,7 +112,7 @@ class HeartbeatAuthorizerTest {
         // Given
         assertThat(send(session, join())).isEqualTo(Errors.NONE);
         session.read = Errors.GROUP_AUTHORIZATION_FAILED;
-        session.advance(Duration.ofMinutes(1));
+        session.thread.advance(Duration.ofMinutes(1));
         session.answers = false;
         assertThat(send(session, keepAlive())).isEqualTo(Errors.NONE);
         session.answers = true;
@@ -192,7 +192,7 @@ class HeartbeatAuthorizerTest {
             // When
             session.asked.clear();
             for (int second = 0; second < 60; second++) {
-                session.advance(Duration.ofSeconds(1));
+                session.thread.advance(Duration.ofSeconds(1));
                 assertThat(send(session, keepAlive())).isEqualTo(Errors.NONE);
             }
 
@@ -208,7 +208,7 @@ class HeartbeatAuthorizerTest {
         session.read = Errors.GROUP_AUTHORIZATION_FAILED;
 
         // When
-        session.advance(Duration.ofMinutes(1));
+        session.thread.advance(Duration.ofMinutes(1));
         assertThat(send(session, keepAlive())).isEqualTo(Errors.NONE);
         coordinator.received.clear();
 
@@ -280,7 +280,7 @@ class HeartbeatAuthorizerTest {
         // When
         CompletableFuture<Response> answer =
                 new HeartbeatAuthorizer(new RememberedMembers(1, 1, () -> 0L)).redact(session, naming("open"));
-        session.advance(Answers.PERMISSION_TIMEOUT);
+        session.thread.advance(Answers.PERMISSION_TIMEOUT);
 
         // Then
         assertThat(answer).isCompletedWithValue(new Response.Refused(GroupError.INVALID_REQUEST, "redacted"));
@@ -311,7 +311,7 @@ class HeartbeatAuthorizerTest {
         Route route = api.route(KafkaRequest.parse(frame), on);
         CompletableFuture<ApiMessage> answer = ((Route.Answer) route).message();
         if (!answer.isDone()) {
-            on.advance(Answers.PERMISSION_TIMEOUT);
+            on.thread.advance(Answers.PERMISSION_TIMEOUT);
         }
         assertThat(answer).isDone();
         return Errors.forCode(((ConsumerGroupHeartbeatResponseData) answer.join()).errorCode());
@@ -369,10 +369,6 @@ class HeartbeatAuthorizerTest {
 
         Session(Coordinator coordinator) {
             super(coordinator);
-        }
-
-        void advance(Duration time) {
-            thread.advance(time);
         }
 
         @Override

@@ -44,7 +44,7 @@ class MovedCoordinatorsTest {
         assertThat(session.asked).isEmpty();
 
         // When
-        session.advance(Duration.ofMinutes(1));
+        session.thread.advance(Duration.ofMinutes(1));
 
         // Then
         assertThat(send(keepAlive())).isEqualTo(Errors.NOT_COORDINATOR);
@@ -130,7 +130,7 @@ class MovedCoordinatorsTest {
         Route route = api.route(OpenSession.request(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, heartbeat), session);
         CompletableFuture<ApiMessage> answer = ((Route.Answer) route).message();
         if (!answer.isDone()) {
-            session.advance(Duration.ofMillis(500));
+            session.thread.advance(Duration.ofMillis(500));
         }
         return Errors.forCode(((ConsumerGroupHeartbeatResponseData) answer.join()).errorCode());
     }
@@ -172,10 +172,6 @@ class MovedCoordinatorsTest {
 
         Session(Coordinator coordinator) {
             super(coordinator);
-        }
-
-        void advance(Duration time) {
-            thread.advance(time);
         }
 
         @Override

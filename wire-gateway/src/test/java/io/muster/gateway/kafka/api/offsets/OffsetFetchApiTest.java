@@ -196,15 +196,9 @@ class OffsetFetchApiTest {
     private static final class Session extends OpenSession {
         private final List<OffsetFetchRequestData> sent = new ArrayList<>();
         private Errors error = Errors.NONE;
-        private ClientSoftware software = ClientSoftware.OTHER;
 
         Session(Coordinator coordinator) {
             super(coordinator);
-        }
-
-        @Override
-        public ClientSoftware software() {
-            return software;
         }
 
         @Override

@@ -157,15 +157,9 @@ class OvertakenCommitsTest {
     }
 
     private static final class Session extends OpenSession {
-        private ClientSoftware software = ClientSoftware.LIBRDKAFKA;
-
         Session() {
             super(new NoGroups());
-        }
-
-        @Override
-        public ClientSoftware software() {
-            return software;
+            software = ClientSoftware.LIBRDKAFKA;
         }
 
         @Override
