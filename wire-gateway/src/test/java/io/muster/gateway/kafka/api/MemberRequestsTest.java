@@ -11,10 +11,7 @@ import io.muster.core.value.GroupError;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.Route;
-import io.muster.gateway.message.KafkaFrames;
-import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.message.MalformedRequestException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,8 +107,7 @@ class MemberRequestsTest {
         boolean hasReason = request instanceof LeaveGroupRequestData leave
                 && !leave.members().isEmpty();
         short version = hasReason ? key.latestVersion() : (short) Math.max(VERSION, key.oldestVersion());
-        ByteBuffer frame = KafkaFrames.request(key, version, "client", 1, request);
-        return ((Route.Answer) api.route(KafkaRequest.parse(frame.position(KafkaFrames.LENGTH_BYTES)), on)).message();
+        return ((Route.Answer) api.route(OpenSession.request(key, version, request), on)).message();
     }
 
     private static final class Superseding extends GroupOwner {

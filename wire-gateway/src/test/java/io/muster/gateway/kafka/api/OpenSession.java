@@ -47,8 +47,18 @@ public class OpenSession implements ClientSession, ClientUpstream {
 
     /** A request as it arrives. */
     public static KafkaRequest request(ApiKeys api, int version, ApiMessage body) throws MalformedRequestException {
+        return KafkaRequest.parse(frameWithoutLength(api, version, body));
+    }
+
+    /** The same with a deadline on the session's virtual clock. */
+    public static KafkaRequest request(ApiKeys api, int version, ApiMessage body, long deadlineNanos)
+            throws MalformedRequestException {
+        return KafkaRequest.parse(frameWithoutLength(api, version, body), deadlineNanos);
+    }
+
+    private static ByteBuffer frameWithoutLength(ApiKeys api, int version, ApiMessage body) {
         ByteBuffer frame = KafkaFrames.request(api, (short) version, "client", 1, body);
-        return KafkaRequest.parse(frame.position(frame.position() + KafkaFrames.LENGTH_BYTES));
+        return frame.position(frame.position() + KafkaFrames.LENGTH_BYTES);
     }
 
     /** Brokers with ids from 0, shown from {@code gateway:9000} on. */

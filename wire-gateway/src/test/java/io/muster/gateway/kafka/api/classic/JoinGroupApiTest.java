@@ -12,10 +12,7 @@ import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.GroupOwner;
 import io.muster.gateway.kafka.api.OpenSession;
 import io.muster.gateway.kafka.api.common.HiddenMembers;
-import io.muster.gateway.message.KafkaFrames;
-import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.message.MalformedRequestException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -121,9 +118,7 @@ class JoinGroupApiTest {
                 .setSessionTimeoutMs(10_000)
                 .setProtocolType("consumer");
         request.protocols().add(new JoinGroupRequestProtocol().setName("range").setMetadata(new byte[] {0}));
-        ByteBuffer frame = KafkaFrames.request(ApiKeys.JOIN_GROUP, VERSION, "client", 1, request);
-        frame.position(frame.position() + KafkaFrames.LENGTH_BYTES);
-        Route route = api.route(KafkaRequest.parse(frame), session);
+        Route route = api.route(OpenSession.request(ApiKeys.JOIN_GROUP, VERSION, request), session);
         return (JoinGroupResponseData) ((Route.Answer) route).message().join();
     }
 

@@ -9,7 +9,6 @@ import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.GroupOwner;
 import io.muster.gateway.kafka.api.OpenSession;
-import io.muster.gateway.message.KafkaFrames;
 import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.message.MalformedRequestException;
 import java.util.ArrayList;
@@ -98,9 +97,8 @@ class AlterConfigsApiTest {
     }
 
     private AlterConfigsResponseData alter(AlterConfigsRequestData request) throws MalformedRequestException {
-        KafkaRequest parsed = KafkaRequest.parse(
-                KafkaFrames.request(ApiKeys.ALTER_CONFIGS, ApiKeys.ALTER_CONFIGS.latestVersion(), "client", 1, request)
-                        .position(KafkaFrames.LENGTH_BYTES));
+        KafkaRequest parsed =
+                OpenSession.request(ApiKeys.ALTER_CONFIGS, ApiKeys.ALTER_CONFIGS.latestVersion(), request);
         Route.Answer route = (Route.Answer) new AlterConfigsApi(new GroupConfigOwners(
                         groups, (groupIds, brokerId) -> CompletableFuture.completedFuture(Set.of())))
                 .route(parsed, broker);

@@ -21,10 +21,7 @@ import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.GroupOwner;
 import io.muster.gateway.kafka.api.OpenSession;
-import io.muster.gateway.message.KafkaFrames;
-import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.message.MalformedRequestException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -298,9 +295,8 @@ class GroupConfigApisTest {
 
     private CompletableFuture<ApiMessage> underWay(Api api, short version, ApiMessage request)
             throws MalformedRequestException {
-        ByteBuffer frame = KafkaFrames.request(ApiKeys.forId(request.apiKey()), version, "client", 1, request);
-        Route route =
-                api.route(KafkaRequest.parse(frame.position(KafkaFrames.LENGTH_BYTES), TIMEOUT.toNanos()), upstream);
+        Route route = api.route(
+                OpenSession.request(ApiKeys.forId(request.apiKey()), version, request, TIMEOUT.toNanos()), upstream);
         return ((Route.Answer) route).message();
     }
 

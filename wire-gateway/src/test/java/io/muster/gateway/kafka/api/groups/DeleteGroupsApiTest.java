@@ -8,10 +8,7 @@ import io.muster.core.value.GroupError;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.OneAfterAnother;
 import io.muster.gateway.kafka.api.OpenSession;
-import io.muster.gateway.message.KafkaFrames;
-import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.message.MalformedRequestException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -72,13 +69,8 @@ class DeleteGroupsApiTest {
     }
 
     private CompletableFuture<Errors> delete() throws MalformedRequestException {
-        ByteBuffer frame = KafkaFrames.request(
-                ApiKeys.DELETE_GROUPS,
-                (short) 2,
-                "client",
-                1,
-                new DeleteGroupsRequestData().setGroupsNames(List.of("g")));
-        Route route = api.route(KafkaRequest.parse(frame.position(KafkaFrames.LENGTH_BYTES), DEADLINE_NANOS), session);
+        ApiMessage request = new DeleteGroupsRequestData().setGroupsNames(List.of("g"));
+        Route route = api.route(OpenSession.request(ApiKeys.DELETE_GROUPS, 2, request, DEADLINE_NANOS), session);
         return ((Route.Answer) route)
                 .message()
                 .thenApply(message -> Errors.forCode(

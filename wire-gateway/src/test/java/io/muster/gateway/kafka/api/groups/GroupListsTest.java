@@ -12,12 +12,9 @@ import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.GroupOwner;
 import io.muster.gateway.kafka.api.OpenSession;
-import io.muster.gateway.message.KafkaFrames;
-import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.message.MalformedRequestException;
 import io.muster.gateway.upstream.VirtualBrokers;
 import io.muster.runtime.query.GroupSummary;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.acl.AclOperation;
@@ -184,8 +181,7 @@ class GroupListsTest {
     }
 
     private ApiMessage answer(Api api, short version, ApiMessage request) throws MalformedRequestException {
-        ByteBuffer frame = KafkaFrames.request(ApiKeys.forId(request.apiKey()), version, "client", 1, request);
-        Route route = api.route(KafkaRequest.parse(frame.position(KafkaFrames.LENGTH_BYTES)), session);
+        Route route = api.route(OpenSession.request(ApiKeys.forId(request.apiKey()), version, request), session);
         return ((Route.Answer) route).message().join();
     }
 

@@ -8,10 +8,7 @@ import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.OpenSession;
 import io.muster.gateway.kafka.api.heartbeat.FixedAnswer;
-import io.muster.gateway.message.KafkaFrames;
-import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.message.MalformedRequestException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
@@ -56,15 +53,10 @@ class GroupsWithoutQuorumTest {
             }
         };
         Api api = new ConsumerGroupDescribeApi(coordinator);
-        ByteBuffer frame = KafkaFrames.request(
-                ApiKeys.CONSUMER_GROUP_DESCRIBE,
-                (short) 1,
-                "client",
-                1,
-                new ConsumerGroupDescribeRequestData().setGroupIds(List.of(groupId)));
+        ApiMessage request = new ConsumerGroupDescribeRequestData().setGroupIds(List.of(groupId));
 
         // When
-        Route route = api.route(KafkaRequest.parse(frame.position(KafkaFrames.LENGTH_BYTES)), session);
+        Route route = api.route(OpenSession.request(ApiKeys.CONSUMER_GROUP_DESCRIBE, 1, request), session);
 
         // Then
         var answer = (ConsumerGroupDescribeResponseData)

@@ -8,10 +8,8 @@ import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.OpenSession;
 import io.muster.gateway.kafka.permissions.RememberedMembers;
 import io.muster.gateway.message.ClientSoftware;
-import io.muster.gateway.message.KafkaFrames;
 import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.message.MalformedRequestException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
@@ -65,7 +63,6 @@ class RepeatedNoticesTest {
                 .setGroupId("g")
                 .setMemberId("m")
                 .setMemberEpoch(3);
-        ByteBuffer frame = KafkaFrames.request(ApiKeys.STREAMS_GROUP_HEARTBEAT, (short) 0, "client", 1, body);
-        return KafkaRequest.parse(frame.position(frame.position() + KafkaFrames.LENGTH_BYTES), deadline.toNanos());
+        return OpenSession.request(ApiKeys.STREAMS_GROUP_HEARTBEAT, 0, body, deadline.toNanos());
     }
 }

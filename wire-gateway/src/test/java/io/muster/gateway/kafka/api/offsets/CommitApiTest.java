@@ -10,8 +10,6 @@ import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.GroupOwner;
 import io.muster.gateway.kafka.api.OpenSession;
-import io.muster.gateway.message.KafkaFrames;
-import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.message.MalformedRequestException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -193,9 +191,8 @@ class CommitApiTest {
                 .setTopics(List.of(new OffsetCommitRequestTopic()
                         .setName("t")
                         .setPartitions(List.of(new OffsetCommitRequestPartition().setCommittedOffset(1)))));
-        ByteBuffer frame = KafkaFrames.request(ApiKeys.OFFSET_COMMIT, version, "client", 1, request);
         return new OffsetCommitApi(coordinator)
-                .route(KafkaRequest.parse(frame.position(KafkaFrames.LENGTH_BYTES)), session);
+                .route(OpenSession.request(ApiKeys.OFFSET_COMMIT, version, request), session);
     }
 
     private static OffsetCommitResponseData answer(Errors error) {

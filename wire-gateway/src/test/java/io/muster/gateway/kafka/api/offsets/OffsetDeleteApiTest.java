@@ -10,10 +10,7 @@ import io.muster.gateway.coordinator.ObservedGroups;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.GroupOwner;
 import io.muster.gateway.kafka.api.OpenSession;
-import io.muster.gateway.message.KafkaFrames;
-import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.message.MalformedRequestException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -143,8 +140,7 @@ class OffsetDeleteApiTest {
                             .setName(topic)
                             .setPartitions(List.of(new OffsetDeleteRequestPartition())));
         }
-        ByteBuffer frame = KafkaFrames.request(ApiKeys.OFFSET_DELETE, (short) 0, "client", 1, request);
-        Route route = api.route(KafkaRequest.parse(frame.position(KafkaFrames.LENGTH_BYTES)), session);
+        Route route = api.route(OpenSession.request(ApiKeys.OFFSET_DELETE, 0, request), session);
         return (OffsetDeleteResponseData) ((Route.Answer) route).message().join();
     }
 

@@ -10,10 +10,7 @@ import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.GroupOwner;
 import io.muster.gateway.kafka.api.OpenSession;
 import io.muster.gateway.message.ClientSoftware;
-import io.muster.gateway.message.KafkaFrames;
-import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.message.MalformedRequestException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -163,9 +160,7 @@ class OffsetFetchApiTest {
 
     private Route route(OffsetFetchRequestGroup... groups) throws MalformedRequestException {
         OffsetFetchRequestData request = new OffsetFetchRequestData().setGroups(List.of(groups));
-        ByteBuffer frame = KafkaFrames.request(ApiKeys.OFFSET_FETCH, VERSION, "client", 1, request);
-        frame.position(frame.position() + KafkaFrames.LENGTH_BYTES);
-        return api.route(KafkaRequest.parse(frame), session);
+        return api.route(OpenSession.request(ApiKeys.OFFSET_FETCH, VERSION, request), session);
     }
 
     private static OffsetFetchRequestGroup group(String groupId, @Nullable String memberId, int memberEpoch) {
