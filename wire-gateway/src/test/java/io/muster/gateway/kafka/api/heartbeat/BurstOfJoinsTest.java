@@ -10,7 +10,6 @@ import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.GroupOwner;
 import io.muster.gateway.kafka.api.OpenSession;
 import io.muster.gateway.kafka.api.common.MemberRequests;
-import io.muster.gateway.kafka.permissions.RememberedMembers;
 import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.message.MalformedRequestException;
 import java.time.Duration;
@@ -34,10 +33,7 @@ final class BurstOfJoinsTest {
             return submitted.computeIfAbsent(command.groupId(), groupId -> new CompletableFuture<>());
         }
     };
-    private final ConsumerGroupHeartbeatApi api = new ConsumerGroupHeartbeatApi(
-            coordinator,
-            new RememberedMembers(10_000, Long.MAX_VALUE, () -> 0L),
-            UnansweredQuestions.runner(coordinator));
+    private final ConsumerGroupHeartbeatApi api = UnansweredQuestions.consumerApi(coordinator);
     private final OpenSession session = sessionAt(0);
 
     @BeforeEach

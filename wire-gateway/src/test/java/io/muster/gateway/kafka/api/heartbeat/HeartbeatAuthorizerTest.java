@@ -44,10 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class HeartbeatAuthorizerTest {
     private final RecordingCoordinator coordinator = new RecordingCoordinator();
-    private final ConsumerGroupHeartbeatApi api = new ConsumerGroupHeartbeatApi(
-            coordinator,
-            new RememberedMembers(10_000, Long.MAX_VALUE, () -> 0L),
-            UnansweredQuestions.runner(coordinator));
+    private final ConsumerGroupHeartbeatApi api = UnansweredQuestions.consumerApi(coordinator);
     private final Session session = new Session(coordinator);
 
     static List<Supplier<IOException>> unknown() {

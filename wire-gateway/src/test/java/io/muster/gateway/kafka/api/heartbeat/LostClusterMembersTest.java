@@ -7,7 +7,6 @@ import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.OpenSession;
-import io.muster.gateway.kafka.permissions.RememberedMembers;
 import io.muster.gateway.message.ClientSoftware;
 import io.muster.gateway.message.MalformedRequestException;
 import java.time.Duration;
@@ -91,10 +90,7 @@ class LostClusterMembersTest {
 
     private static CompletableFuture<Errors> heartbeat(
             FixedAnswer coordinator, OpenSession session, String groupId, int epoch) throws MalformedRequestException {
-        ConsumerGroupHeartbeatApi api = new ConsumerGroupHeartbeatApi(
-                coordinator,
-                new RememberedMembers(10_000, Long.MAX_VALUE, () -> 0L),
-                UnansweredQuestions.runner(coordinator));
+        ConsumerGroupHeartbeatApi api = UnansweredQuestions.consumerApi(coordinator);
         ConsumerGroupHeartbeatRequestData heartbeat = new ConsumerGroupHeartbeatRequestData()
                 .setGroupId(groupId)
                 .setMemberId("m")

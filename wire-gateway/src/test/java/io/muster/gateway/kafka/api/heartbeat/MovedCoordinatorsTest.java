@@ -11,7 +11,6 @@ import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.GroupOwner;
 import io.muster.gateway.kafka.api.OpenSession;
-import io.muster.gateway.kafka.permissions.RememberedMembers;
 import io.muster.gateway.message.MalformedRequestException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,10 +118,7 @@ class MovedCoordinatorsTest {
 
     private MovedCoordinators before(int brokerCount) {
         return new MovedCoordinators(
-                new ConsumerGroupHeartbeatApi(
-                        coordinator,
-                        new RememberedMembers(10_000, Long.MAX_VALUE, () -> 0L),
-                        UnansweredQuestions.runner(coordinator)),
+                UnansweredQuestions.consumerApi(coordinator),
                 new LiveBrokers(OpenSession.brokers(brokerCount), silent::contains));
     }
 

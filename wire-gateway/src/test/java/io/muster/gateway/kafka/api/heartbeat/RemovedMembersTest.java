@@ -6,7 +6,6 @@ import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.OpenSession;
-import io.muster.gateway.kafka.permissions.RememberedMembers;
 import io.muster.gateway.message.ClientSoftware;
 import io.muster.gateway.message.MalformedRequestException;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -33,10 +32,7 @@ class RemovedMembersTest {
         // Given
         FixedAnswer coordinator = new FixedAnswer(new Response.Refused(refusal, "the reason"));
         OpenSession session = coordinator.sessionOf(client);
-        ConsumerGroupHeartbeatApi api = new ConsumerGroupHeartbeatApi(
-                coordinator,
-                new RememberedMembers(10_000, Long.MAX_VALUE, () -> 0L),
-                UnansweredQuestions.runner(coordinator));
+        ConsumerGroupHeartbeatApi api = UnansweredQuestions.consumerApi(coordinator);
         ConsumerGroupHeartbeatRequestData heartbeat = new ConsumerGroupHeartbeatRequestData()
                 .setGroupId("g")
                 .setMemberId("m")
