@@ -15,8 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.apache.kafka.common.message.ApiVersionsRequestData;
-import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -155,11 +153,7 @@ final class ClosedConnectionsTest {
     }
 
     private void joinAs(String name) throws IOException {
-        client.send(
-                        ApiKeys.API_VERSIONS,
-                        3,
-                        1,
-                        new ApiVersionsRequestData().setClientSoftwareName(name).setClientSoftwareVersion("2"))
+        client.send(ApiKeys.API_VERSIONS, 3, 1, SampleRequests.software(name, "2"))
                 .receive();
         send(ConsumerHeartbeat.JOIN_EPOCH);
         groups.await(ConsumerHeartbeat.class, ConsumerHeartbeat::joins);
@@ -218,14 +212,7 @@ final class ClosedConnectionsTest {
     }
 
     private void send(int epoch) throws IOException {
-        client.send(
-                ApiKeys.CONSUMER_GROUP_HEARTBEAT,
-                1,
-                epoch,
-                new ConsumerGroupHeartbeatRequestData()
-                        .setGroupId("g")
-                        .setMemberId("m")
-                        .setMemberEpoch(epoch));
+        client.send(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, epoch, SampleRequests.heartbeat("m", epoch));
     }
 
     private void answer(int epoch) {

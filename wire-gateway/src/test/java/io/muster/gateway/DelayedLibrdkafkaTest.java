@@ -11,14 +11,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.apache.kafka.common.message.ApiVersionsRequestData;
-import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
-import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -40,9 +35,8 @@ final class DelayedLibrdkafkaTest {
         broker.answers(ApiKeys.HEARTBEAT, request -> Optional.of(new HeartbeatResponseData()));
         gateway = OpenGateway.before(broker, groups, UnaryOperator.identity());
         client = new RawClient(gateway.port(0));
-        ApiVersionsRequestData software =
-                new ApiVersionsRequestData().setClientSoftwareName("librdkafka").setClientSoftwareVersion("2");
-        client.send(ApiKeys.API_VERSIONS, 3, 1, software).receive();
+        client.send(ApiKeys.API_VERSIONS, 3, 1, SampleRequests.software("librdkafka", "2"))
+                .receive();
         acceptedHeartbeat(1);
         client.receive();
     }
@@ -120,17 +114,7 @@ final class DelayedLibrdkafkaTest {
     }
 
     private void commit() throws IOException {
-        OffsetCommitRequestTopic topic =
-                new OffsetCommitRequestTopic().setName("t").setPartitions(List.of(new OffsetCommitRequestPartition()));
-        client.send(
-                ApiKeys.OFFSET_COMMIT,
-                9,
-                2,
-                new OffsetCommitRequestData()
-                        .setGroupId("g")
-                        .setMemberId("m")
-                        .setGenerationIdOrMemberEpoch(1)
-                        .setTopics(List.of(topic)));
+        client.send(ApiKeys.OFFSET_COMMIT, 9, 2, SampleRequests.commit("m", 1, 0));
     }
 
     private Errors errorOfCommit() throws IOException {
@@ -139,14 +123,7 @@ final class DelayedLibrdkafkaTest {
     }
 
     private void heartbeat(int epoch) throws IOException {
-        client.send(
-                ApiKeys.CONSUMER_GROUP_HEARTBEAT,
-                1,
-                3,
-                new ConsumerGroupHeartbeatRequestData()
-                        .setGroupId("g")
-                        .setMemberId("m")
-                        .setMemberEpoch(epoch));
+        client.send(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, 3, SampleRequests.heartbeat("m", epoch));
     }
 
     private void acceptedHeartbeat(int epoch) throws IOException {

@@ -14,9 +14,6 @@ import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
-import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -35,7 +32,7 @@ final class EarlyRefusalTest {
             // Given
             teach(broker);
             client.send(ApiKeys.API_VERSIONS, 3, 1, librdkafka()).receive();
-            client.send(ApiKeys.OFFSET_COMMIT, 9, 2, commit())
+            client.send(ApiKeys.OFFSET_COMMIT, 9, 2, SampleRequests.commit("a", 1, 10))
                     .send(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, 3, heartbeat());
             groups.answer(
                     ConsumerHeartbeat.class, new Response.ConsumerHeartbeatResponse("a", 1, 1_000, null, List.of()));
@@ -67,24 +64,10 @@ final class EarlyRefusalTest {
 
     /** Its heartbeats are due after a second. */
     private static ApiVersionsRequestData librdkafka() {
-        return new ApiVersionsRequestData().setClientSoftwareName("librdkafka").setClientSoftwareVersion("2");
-    }
-
-    private static OffsetCommitRequestData commit() {
-        return new OffsetCommitRequestData()
-                .setGroupId("g")
-                .setMemberId("a")
-                .setGenerationIdOrMemberEpoch(1)
-                .setTopics(List.of(new OffsetCommitRequestTopic()
-                        .setName("t")
-                        .setPartitions(List.of(new OffsetCommitRequestPartition().setCommittedOffset(10)))));
+        return SampleRequests.software("librdkafka", "2");
     }
 
     private static ConsumerGroupHeartbeatRequestData heartbeat() {
-        return new ConsumerGroupHeartbeatRequestData()
-                .setGroupId("g")
-                .setMemberId("a")
-                .setMemberEpoch(1)
-                .setSubscribedTopicNames(List.of());
+        return SampleRequests.heartbeat("a", 1).setSubscribedTopicNames(List.of());
     }
 }

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
@@ -90,13 +89,7 @@ class LargeFramesTest {
                 OpenGateway gateway = OpenGateway.before(broker, new NoGroups(), config -> config);
                 RawClient client = new RawClient(gateway.port(0))) {
             broker.answers(ApiKeys.FETCH, request -> Optional.of(moved(fetched(0), broker.port())));
-            client.send(
-                            ApiKeys.API_VERSIONS,
-                            3,
-                            1,
-                            new ApiVersionsRequestData()
-                                    .setClientSoftwareName(software)
-                                    .setClientSoftwareVersion("4.4.0"))
+            client.send(ApiKeys.API_VERSIONS, 3, 1, SampleRequests.software(software, "4.4.0"))
                     .receive();
 
             client.send(ApiKeys.FETCH, FETCH_VERSION, 7, new FetchRequestData());

@@ -12,7 +12,6 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
-import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -179,12 +178,6 @@ final class LibrdkafkaWithoutCoordinatorTest {
 
     private RawClient connect(int brokerId, String software) throws IOException {
         return new RawClient(gateway.port(brokerId))
-                .send(
-                        ApiKeys.API_VERSIONS,
-                        3,
-                        1,
-                        new ApiVersionsRequestData()
-                                .setClientSoftwareName(software)
-                                .setClientSoftwareVersion("1"));
+                .send(ApiKeys.API_VERSIONS, 3, 1, SampleRequests.software(software, "1"));
     }
 }

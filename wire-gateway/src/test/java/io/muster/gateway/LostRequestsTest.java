@@ -12,8 +12,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -59,12 +57,6 @@ final class LostRequestsTest {
     }
 
     private static OffsetCommitRequestData commit(long offset) {
-        return new OffsetCommitRequestData()
-                .setGroupId("g")
-                .setMemberId("m")
-                .setGenerationIdOrMemberEpoch(1)
-                .setTopics(List.of(new OffsetCommitRequestTopic()
-                        .setName("t")
-                        .setPartitions(List.of(new OffsetCommitRequestPartition().setCommittedOffset(offset)))));
+        return SampleRequests.commit("m", 1, offset);
     }
 }

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
@@ -125,9 +124,8 @@ final class MadeUpAnswersTest {
 
     private static RawClient connect(String name, String version, int apiVersions) throws Exception {
         RawClient client = new RawClient(gateway.port(0));
-        ApiVersionsRequestData software =
-                new ApiVersionsRequestData().setClientSoftwareName(name).setClientSoftwareVersion(version);
-        client.send(ApiKeys.API_VERSIONS, apiVersions, 1, software).receive();
+        client.send(ApiKeys.API_VERSIONS, apiVersions, 1, SampleRequests.software(name, version))
+                .receive();
         return client;
     }
 }

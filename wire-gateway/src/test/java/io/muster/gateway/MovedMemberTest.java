@@ -6,14 +6,11 @@ import io.muster.core.collection.Partitions;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.claim.ClaimIdentity;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.OffsetCommitRequest;
@@ -22,13 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** A roll of the brokers must not cost a fence for each group. */
 final class MovedMemberTest {
-    private static final OffsetCommitRequestData COMMIT = new OffsetCommitRequestData()
-            .setGroupId("g")
-            .setMemberId("m")
-            .setGenerationIdOrMemberEpoch(1)
-            .setTopics(List.of(new OffsetCommitRequestTopic()
-                    .setName("t")
-                    .setPartitions(List.of(new OffsetCommitRequestPartition()))));
+    private static final OffsetCommitRequestData COMMIT = SampleRequests.commit("m", 1, 0);
 
     private final HeldGroups groups = new HeldGroups();
 

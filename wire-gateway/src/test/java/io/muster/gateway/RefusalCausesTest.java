@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateRequestData;
@@ -46,12 +45,7 @@ final class RefusalCausesTest {
                     ApiKeys.HEARTBEAT,
                     request -> Optional.of(new HeartbeatResponseData().setErrorCode(Errors.UNKNOWN_MEMBER_ID.code())));
 
-            ask(
-                    client,
-                    new ConsumerGroupHeartbeatRequestData()
-                            .setGroupId("a")
-                            .setMemberId("m")
-                            .setMemberEpoch(1));
+            ask(client, SampleRequests.heartbeat("m", 1).setGroupId("a"));
             ask(
                     client,
                     new StreamsGroupHeartbeatRequestData()

@@ -28,9 +28,6 @@ import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
-import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -68,19 +65,19 @@ class SilentBrokerTest {
     void heartbeatBehindACommit_isAnswered_andTheMemberGoesOnUntilTheBrokerSpeaks() throws Exception {
         try (RawClient client = new RawClient(gateway.port(0))) {
             // Given
-            assertThat(heartbeat(client, join())).isEqualTo(Errors.NONE);
+            assertThat(heartbeat(client, SampleRequests.join("m"))).isEqualTo(Errors.NONE);
             assertThat(commit(client)).isEqualTo(Errors.NONE);
             broker.silence();
 
             // When
-            client.send(ApiKeys.OFFSET_COMMIT, 9, 1, offsets());
-            client.send(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, 2, keepAlive());
+            client.send(ApiKeys.OFFSET_COMMIT, 9, 1, SampleRequests.commit("m", 1, 1));
+            client.send(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, 2, SampleRequests.heartbeat("m", 1));
 
             // Then
             assertThat(errorOf((OffsetCommitResponseData) client.receive(ApiKeys.OFFSET_COMMIT, 9)))
                     .isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
             assertThat(receiveHeartbeat(client)).isEqualTo(Errors.NONE);
-            assertThat(heartbeat(client, keepAlive())).isEqualTo(Errors.NONE);
+            assertThat(heartbeat(client, SampleRequests.heartbeat("m", 1))).isEqualTo(Errors.NONE);
             int admitted = groups.admitted.size();
             assertThat(commit(client)).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
             assertThat(groups.admitted).hasSize(admitted);
@@ -98,7 +95,7 @@ class SilentBrokerTest {
     void newConnection_getsWhatItNeeds_andItsMemberIsKeptAlive() throws Exception {
         // Given
         try (RawClient before = new RawClient(gateway.port(0))) {
-            assertThat(heartbeat(before, join())).isEqualTo(Errors.NONE);
+            assertThat(heartbeat(before, SampleRequests.join("m"))).isEqualTo(Errors.NONE);
         }
         broker.silence();
         groups.received.clear();
@@ -120,7 +117,8 @@ class SilentBrokerTest {
             assertThat(offsets.topics().get(0).partitions().get(0).errorCode())
                     .isEqualTo(Errors.LEADER_NOT_AVAILABLE.code());
             assertThat(coordinatorPort(client)).isEqualTo(gateway.port(0));
-            assertThat(heartbeat(client, join().setMemberEpoch(1))).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
+            assertThat(heartbeat(client, SampleRequests.join("m").setMemberEpoch(1)))
+                    .isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
             assertThat(groups.received).singleElement().matches(ConsumerHeartbeat::isKeepAlive);
         }
     }
@@ -247,7 +245,7 @@ class SilentBrokerTest {
 
             // Then
             assertThat(client.receive(ApiKeys.LIST_TRANSACTIONS, 0)).isEqualTo(new ListTransactionsResponseData());
-            assertThat(heartbeat(other, join())).isEqualTo(Errors.NONE);
+            assertThat(heartbeat(other, SampleRequests.join("m"))).isEqualTo(Errors.NONE);
         }
     }
 
@@ -263,7 +261,7 @@ class SilentBrokerTest {
     }
 
     private static Errors commit(RawClient client) throws Exception {
-        client.send(ApiKeys.OFFSET_COMMIT, 9, 1, offsets());
+        client.send(ApiKeys.OFFSET_COMMIT, 9, 1, SampleRequests.commit("m", 1, 1));
         return errorOf((OffsetCommitResponseData) client.receive(ApiKeys.OFFSET_COMMIT, 9));
     }
 
@@ -284,9 +282,7 @@ class SilentBrokerTest {
     }
 
     private static ApiVersionsRequestData versions() {
-        return new ApiVersionsRequestData()
-                .setClientSoftwareName("apache-kafka-java")
-                .setClientSoftwareVersion("1");
+        return SampleRequests.software("apache-kafka-java", "1");
     }
 
     private static ListOffsetsRequestData offsetsOfLeaders() {
@@ -294,31 +290,6 @@ class SilentBrokerTest {
                 .setTopics(List.of(new ListOffsetsRequestData.ListOffsetsTopic()
                         .setName("t")
                         .setPartitions(List.of(new ListOffsetsRequestData.ListOffsetsPartition()))));
-    }
-
-    private static OffsetCommitRequestData offsets() {
-        return new OffsetCommitRequestData()
-                .setGroupId("g")
-                .setMemberId("m")
-                .setGenerationIdOrMemberEpoch(1)
-                .setTopics(List.of(new OffsetCommitRequestTopic()
-                        .setName("t")
-                        .setPartitions(List.of(new OffsetCommitRequestPartition().setCommittedOffset(1)))));
-    }
-
-    private static ConsumerGroupHeartbeatRequestData keepAlive() {
-        return new ConsumerGroupHeartbeatRequestData()
-                .setGroupId("g")
-                .setMemberId("m")
-                .setMemberEpoch(1);
-    }
-
-    private static ConsumerGroupHeartbeatRequestData join() {
-        return keepAlive()
-                .setMemberEpoch(0)
-                .setRebalanceTimeoutMs(1_000)
-                .setSubscribedTopicNames(List.of())
-                .setTopicPartitions(List.of());
     }
 
     /** Lets everybody be a member with epoch 1, and commit. */

@@ -40,8 +40,6 @@ import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
@@ -569,13 +567,7 @@ class StaleRequestsTest {
     }
 
     private static byte[] commit() {
-        OffsetCommitRequestData request = new OffsetCommitRequestData()
-                .setGroupId("g")
-                .setMemberId("m")
-                .setGenerationIdOrMemberEpoch(3)
-                .setTopics(List.of(new OffsetCommitRequestTopic()
-                        .setName("t")
-                        .setPartitions(List.of(new OffsetCommitRequestPartition()))));
+        OffsetCommitRequestData request = SampleRequests.commit("m", 3, 0);
         return RawClient.frame(ApiKeys.OFFSET_COMMIT, 9, 1, request);
     }
 }

@@ -9,6 +9,7 @@ import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.gateway.HeldGroups;
 import io.muster.gateway.OpenGateway;
 import io.muster.gateway.RawClient;
+import io.muster.gateway.SampleRequests;
 import io.muster.gateway.StandInBroker;
 import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.message.KafkaRequest;
@@ -31,8 +32,6 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
@@ -369,10 +368,7 @@ class ClientConnectionTest {
     }
 
     private byte[] heartbeat(String group, int epoch, String member) {
-        ConsumerGroupHeartbeatRequestData request = new ConsumerGroupHeartbeatRequestData()
-                .setGroupId(group)
-                .setMemberId(member)
-                .setMemberEpoch(epoch)
+        ConsumerGroupHeartbeatRequestData request = SampleRequests.heartbeat(member, epoch).setGroupId(group)
                 .setRebalanceTimeoutMs(-1);
         if (epoch == JOIN) {
             request.setRebalanceTimeoutMs(60_000)
@@ -396,15 +392,7 @@ class ClientConnectionTest {
     }
 
     private byte[] commit(long offset) {
-        OffsetCommitRequestData request = new OffsetCommitRequestData()
-                .setGroupId("g")
-                .setMemberId("m")
-                .setGenerationIdOrMemberEpoch(EPOCH)
-                .setTopics(List.of(new OffsetCommitRequestTopic()
-                        .setName("t")
-                        .setPartitions(List.of(new OffsetCommitRequestPartition()
-                                .setPartitionIndex(0)
-                                .setCommittedOffset(offset)))));
+        OffsetCommitRequestData request = SampleRequests.commit("m", EPOCH, offset);
         return RawClient.frame(ApiKeys.OFFSET_COMMIT, 9, nextCorrelationId++, request);
     }
 

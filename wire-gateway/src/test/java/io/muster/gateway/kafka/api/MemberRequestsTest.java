@@ -8,6 +8,7 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
+import io.muster.gateway.SampleRequests;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.Route;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
@@ -39,18 +39,9 @@ class MemberRequestsTest {
 
     static List<ApiMessage> requests() {
         return List.of(
-                new ConsumerGroupHeartbeatRequestData()
-                        .setGroupId("g")
-                        .setMemberId("m")
-                        .setMemberEpoch(0),
-                new ConsumerGroupHeartbeatRequestData()
-                        .setGroupId("g")
-                        .setMemberId("m")
-                        .setMemberEpoch(3),
-                new ConsumerGroupHeartbeatRequestData()
-                        .setGroupId("g")
-                        .setMemberId("m")
-                        .setMemberEpoch(-1),
+                SampleRequests.heartbeat("m", 0),
+                SampleRequests.heartbeat("m", 3),
+                SampleRequests.heartbeat("m", -1),
                 new JoinGroupRequestData().setGroupId("g").setMemberId("m"),
                 new SyncGroupRequestData().setGroupId("g").setMemberId("m"),
                 new HeartbeatRequestData().setGroupId("g").setMemberId("m"),

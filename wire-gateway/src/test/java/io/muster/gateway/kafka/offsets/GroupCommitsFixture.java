@@ -2,6 +2,7 @@ package io.muster.gateway.kafka.offsets;
 
 import io.muster.core.message.MemberRequest;
 import io.muster.core.value.claim.ClaimIdentity;
+import io.muster.gateway.SampleRequests;
 import io.muster.gateway.kafka.order.VirtualThread;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -56,13 +56,7 @@ abstract class GroupCommitsFixture {
     }
 
     static OffsetCommitRequestData request(long offset) {
-        return new OffsetCommitRequestData()
-                .setGroupId("g")
-                .setMemberId("a")
-                .setGroupInstanceId("i1")
-                .setGenerationIdOrMemberEpoch(1)
-                .setTopics(List.of(
-                        new OffsetCommitRequestTopic().setName("t").setPartitions(List.of(partition(0, offset)))));
+        return SampleRequests.commit("a", 1, offset).setGroupInstanceId("i1");
     }
 
     static OffsetCommitRequestPartition partition(int index, long offset) {

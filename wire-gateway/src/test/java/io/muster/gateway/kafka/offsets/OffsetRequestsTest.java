@@ -8,14 +8,13 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.steering.OffsetMove;
+import io.muster.gateway.SampleRequests;
 import io.muster.gateway.kafka.order.VirtualThread;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponsePartition;
 import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponseTopic;
@@ -117,11 +116,7 @@ class OffsetRequestsTest {
     }
 
     private static OffsetCommitRequestData withoutMember(long offset) {
-        return new OffsetCommitRequestData()
-                .setGroupId("g")
-                .setTopics(List.of(new OffsetCommitRequestTopic()
-                        .setName("t")
-                        .setPartitions(List.of(new OffsetCommitRequestPartition().setCommittedOffset(offset)))));
+        return SampleRequests.commit("", -1, offset);
     }
 
     private void commit(String group) {

@@ -7,14 +7,13 @@ import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.Settled;
 import io.muster.core.message.Response;
 import io.muster.core.value.claim.ClaimIdentity;
+import io.muster.gateway.SampleRequests;
 import io.muster.gateway.kafka.order.VirtualThread;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
@@ -249,14 +248,8 @@ class StandingAdmissionTest {
     }
 
     private static OffsetCommitRequestData request(int partition, long offset) {
-        return new OffsetCommitRequestData()
-                .setGroupId("g")
-                .setMemberId("a")
-                .setGenerationIdOrMemberEpoch(1)
-                .setTopics(List.of(new OffsetCommitRequestTopic()
-                        .setName("t")
-                        .setPartitions(List.of(new OffsetCommitRequestPartition()
-                                .setPartitionIndex(partition)
-                                .setCommittedOffset(offset)))));
+        OffsetCommitRequestData request = SampleRequests.commit("a", 1, offset);
+        request.topics().get(0).partitions().get(0).setPartitionIndex(partition);
+        return request;
     }
 }

@@ -8,6 +8,7 @@ import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.member.ClientInfo;
+import io.muster.gateway.SampleRequests;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.GroupOwner;
@@ -315,10 +316,7 @@ class HeartbeatAuthorizerTest {
     }
 
     private static ConsumerGroupHeartbeatRequestData keepAlive() {
-        return new ConsumerGroupHeartbeatRequestData()
-                .setGroupId("g")
-                .setMemberId("m")
-                .setMemberEpoch(3);
+        return SampleRequests.heartbeat("m", 3);
     }
 
     private static ConsumerGroupHeartbeatRequestData full() {

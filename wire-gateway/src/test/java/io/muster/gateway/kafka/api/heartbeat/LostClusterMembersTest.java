@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.limit.RefusalCause;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
+import io.muster.gateway.SampleRequests;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.OpenSession;
 import io.muster.gateway.message.ClientSoftware;
@@ -91,10 +92,8 @@ class LostClusterMembersTest {
     private static CompletableFuture<Errors> heartbeat(
             FixedAnswer coordinator, OpenSession session, String groupId, int epoch) throws MalformedRequestException {
         ConsumerGroupHeartbeatApi api = UnansweredQuestions.consumerApi(coordinator);
-        ConsumerGroupHeartbeatRequestData heartbeat = new ConsumerGroupHeartbeatRequestData()
-                .setGroupId(groupId)
-                .setMemberId("m")
-                .setMemberEpoch(epoch);
+        ConsumerGroupHeartbeatRequestData heartbeat =
+                SampleRequests.heartbeat("m", epoch).setGroupId(groupId);
         Route route = api.route(OpenSession.request(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, heartbeat), session);
         return ((Route.Answer) route)
                 .message()

@@ -6,6 +6,7 @@ import io.muster.core.collection.Partitions;
 import io.muster.core.message.Command;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.Response;
+import io.muster.gateway.SampleRequests;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.LiveBrokers;
 import io.muster.gateway.kafka.Route;
@@ -36,7 +37,7 @@ class MovedCoordinatorsTest {
     @Test
     void quietHeartbeats_askTheBrokerNothing_andLearnOfAMoveWithTheirPermission() throws MalformedRequestException {
         // Given
-        assertThat(send(join())).isEqualTo(Errors.NONE);
+        assertThat(send(SampleRequests.join("m"))).isEqualTo(Errors.NONE);
         session.asked.clear();
         session.coordinatorId = 1;
         assertThat(send(keepAlive())).isEqualTo(Errors.NONE);
@@ -53,7 +54,7 @@ class MovedCoordinatorsTest {
     @Test
     void heartbeat_thatBringsAnAssignment_learnsOfAMoveAtOnce() throws MalformedRequestException {
         // Given
-        send(join());
+        send(SampleRequests.join("m"));
         coordinator.epoch++;
         assertThat(send(keepAlive())).isEqualTo(Errors.NONE);
 
@@ -70,10 +71,10 @@ class MovedCoordinatorsTest {
         session.coordinatorId = 1;
 
         // Then
-        assertThat(send(join())).isEqualTo(Errors.NONE);
-        assertThat(send(join().setMemberEpoch(3))).isEqualTo(Errors.NOT_COORDINATOR);
+        assertThat(send(SampleRequests.join("m"))).isEqualTo(Errors.NONE);
+        assertThat(send(SampleRequests.join("m").setMemberEpoch(3))).isEqualTo(Errors.NOT_COORDINATOR);
         coordinator.epoch++;
-        assertThat(send(join().setMemberEpoch(3))).isEqualTo(Errors.NONE);
+        assertThat(send(SampleRequests.join("m").setMemberEpoch(3))).isEqualTo(Errors.NONE);
     }
 
     @Test
@@ -87,14 +88,14 @@ class MovedCoordinatorsTest {
             session.coordinatorId = coordinatorId;
 
             // Then
-            assertThat(send(join().setMemberEpoch(3))).isEqualTo(Errors.NONE);
+            assertThat(send(SampleRequests.join("m").setMemberEpoch(3))).isEqualTo(Errors.NONE);
         }
     }
 
     @Test
     void assignment_isDelivered_ifTheBrokerDoesNotAnswer() throws MalformedRequestException {
         // Given
-        send(join());
+        send(SampleRequests.join("m"));
         coordinator.epoch++;
 
         // When
@@ -108,7 +109,7 @@ class MovedCoordinatorsTest {
     void onlyBroker_isNotAskedForTheCoordinator() throws MalformedRequestException {
         // Given
         api = before(1);
-        send(join());
+        send(SampleRequests.join("m"));
         coordinator.epoch++;
 
         // Then
@@ -132,18 +133,7 @@ class MovedCoordinatorsTest {
     }
 
     private static ConsumerGroupHeartbeatRequestData keepAlive() {
-        return new ConsumerGroupHeartbeatRequestData()
-                .setGroupId("g")
-                .setMemberId("m")
-                .setMemberEpoch(3);
-    }
-
-    private static ConsumerGroupHeartbeatRequestData join() {
-        return keepAlive()
-                .setMemberEpoch(0)
-                .setRebalanceTimeoutMs(1_000)
-                .setSubscribedTopicNames(List.of())
-                .setTopicPartitions(List.of());
+        return SampleRequests.heartbeat("m", 3);
     }
 
     /** Sends an assignment with every new epoch. */

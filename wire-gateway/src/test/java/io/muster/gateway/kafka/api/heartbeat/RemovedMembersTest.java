@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
+import io.muster.gateway.SampleRequests;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.OpenSession;
 import io.muster.gateway.message.ClientSoftware;
@@ -33,10 +34,7 @@ class RemovedMembersTest {
         FixedAnswer coordinator = new FixedAnswer(new Response.Refused(refusal, "the reason"));
         OpenSession session = coordinator.sessionOf(client);
         ConsumerGroupHeartbeatApi api = UnansweredQuestions.consumerApi(coordinator);
-        ConsumerGroupHeartbeatRequestData heartbeat = new ConsumerGroupHeartbeatRequestData()
-                .setGroupId("g")
-                .setMemberId("m")
-                .setMemberEpoch(epoch);
+        ConsumerGroupHeartbeatRequestData heartbeat = SampleRequests.heartbeat("m", epoch);
 
         // When
         Route route = api.route(OpenSession.request(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1, heartbeat), session);

@@ -6,6 +6,7 @@ import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.claim.ClaimIdentity;
+import io.muster.gateway.SampleRequests;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.GroupOwner;
@@ -18,8 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponsePartition;
 import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponseTopic;
@@ -184,13 +183,7 @@ class CommitApiTest {
     }
 
     private Route route(short version, int generation) throws MalformedRequestException {
-        OffsetCommitRequestData request = new OffsetCommitRequestData()
-                .setGroupId("g")
-                .setMemberId("m")
-                .setGenerationIdOrMemberEpoch(generation)
-                .setTopics(List.of(new OffsetCommitRequestTopic()
-                        .setName("t")
-                        .setPartitions(List.of(new OffsetCommitRequestPartition().setCommittedOffset(1)))));
+        OffsetCommitRequestData request = SampleRequests.commit("m", generation, 1);
         return new OffsetCommitApi(coordinator)
                 .route(OpenSession.request(ApiKeys.OFFSET_COMMIT, version, request), session);
     }
