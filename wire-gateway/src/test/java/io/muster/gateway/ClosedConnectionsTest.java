@@ -13,11 +13,8 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.Errors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,9 +38,7 @@ final class ClosedConnectionsTest {
     @BeforeEach
     void connectAMember() throws Exception {
         broker = new StandInBroker();
-        broker.answers(
-                ApiKeys.HEARTBEAT,
-                request -> Optional.of(new HeartbeatResponseData().setErrorCode(Errors.UNKNOWN_MEMBER_ID.code())));
+        broker.allowsGroups();
         gateway = OpenGateway.before(broker, groups, UnaryOperator.identity());
         socket = new Socket(InetAddress.getLoopbackAddress(), gateway.port(0));
         client = new RawClient(socket);

@@ -13,7 +13,6 @@ import java.util.function.UnaryOperator;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
-import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -53,9 +52,7 @@ final class EarlyRefusalTest {
     }
 
     private void teach(StandInBroker broker) {
-        broker.answers(
-                ApiKeys.HEARTBEAT,
-                request -> Optional.of(new HeartbeatResponseData().setErrorCode(Errors.UNKNOWN_MEMBER_ID.code())));
+        broker.allowsGroups();
         broker.answers(ApiKeys.OFFSET_COMMIT, request -> {
             stored.incrementAndGet();
             return Optional.of(new OffsetCommitResponseData());

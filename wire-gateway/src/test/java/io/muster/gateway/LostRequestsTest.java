@@ -10,11 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
-import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.Errors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
@@ -31,9 +29,7 @@ final class LostRequestsTest {
                 OpenGateway gateway = OpenGateway.before(broker, groups, UnaryOperator.identity());
                 RawClient client = new RawClient(gateway.port(0))) {
             // Given
-            broker.answers(
-                    ApiKeys.HEARTBEAT,
-                    request -> Optional.of(new HeartbeatResponseData().setErrorCode(Errors.UNKNOWN_MEMBER_ID.code())));
+            broker.allowsGroups();
             broker.answers(ApiKeys.OFFSET_COMMIT, request -> {
                 if (commits.incrementAndGet() == 1) {
                     throw new IOException("the connection is reset");

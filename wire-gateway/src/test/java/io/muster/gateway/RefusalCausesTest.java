@@ -8,16 +8,13 @@ import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.coordinator.ClientRefusal;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
 /** Kafka's responses have no field for a refusal's cause, so the gateway carries it beside them. */
@@ -41,9 +38,7 @@ final class RefusalCausesTest {
         try (StandInBroker broker = new StandInBroker();
                 OpenGateway gateway = OpenGateway.before(broker, groups, config -> config);
                 RawClient client = new RawClient(gateway.port(0))) {
-            broker.answers(
-                    ApiKeys.HEARTBEAT,
-                    request -> Optional.of(new HeartbeatResponseData().setErrorCode(Errors.UNKNOWN_MEMBER_ID.code())));
+            broker.allowsGroups();
 
             ask(client, SampleRequests.heartbeat("m", 1).setGroupId("a"));
             ask(

@@ -36,7 +36,6 @@ import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.EndTxnResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
-import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
@@ -45,7 +44,6 @@ import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,9 +77,7 @@ class StaleRequestsTest {
     void startBroker() throws IOException {
         broker = new StandInBroker();
         broker.answers(ApiKeys.LIST_OFFSETS, request -> Optional.of(new ListOffsetsResponseData()));
-        broker.answers(
-                ApiKeys.HEARTBEAT,
-                request -> Optional.of(new HeartbeatResponseData().setErrorCode(Errors.UNKNOWN_MEMBER_ID.code())));
+        broker.allowsGroups();
         carriesOut(ApiKeys.END_TXN, new EndTxnResponseData());
         carriesOut(ApiKeys.OFFSET_COMMIT, new OffsetCommitResponseData());
         carriesOut(ApiKeys.DELETE_RECORDS, new DeleteRecordsResponseData());

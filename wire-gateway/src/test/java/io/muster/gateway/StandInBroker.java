@@ -22,10 +22,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
+import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
 import org.awaitility.Awaitility;
 
 /** A broker of a made-up cluster: it answers ApiVersions and Metadata, and what a test teaches it. */
@@ -70,6 +72,13 @@ public final class StandInBroker implements AutoCloseable {
 
     public void answers(ApiKeys api, Answerer answerer) {
         answerers.put(api, answerer);
+    }
+
+    /** Answers the gateway's probe of a client's permissions as a broker does if the client may read the group. */
+    public void allowsGroups() {
+        answers(
+                ApiKeys.HEARTBEAT,
+                request -> Optional.of(new HeartbeatResponseData().setErrorCode(Errors.UNKNOWN_MEMBER_ID.code())));
     }
 
     /** From now on it takes connections and requests, and says nothing to anybody. */
