@@ -8,7 +8,6 @@ import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.message.MemberHeartbeat;
-import io.muster.core.message.MemberRequest;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
 import io.muster.core.state.Decision;
@@ -189,14 +188,12 @@ public abstract class RandomLife<C extends RandomLife.Client> {
     private void commit() {
         some().filter(client -> client.joined).ifPresent(client -> {
             names++;
-            receive(story.decide(List.of(new CommitCommand.Admit(
-                    GroupStory.GROUP,
+            receive(story.decide(List.of(SampleCommits.admit(
                     "c" + names,
-                    MemberRequest.Connection.justOpened(client.id),
-                    new CommitCommand.Committer(client.id, "", client.epoch),
-                    CommitCommand.Kind.PLAIN,
-                    9,
-                    Set.of(new TopicPartition("foo", random.nextInt(partitions)))))));
+                    client.id,
+                    client.id,
+                    client.epoch,
+                    new TopicPartition("foo", random.nextInt(partitions))))));
             if (random.nextBoolean()) {
                 receive(story.decide(List.of(new CommitCommand.Settled(GroupStory.GROUP, "c" + names, false))));
             }

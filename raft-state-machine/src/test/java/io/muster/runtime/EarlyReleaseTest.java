@@ -4,13 +4,13 @@ import static io.muster.runtime.SampleHeartbeats.beat;
 import static io.muster.runtime.SampleHeartbeats.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.SampleCommits;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
-import io.muster.core.message.MemberRequest;
 import io.muster.core.message.Response;
 import io.muster.core.value.ChangedConfigs;
 import io.muster.core.value.CoordinatorConfig;
@@ -272,14 +272,7 @@ final class EarlyReleaseTest {
     }
 
     private static CommitCommand.Admit reset(String admissionId) {
-        return new CommitCommand.Admit(
-                "g",
-                admissionId,
-                MemberRequest.Connection.justOpened("tool"),
-                new CommitCommand.Committer("", "", -1),
-                CommitCommand.Kind.PLAIN,
-                9,
-                Set.of(new CommitCommand.TopicPartition("orders", 0)));
+        return SampleCommits.admit(admissionId, "tool", "", -1, new CommitCommand.TopicPartition("orders", 0));
     }
 
     private void answer(String groupId, BrokerOperation operation, Consumer<BrokerOutcome> report) {

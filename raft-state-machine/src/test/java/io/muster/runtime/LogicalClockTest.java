@@ -2,16 +2,14 @@ package io.muster.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.SampleCommits;
 import io.muster.core.collection.PersistentMap;
 import io.muster.core.message.CommitCommand;
-import io.muster.core.message.CommitCommand.Kind;
-import io.muster.core.message.MemberRequest;
 import io.muster.core.state.KnownConnections;
 import io.muster.core.value.member.ShardTime;
 import io.muster.runtime.mailbox.PendingCommand;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -61,14 +59,7 @@ class LogicalClockTest {
     }
 
     private ShardTime next() {
-        CommitCommand admit = new CommitCommand.Admit(
-                "g",
-                "a",
-                MemberRequest.Connection.justOpened("c"),
-                new CommitCommand.Committer("m", "", 1),
-                Kind.PLAIN,
-                9,
-                Set.of());
+        CommitCommand admit = SampleCommits.admit("a", "c", "m", 1);
         return clock.timeOf(List.of(new PendingCommand(admit, 0, 0, "id", new CompletableFuture<>())));
     }
 }

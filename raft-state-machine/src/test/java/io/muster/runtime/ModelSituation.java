@@ -2,10 +2,10 @@ package io.muster.runtime;
 
 import static io.muster.runtime.ModelCoordinator.GROUP;
 
+import io.muster.core.SampleCommits;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
-import io.muster.core.message.MemberRequest;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.value.steering.ConstraintRequest;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -180,14 +179,12 @@ final class ModelSituation {
     }
 
     private void tellOfCommit(ModelConsumer consumer) {
-        shard.ask(new CommitCommand.Admit(
-                GROUP,
+        shard.ask(SampleCommits.admit(
                 "admission",
-                MemberRequest.Connection.justOpened("connection"),
-                new CommitCommand.Committer(consumer.memberId, "", coordinator.epochOf(consumer)),
-                CommitCommand.Kind.PLAIN,
-                9,
-                Set.of(new CommitCommand.TopicPartition(consumer.topics.get(0), 0))));
+                "connection",
+                consumer.memberId,
+                coordinator.epochOf(consumer),
+                new CommitCommand.TopicPartition(consumer.topics.get(0), 0)));
         shard.ask(new CommitCommand.Settled(GROUP, "admission", false));
     }
 

@@ -3,6 +3,7 @@ package io.muster.runtime;
 import static io.muster.runtime.SampleHeartbeats.beat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.SampleCommits;
 import io.muster.core.message.BrokerQuestion;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.ConsumerHeartbeat;
@@ -171,14 +172,8 @@ final class QuietPathTest {
     }
 
     private void commit(String id) {
-        Response admission = shard.ask(new CommitCommand.Admit(
-                "g",
-                id,
-                MemberRequest.Connection.justOpened("connection"),
-                new CommitCommand.Committer("m", "", epoch),
-                CommitCommand.Kind.PLAIN,
-                9,
-                Set.of(new CommitCommand.TopicPartition("orders", 0))));
+        Response admission = shard.ask(
+                SampleCommits.admit(id, "connection", "m", epoch, new CommitCommand.TopicPartition("orders", 0)));
         assertThat(admission).isNotInstanceOf(Response.Refused.class);
         shard.ask(new CommitCommand.Settled("g", id, false));
     }

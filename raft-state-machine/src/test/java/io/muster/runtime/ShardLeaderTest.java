@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.muster.cluster.ClusterIdentity;
+import io.muster.core.SampleCommits;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
-import io.muster.core.message.CommitCommand.Kind;
 import io.muster.core.message.ConsumerCommand;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.FeatureLevel;
@@ -17,7 +17,6 @@ import io.muster.core.message.GroupCommand;
 import io.muster.core.message.GroupDescription;
 import io.muster.core.message.GroupInspection;
 import io.muster.core.message.MemberHeartbeat;
-import io.muster.core.message.MemberRequest;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.ConsumerHeartbeatResponse;
@@ -37,7 +36,6 @@ import io.muster.runtime.query.ShardCounters;
 import io.muster.runtime.query.ShardCounters.Count;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -415,14 +413,7 @@ final class ShardLeaderTest {
     }
 
     private static CommitCommand commit(String connection, int epoch) {
-        return new CommitCommand.Admit(
-                "g",
-                connection,
-                MemberRequest.Connection.justOpened(connection),
-                new CommitCommand.Committer("m", "", epoch),
-                Kind.PLAIN,
-                9,
-                Set.of());
+        return SampleCommits.admit(connection, connection, "m", epoch);
     }
 
     private static boolean isNotCoordinator(Response response) {

@@ -1,5 +1,6 @@
 package io.muster.core.claim;
 
+import io.muster.core.SampleCommits;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
@@ -12,7 +13,6 @@ import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.InternalCommand;
-import io.muster.core.message.MemberRequest;
 import io.muster.core.state.Decision;
 import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
@@ -214,26 +214,12 @@ final class ClaimStory {
     }
 
     static CommitCommand.Admit commit(String admissionId, String memberId, TopicPartition... partitions) {
-        return new CommitCommand.Admit(
-                "g",
-                admissionId,
-                MemberRequest.Connection.justOpened(memberId),
-                new CommitCommand.Committer(memberId, "", 1),
-                CommitCommand.Kind.PLAIN,
-                9,
-                Set.of(partitions));
+        return SampleCommits.admit(admissionId, memberId, memberId, 1, partitions);
     }
 
     /** A commit that comes by another connection than {@link #commit} of the same member. */
     static CommitCommand.Admit commitElsewhere(String admissionId, String memberId, TopicPartition... partitions) {
-        return new CommitCommand.Admit(
-                "g",
-                admissionId,
-                MemberRequest.Connection.justOpened("elsewhere"),
-                new CommitCommand.Committer(memberId, "", 1),
-                CommitCommand.Kind.PLAIN,
-                9,
-                Set.of(partitions));
+        return SampleCommits.admit(admissionId, "elsewhere", memberId, 1, partitions);
     }
 
     private void dispatch(GroupDraft draft, Arrival arrival) {

@@ -6,6 +6,7 @@ import static io.muster.core.claim.ClaimStory.commit;
 import static io.muster.core.claim.ClaimStory.commitElsewhere;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.SampleCommits;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommitCommand;
@@ -23,7 +24,6 @@ import io.muster.core.value.member.RecordedConnection;
 import io.muster.core.value.member.RecordedConnections;
 import io.muster.core.value.member.ShardTime;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** One member that commits by several connections. */
@@ -256,13 +256,6 @@ class MemberConnectionsTest {
     }
 
     private static CommitCommand.Admit commitBy(MemberRequest.Connection connection, String admissionId) {
-        return new CommitCommand.Admit(
-                "g",
-                admissionId,
-                connection,
-                new CommitCommand.Committer("a", "", 1),
-                CommitCommand.Kind.PLAIN,
-                9,
-                Set.of(P0));
+        return SampleCommits.admit(admissionId, connection, "a", 1, P0);
     }
 }

@@ -3,9 +3,9 @@ package io.muster.core.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.GroupStory;
+import io.muster.core.SampleCommits;
 import io.muster.core.collection.Partitions;
 import io.muster.core.group.CommitValidation;
-import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.Admit;
 import io.muster.core.message.CommitCommand.AdmitFetch;
 import io.muster.core.message.CommitCommand.Kind;
@@ -14,7 +14,6 @@ import io.muster.core.message.ConsumerGroupRecord.CurrentSet;
 import io.muster.core.message.ConsumerGroupRecord.GroupSet;
 import io.muster.core.message.ConsumerGroupRecord.MemberSet;
 import io.muster.core.message.MemberProfile;
-import io.muster.core.message.MemberRequest;
 import io.muster.core.message.Response.CommitRefused;
 import io.muster.core.state.Group;
 import io.muster.core.state.LeaderMemory;
@@ -72,14 +71,7 @@ class ConsumerCommitValidationTest {
     @Test
     void validate_withCurrentEpoch_ofAMemberOnItsWayToTheTarget_admitsWhatNobodyReads() {
         Group behind = GROUP.withTyped(ConsumerGroup.of(GROUP).withStatus(new GroupSet(8, 8, 0)));
-        Admit unread = new Admit(
-                "g",
-                "a",
-                MemberRequest.Connection.justOpened("connection"),
-                new CommitCommand.Committer("m", "", 7),
-                Kind.PLAIN,
-                9,
-                Set.of(new TopicPartition("bar", 0)));
+        Admit unread = SampleCommits.admit("a", "connection", "m", 7, new TopicPartition("bar", 0));
 
         assertThat(CommitValidation.validate(behind, LeaderMemory.UNKNOWN, unread))
                 .isEmpty();
@@ -136,14 +128,7 @@ class ConsumerCommitValidationTest {
     }
 
     private static Admit commit(String memberId, int epoch, Kind kind, int version, int partition) {
-        return new Admit(
-                "g",
-                "a",
-                MemberRequest.Connection.justOpened("connection"),
-                new CommitCommand.Committer(memberId, "", epoch),
-                kind,
-                version,
-                Set.of(new TopicPartition("foo", partition)));
+        return SampleCommits.ofKind(memberId, epoch, kind, version, Set.of(new TopicPartition("foo", partition)));
     }
 
     private static Optional<GroupError> fetch(String memberId, int epoch) {

@@ -3,6 +3,7 @@ package io.muster.core.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.GroupStory;
+import io.muster.core.SampleCommits;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
@@ -16,7 +17,6 @@ import io.muster.core.value.member.ClientInfo;
 import io.muster.core.value.member.ConnectionId;
 import io.muster.core.value.member.ShardTime;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,14 +129,7 @@ class ConnectionsOfOneGatewayTest {
     }
 
     private static Command commit(int epoch, Connection connection) {
-        return new CommitCommand.Admit(
-                GroupStory.GROUP,
-                "admission",
-                connection,
-                new CommitCommand.Committer("m", "", epoch),
-                CommitCommand.Kind.PLAIN,
-                9,
-                Set.of(new CommitCommand.TopicPartition("foo", 0)));
+        return SampleCommits.admit("admission", connection, "m", epoch, new CommitCommand.TopicPartition("foo", 0));
     }
 
     private static Command heartbeat(int epoch, Connection connection) {

@@ -2,11 +2,11 @@ package io.muster.core.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.SampleCommits;
 import io.muster.core.collection.Partitions;
 import io.muster.core.group.CommitValidation;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
-import io.muster.core.message.MemberRequest;
 import io.muster.core.state.Group;
 import io.muster.core.state.LeaderMemory;
 import io.muster.core.streams.state.StreamsGroup;
@@ -14,7 +14,6 @@ import io.muster.core.streams.state.StreamsMember;
 import io.muster.core.value.topology.Topology;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 
 /** Watches who reads which partition under which epoch, and checks the group's answers to old commits against that. */
 final class PartitionTenures {
@@ -77,14 +76,8 @@ final class PartitionTenures {
     }
 
     private static boolean admits(StreamsGroup group, Reading reading, int epoch) {
-        CommitCommand.Admit commit = new CommitCommand.Admit(
-                "g",
-                "admission",
-                MemberRequest.Connection.justOpened("connection"),
-                new CommitCommand.Committer(reading.memberId(), "", epoch),
-                CommitCommand.Kind.PLAIN,
-                9,
-                Set.of(reading.partition()));
+        CommitCommand.Admit commit =
+                SampleCommits.admit("admission", "connection", reading.memberId(), epoch, reading.partition());
         return CommitValidation.validate(Group.absent("g").withTyped(group), LeaderMemory.UNKNOWN, commit)
                 .isEmpty();
     }

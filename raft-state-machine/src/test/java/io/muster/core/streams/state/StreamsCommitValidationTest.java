@@ -4,15 +4,14 @@ import static io.muster.core.streams.TopologyNotation.subtopology;
 import static io.muster.core.streams.TopologyNotation.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.core.SampleCommits;
 import io.muster.core.collection.Partitions;
 import io.muster.core.group.CommitValidation;
-import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.Admit;
 import io.muster.core.message.CommitCommand.AdmitFetch;
 import io.muster.core.message.CommitCommand.Kind;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.MemberProfile;
-import io.muster.core.message.MemberRequest;
 import io.muster.core.message.Response.CommitRefused;
 import io.muster.core.message.StreamsGroupRecord.CurrentSet;
 import io.muster.core.message.StreamsGroupRecord.GroupSet;
@@ -98,7 +97,7 @@ class StreamsCommitValidationTest {
         BiPredicate<Integer, Set<TopicPartition>> admits = (epoch, partitions) -> CommitValidation.validate(
                         Group.absent("g").withTyped(group),
                         LeaderMemory.UNKNOWN,
-                        commit("m", epoch, kind, 9, partitions))
+                        SampleCommits.ofKind("m", epoch, kind, 9, partitions))
                 .isEmpty();
 
         assertThat(admits.test(2, Set.of(since2))).isTrue();
@@ -154,18 +153,7 @@ class StreamsCommitValidationTest {
     }
 
     private static Admit commit(String memberId, int epoch, Kind kind, int version, String topic) {
-        return commit(memberId, epoch, kind, version, Set.of(new TopicPartition(topic, 0)));
-    }
-
-    private static Admit commit(String memberId, int epoch, Kind kind, int version, Set<TopicPartition> partitions) {
-        return new Admit(
-                "g",
-                "a",
-                MemberRequest.Connection.justOpened("connection"),
-                new CommitCommand.Committer(memberId, "", epoch),
-                kind,
-                version,
-                partitions);
+        return SampleCommits.ofKind(memberId, epoch, kind, version, Set.of(new TopicPartition(topic, 0)));
     }
 
     private static Optional<GroupError> fetch(String memberId, int epoch) {
