@@ -11,6 +11,7 @@ import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
 import io.muster.core.state.Decision;
+import io.muster.core.value.member.ClientInfo;
 import io.muster.core.value.member.MemberSelector;
 import io.muster.core.value.steering.ConstraintRequest;
 import io.muster.core.value.steering.PartitionScope;
@@ -40,6 +41,13 @@ public abstract class RandomLife<C extends RandomLife.Client> {
         protected Client(String id, @Nullable String instanceId) {
             this.id = id;
             this.instanceId = instanceId;
+        }
+
+        /** The part of a heartbeat that all types share. */
+        public final MemberHeartbeat.Sender sender(int memberEpoch) {
+            int timeoutMillis = memberEpoch == MemberHeartbeat.JOIN_EPOCH ? 30_000 : -1;
+            return new MemberHeartbeat.Sender(
+                    GroupStory.GROUP, id, memberEpoch, instanceId, null, timeoutMillis, new ClientInfo("c", "/h"), 1);
         }
 
         /** The client does what it was told. */

@@ -4,10 +4,8 @@ import io.muster.core.GroupStory;
 import io.muster.core.RandomLife;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.ConsumerHeartbeat;
-import io.muster.core.message.MemberHeartbeat.Sender;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
-import io.muster.core.value.member.ClientInfo;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
@@ -95,15 +93,7 @@ final class RandomConsumerLife extends RandomLife<RandomConsumerLife.Consumer> {
     protected ConsumerHeartbeat heartbeat(Consumer client, int epoch) {
         boolean joins = epoch == 0;
         return new ConsumerHeartbeat(
-                new Sender(
-                        GroupStory.GROUP,
-                        client.id,
-                        epoch,
-                        client.instanceId,
-                        null,
-                        joins ? 30_000 : -1,
-                        new ClientInfo("c", "/h"),
-                        1),
+                client.sender(epoch),
                 client.topics,
                 null,
                 null,

@@ -1,14 +1,11 @@
 package io.muster.core.streams;
 
-import io.muster.core.GroupStory;
 import io.muster.core.RandomLife;
-import io.muster.core.message.MemberHeartbeat.Sender;
 import io.muster.core.message.Response;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.message.StreamsHeartbeat.OwnedTasks;
 import io.muster.core.streams.state.StreamsGroup;
 import io.muster.core.value.assignment.TaskAssignment;
-import io.muster.core.value.member.ClientInfo;
 import io.muster.core.value.topology.Topology;
 import java.util.List;
 import java.util.Random;
@@ -51,15 +48,7 @@ final class RandomStreamsLife extends RandomLife<RandomStreamsLife.StreamsClient
             boolean joins = memberEpoch == 0;
             TaskAssignment owned = joins ? TaskAssignment.EMPTY : running;
             return new StreamsHeartbeat(
-                    new Sender(
-                            GroupStory.GROUP,
-                            id,
-                            memberEpoch,
-                            instanceId,
-                            null,
-                            joins ? 30_000 : -1,
-                            new ClientInfo("c", "/h"),
-                            1),
+                    sender(memberEpoch),
                     0,
                     joins ? topology : null,
                     joins || reportsTasks
