@@ -3,10 +3,12 @@ package io.muster.core.topology;
 import static io.muster.core.streams.TopologyNotation.subtopology;
 import static io.muster.core.streams.TopologyNotation.topology;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.muster.core.message.Response.StreamsStatus;
 import io.muster.core.message.Response.StreamsStatus.Code;
 import io.muster.core.state.KnownTopics;
+import io.muster.core.streams.TopologyNotation;
 import io.muster.core.value.topic.TopicCatalogue;
 import io.muster.core.value.topic.TopicCatalogue.Absent;
 import io.muster.core.value.topic.TopicCatalogue.Present;
@@ -18,7 +20,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class TopologyConfigurationTest {
     private final TreeMap<String, TopicCatalogue.Knowledge> topics = new TreeMap<>();
@@ -54,163 +60,97 @@ class TopologyConfigurationTest {
 
         // Then
         assertThat(problem(configured)).isEqualTo(Code.MISSING_INTERNAL_TOPICS);
-        assertThat(configured.missing().values())
-                .extracting(InternalTopic::name, InternalTopic::partitions)
-                .containsExactly(row("log", 3), row("rep1", 3), row("rep2", 3));
+        assertThat(missingCounts(configured)).isEqualTo("log=3 rep1=3 rep2=3");
         assertThat(configured.validatedEpoch()).isEqualTo(-1);
     }
 
-    @Test
-    void configure_whereTheReaderComesBeforeTheWriter_countsWithoutIt() {
-        // Given
-        exists("foo", 3);
-        exists("bar", 1);
-        absent("rep", "out");
-
-        // When
-        ConfiguredTopology configured = configure(topology(
-                0, subtopology("0", "*rep", "bar", ">out"), subtopology("1", "foo", ">rep"), subtopology("2", "*out")));
-
-        // Then
-        assertThat(configured.missing().values())
-                .extracting(InternalTopic::name, InternalTopic::partitions)
-                .containsExactly(row("out", 1), row("rep", 3));
+    /** The rule, the topics as {@link #given} reads them, the topology, and the topics to create. */
+    static List<Arguments> derivedCounts() {
+        return List.of(
+                arguments(
+                        "a reader that comes before its writer counts without it",
+                        "foo=3 bar=1 rep out",
+                        "0(*rep bar >out) 1(foo >rep) 2(*out)",
+                        "out=1 rep=3"),
+                arguments("a loop takes the count of its entrance", "foo=4 rep", "0(foo *rep >rep)", "rep=4"),
+                arguments(
+                        "a fixed repartition keeps its count",
+                        "foo=3 rep log",
+                        "0(foo >rep) 1(*rep=7 +log)",
+                        "log=7 rep=7"),
+                arguments(
+                        "a copartition follows its external topic",
+                        "foo=2 bar=5 rep",
+                        "0(foo >rep) 1(bar *rep ~bar,rep)",
+                        "rep=5"),
+                arguments(
+                        "copartitioned repartitions take the largest count",
+                        "foo=2 bar=6 a b",
+                        "0(foo >a) 1(bar >b) 2(*a *b ~a,b)",
+                        "a=6 b=6"),
+                arguments(
+                        "a copartition follows its fixed repartition",
+                        "foo=2 bar=6 a b",
+                        "0(foo >a) 1(bar >b) 2(*a=4 *b ~a,b)",
+                        "a=4 b=4"),
+                arguments(
+                        "an existing repartition of another count keeps it for its changelog",
+                        "foo=3 rep=2 log next",
+                        "0(foo >rep) 1(*rep +log >next) 2(*next)",
+                        "log=2 next=3"),
+                arguments(
+                        "a join of missing repartitions follows a fixed count elsewhere",
+                        "foo=3 left right fixed",
+                        "0(foo >left >right >fixed) 1(*left *right ~left,right) 2(*fixed=5)",
+                        "fixed=5 left=5 right=5"));
     }
 
-    @Test
-    void configure_ofLoopWithAnEntrance_takesTheEntrancesCount() {
-        // Given
-        exists("foo", 4);
-        absent("rep");
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("derivedCounts")
+    void configure_derivesTheCountsOfMissingTopics(String rule, String known, String topology, String missing) {
+        given(known);
 
-        // When
-        ConfiguredTopology configured = configure(topology(0, subtopology("0", "foo", "*rep", ">rep")));
+        ConfiguredTopology configured = configure(TopologyNotation.parse(0, topology));
 
-        // Then
-        assertThat(configured.missing().values())
-                .extracting(InternalTopic::name, InternalTopic::partitions)
-                .containsExactly(row("rep", 4));
+        assertThat(missingCounts(configured)).as(rule).isEqualTo(missing);
     }
 
-    @Test
-    void configure_withFixedRepartition_keepsItsCount() {
-        // Given
-        exists("foo", 3);
-        absent("rep", "log");
-
-        // When
-        ConfiguredTopology configured =
-                configure(topology(0, subtopology("0", "foo", ">rep"), subtopology("1", "*rep=7", "+log")));
-
-        // Then
-        assertThat(configured.missing().values())
-                .extracting(InternalTopic::name, InternalTopic::partitions)
-                .containsExactly(row("log", 7), row("rep", 7));
-    }
-
-    @Test
-    void configure_ofCopartitionWithExternalTopic_followsIt() {
-        // Given
-        exists("foo", 2);
-        exists("bar", 5);
-        absent("rep");
-
-        // When
-        ConfiguredTopology configured =
-                configure(topology(0, subtopology("0", "foo", ">rep"), subtopology("1", "bar", "*rep", "~bar,rep")));
-
-        // Then
-        assertThat(configured.missing().values())
-                .extracting(InternalTopic::name, InternalTopic::partitions)
-                .containsExactly(row("rep", 5));
-    }
-
-    @Test
-    void configure_ofCopartitionedRepartitions_takesTheLargest() {
-        // Given
-        exists("foo", 2);
-        exists("bar", 6);
-        absent("a", "b");
-
-        // When
-        ConfiguredTopology configured = configure(topology(
-                0, subtopology("0", "foo", ">a"), subtopology("1", "bar", ">b"), subtopology("2", "*a", "*b", "~a,b")));
-
-        // Then
-        assertThat(configured.missing().values())
-                .extracting(InternalTopic::name, InternalTopic::partitions)
-                .containsExactly(row("a", 6), row("b", 6));
-    }
-
-    @Test
-    void configure_ofCopartitionWithAFixedRepartition_followsIt() {
-        // Given
-        exists("foo", 2);
-        exists("bar", 6);
-        absent("a", "b");
-
-        // When
-        ConfiguredTopology configured = configure(topology(
-                0,
-                subtopology("0", "foo", ">a"),
-                subtopology("1", "bar", ">b"),
-                subtopology("2", "*a=4", "*b", "~a,b")));
-
-        // Then
-        assertThat(configured.missing().values())
-                .extracting(InternalTopic::name, InternalTopic::partitions)
-                .containsExactly(row("a", 4), row("b", 4));
-    }
-
-    @Test
-    void configure_ofUnequalExternalCopartition_isWrong() {
-        // Given
-        exists("foo", 3);
-        exists("bar", 2);
-
-        // When
-        ConfiguredTopology configured = configure(topology(0, subtopology("0", "foo", "bar", "~foo,bar")));
-
-        // Then
-        assertThat(configured.problem())
-                .contains(new StreamsStatus(
-                        Code.INCORRECTLY_PARTITIONED_TOPICS,
-                        "Following topics do not have the same number of partitions: [{bar=2, foo=3}]"));
-    }
-
-    @Test
-    void configure_ofUnequalFixedRepartitions_isWrong() {
-        // Given
-        exists("foo", 3);
-        absent("a", "b");
-
-        // When
-        ConfiguredTopology configured =
-                configure(topology(0, subtopology("0", "foo", ">a", ">b"), subtopology("1", "*a=4", "*b=5", "~a,b")));
-
-        // Then
-        assertThat(configured.problem())
-                .contains(new StreamsStatus(
-                        Code.INCORRECTLY_PARTITIONED_TOPICS,
-                        "Following topics do not have the same number of partitions: [{a=4, b=5}]"));
-    }
-
-    @Test
-    void configure_ofFixedRepartitionBesideAnotherCount_isWrong() {
-        // Given
-        exists("foo", 3);
-        absent("rep");
-
-        // When
-        ConfiguredTopology configured =
-                configure(topology(0, subtopology("0", "foo", ">rep"), subtopology("1", "foo", "*rep=4", "~foo,rep")));
-
-        // Then
-        assertThat(configured.problem())
-                .contains(new StreamsStatus(
-                        Code.INCORRECTLY_PARTITIONED_TOPICS,
+    /** The fault, the topics as {@link #given} reads them, the topology, and the status's detail. */
+    static List<Arguments> wrongCounts() {
+        return List.of(
+                arguments(
+                        "unequal external topics in a copartition",
+                        "foo=3 bar=2",
+                        "0(foo bar ~foo,bar)",
+                        "Following topics do not have the same number of partitions: [{bar=2, foo=3}]"),
+                arguments(
+                        "unequal fixed repartitions in a copartition",
+                        "foo=3 a b",
+                        "0(foo >a >b) 1(*a=4 *b=5 ~a,b)",
+                        "Following topics do not have the same number of partitions: [{a=4, b=5}]"),
+                arguments(
+                        "a fixed repartition beside another count",
+                        "foo=3 rep",
+                        "0(foo >rep) 1(foo *rep=4 ~foo,rep)",
                         "Number of partitions [4] of repartition topic [rep] doesn't match number of partitions [3] of the"
-                                + " source topic."));
+                                + " source topic."),
+                arguments(
+                        "an existing internal topic of another count",
+                        "foo=3 log=2",
+                        "0(foo +log)",
+                        "Existing topic log has different number of partitions: expected 3, found 2"));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("wrongCounts")
+    void configure_withCountsThatDoNotFit_isWrong(String fault, String known, String topology, String detail) {
+        given(known);
+
+        ConfiguredTopology configured = configure(TopologyNotation.parse(0, topology));
+
+        assertThat(configured.problem())
+                .as(fault)
+                .contains(new StreamsStatus(Code.INCORRECTLY_PARTITIONED_TOPICS, detail));
     }
 
     @Test
@@ -229,42 +169,6 @@ class TopologyConfigurationTest {
         // Then
         assertThat(configured.problem().orElseThrow().detail())
                 .startsWith("Existing topic wordcount-count-repartition ");
-    }
-
-    @Test
-    void configure_withExistingInternalTopicOfAnotherCount_isWrong() {
-        // Given
-        exists("foo", 3);
-        exists("log", 2);
-
-        // When
-        ConfiguredTopology configured = configure(topology(0, subtopology("0", "foo", "+log")));
-
-        // Then
-        assertThat(configured.problem())
-                .contains(new StreamsStatus(
-                        Code.INCORRECTLY_PARTITIONED_TOPICS,
-                        "Existing topic log has different number of partitions: expected 3, found 2"));
-    }
-
-    @Test
-    void configure_withExistingRepartitionOfAnotherCount_keepsItForItsChangelog() {
-        // Given
-        exists("foo", 3);
-        exists("rep", 2);
-        absent("log", "next");
-
-        // When
-        ConfiguredTopology configured = configure(topology(
-                0,
-                subtopology("0", "foo", ">rep"),
-                subtopology("1", "*rep", "+log", ">next"),
-                subtopology("2", "*next")));
-
-        // Then
-        assertThat(configured.missing().values())
-                .extracting(InternalTopic::name, InternalTopic::partitions)
-                .containsExactly(row("log", 2), row("next", 3));
     }
 
     @Test
@@ -426,25 +330,6 @@ class TopologyConfigurationTest {
     }
 
     @Test
-    void configure_withJoinOfMissingRepartitions_followsAFixedCountElsewhere() {
-        // Given
-        exists("foo", 3);
-        absent("left", "right", "fixed");
-
-        // When
-        ConfiguredTopology configured = configure(topology(
-                0,
-                subtopology("0", "foo", ">left", ">right", ">fixed"),
-                subtopology("1", "*left", "*right", "~left,right"),
-                subtopology("2", "*fixed=5")));
-
-        // Then
-        assertThat(configured.missing().values())
-                .extracting(InternalTopic::name, InternalTopic::partitions)
-                .containsExactly(row("fixed", 5), row("left", 5), row("right", 5));
-    }
-
-    @Test
     void configure_ofSubtopologyWithoutSource_saysWhyItIsNeverReady() {
         ConfiguredTopology configured = configure(topology(0, subtopology("0", "+log")));
 
@@ -467,6 +352,18 @@ class TopologyConfigurationTest {
         return TopologyConfiguration.configure(topology, new KnownTopics(new TopicCatalogue(topics), basis, true));
     }
 
+    /** In {@code "foo=3 rep"}, foo exists with three partitions, and rep is known to be absent. */
+    private void given(String known) {
+        for (String topic : known.split(" ")) {
+            String[] nameAndCount = topic.split("=");
+            if (nameAndCount.length == 1) {
+                absent(topic);
+            } else {
+                exists(nameAndCount[0], Integer.parseInt(nameAndCount[1]));
+            }
+        }
+    }
+
     private void exists(String name, int partitions) {
         topics.put(name, new Present(new TopicInfo(name, new UUID(0, 1), partitions)));
     }
@@ -481,7 +378,9 @@ class TopologyConfigurationTest {
         return configured.problem().orElseThrow().code();
     }
 
-    private static org.assertj.core.groups.Tuple row(String name, int partitions) {
-        return org.assertj.core.api.Assertions.tuple(name, partitions);
+    private static String missingCounts(ConfiguredTopology configured) {
+        return configured.missing().values().stream()
+                .map(topic -> topic.name() + "=" + topic.partitions())
+                .collect(Collectors.joining(" "));
     }
 }
