@@ -3,9 +3,6 @@ package io.muster.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.gateway.message.ErrorResponses;
-import io.muster.gateway.message.KafkaRequest;
-import io.muster.gateway.message.MalformedRequestException;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -39,7 +36,8 @@ final class MadeUpAnswersTest {
                         .setNodeId(-1)));
         broker.answers(
                 ApiKeys.OFFSET_FETCH,
-                request -> Optional.of(ErrorResponses.of(request, bodyOf(request), Errors.NOT_COORDINATOR)));
+                request -> Optional.of(
+                        ErrorResponses.of(request, request.body(ApiMessage.class), Errors.NOT_COORDINATOR)));
         NoGroups groups = new NoGroups() {
             @Override
             public boolean owns(String groupId) {
@@ -111,14 +109,6 @@ final class MadeUpAnswersTest {
                     .flatExtracting(topic -> topic.partitions())
                     .extracting(partition -> Errors.forCode(partition.errorCode()))
                     .isEqualTo(listed ? List.of(Errors.UNSTABLE_OFFSET_COMMIT) : List.of());
-        }
-    }
-
-    private static ApiMessage bodyOf(KafkaRequest request) throws IOException {
-        try {
-            return request.body(ApiMessage.class);
-        } catch (MalformedRequestException e) {
-            throw new IOException(e);
         }
     }
 

@@ -47,9 +47,9 @@ public final class StandInBroker implements AutoCloseable {
     private volatile int mostAnswerBytes = Integer.MAX_VALUE;
     private volatile CountDownLatch speech = new CountDownLatch(0);
 
-    /** Answers a request; empty for no answer at all. */
+    /** Answers a request; empty for no answer at all. Either exception closes the connection. */
     public interface Answerer {
-        Optional<ApiMessage> answer(KafkaRequest request) throws IOException;
+        Optional<ApiMessage> answer(KafkaRequest request) throws IOException, MalformedRequestException;
     }
 
     /** Listens as the only broker, with id 0. */
@@ -189,7 +189,7 @@ public final class StandInBroker implements AutoCloseable {
         }
     }
 
-    private void answer(Socket client, KafkaRequest request) throws IOException {
+    private void answer(Socket client, KafkaRequest request) throws IOException, MalformedRequestException {
         requests.incrementAndGet();
         if (request.api() == ApiKeys.API_VERSIONS) {
             pulses.incrementAndGet();

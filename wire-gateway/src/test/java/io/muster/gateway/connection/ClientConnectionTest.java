@@ -329,22 +329,14 @@ class ClientConnectionTest {
                 .toList();
     }
 
-    private Optional<ApiMessage> keepSilent(KafkaRequest request) throws IOException {
-        commits.add(read(request));
+    private Optional<ApiMessage> keepSilent(KafkaRequest request) throws MalformedRequestException {
+        commits.add(request.body(OffsetCommitRequestData.class));
         return Optional.empty();
     }
 
-    private Optional<ApiMessage> store(KafkaRequest request) throws IOException {
-        commits.add(read(request));
+    private Optional<ApiMessage> store(KafkaRequest request) throws MalformedRequestException {
+        commits.add(request.body(OffsetCommitRequestData.class));
         return Optional.of(new OffsetCommitResponseData());
-    }
-
-    private static OffsetCommitRequestData read(KafkaRequest request) throws IOException {
-        try {
-            return request.body(OffsetCommitRequestData.class);
-        } catch (MalformedRequestException e) {
-            throw new IOException(e);
-        }
     }
 
     private static Predicate<ConsumerHeartbeat> of(String group) {
@@ -364,8 +356,8 @@ class ClientConnectionTest {
     }
 
     private byte[] heartbeat(String group, int epoch, String member) {
-        ConsumerGroupHeartbeatRequestData request = SampleRequests.heartbeat(member, epoch).setGroupId(group)
-                .setRebalanceTimeoutMs(-1);
+        ConsumerGroupHeartbeatRequestData request =
+                SampleRequests.heartbeat(member, epoch).setGroupId(group).setRebalanceTimeoutMs(-1);
         if (epoch == JOIN) {
             request.setRebalanceTimeoutMs(60_000)
                     .setSubscribedTopicNames(List.of("t"))

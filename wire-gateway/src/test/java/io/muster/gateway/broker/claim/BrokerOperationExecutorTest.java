@@ -11,8 +11,6 @@ import io.muster.gateway.StandInBroker;
 import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.coordinator.OperationExecutor;
-import io.muster.gateway.message.KafkaRequest;
-import io.muster.gateway.message.MalformedRequestException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +33,6 @@ import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
 import org.awaitility.Awaitility;
@@ -67,12 +64,12 @@ class BrokerOperationExecutorTest {
         broker.answers(ApiKeys.DESCRIBE_GROUPS, request -> {
             describes.incrementAndGet();
             return Optional.of(new DescribeGroupsResponseData()
-                    .setGroups(body(request, DescribeGroupsRequestData.class).groups().stream()
+                    .setGroups(request.body(DescribeGroupsRequestData.class).groups().stream()
                             .map(id -> new DescribedGroup().setGroupId(id).setGroupState("Dead"))
                             .toList()));
         });
         broker.answers(ApiKeys.JOIN_GROUP, request -> {
-            joined.add(body(request, JoinGroupRequestData.class).groupId());
+            joined.add(request.body(JoinGroupRequestData.class).groupId());
             joinAnswers.acquireUninterruptibly();
             return Optional.of(new JoinGroupResponseData().setMemberId("m").setSkipAssignment(true));
         });
@@ -273,7 +270,7 @@ class BrokerOperationExecutorTest {
             lookups.incrementAndGet();
             Node node = new Node(brokerId, "127.0.0.1", port);
             return Optional.of(new FindCoordinatorResponseData()
-                    .setCoordinators(body(request, FindCoordinatorRequestData.class).coordinatorKeys().stream()
+                    .setCoordinators(request.body(FindCoordinatorRequestData.class).coordinatorKeys().stream()
                             .map(id -> FindCoordinatorResponse.prepareCoordinatorResponse(Errors.NONE, id, node))
                             .toList()));
         });
@@ -282,13 +279,5 @@ class BrokerOperationExecutorTest {
     private static void heartbeats(StandInBroker broker, Errors error) {
         broker.answers(
                 ApiKeys.HEARTBEAT, request -> Optional.of(new HeartbeatResponseData().setErrorCode(error.code())));
-    }
-
-    private static <T extends ApiMessage> T body(KafkaRequest request, Class<T> type) throws IOException {
-        try {
-            return request.body(type);
-        } catch (MalformedRequestException e) {
-            throw new IOException(e);
-        }
     }
 }

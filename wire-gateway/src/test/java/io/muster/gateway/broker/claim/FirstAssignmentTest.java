@@ -11,8 +11,6 @@ import io.muster.gateway.StandInBroker;
 import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.coordinator.OperationExecutor;
-import io.muster.gateway.message.KafkaRequest;
-import io.muster.gateway.message.MalformedRequestException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -64,8 +62,8 @@ final class FirstAssignmentTest {
                                 .setGroupId("g")
                                 .setErrorCode(Errors.GROUP_ID_NOT_FOUND.code())
                                 .setErrorMessage("Group g not found.")))));
-        broker.answers(ApiKeys.JOIN_GROUP, request -> Optional.of(onJoin(body(request, JoinGroupRequestData.class))));
-        broker.answers(ApiKeys.SYNC_GROUP, request -> Optional.of(onSync(body(request, SyncGroupRequestData.class))));
+        broker.answers(ApiKeys.JOIN_GROUP, request -> Optional.of(onJoin(request.body(JoinGroupRequestData.class))));
+        broker.answers(ApiKeys.SYNC_GROUP, request -> Optional.of(onSync(request.body(SyncGroupRequestData.class))));
     }
 
     @AfterEach
@@ -135,13 +133,5 @@ final class FirstAssignmentTest {
         return refusesPartitions && !partitions.isEmpty()
                 ? new SyncGroupResponseData().setErrorCode(Errors.UNKNOWN_SERVER_ERROR.code())
                 : new SyncGroupResponseData().setAssignment(assignment);
-    }
-
-    private static <T extends ApiMessage> T body(KafkaRequest request, Class<T> type) throws IOException {
-        try {
-            return request.body(type);
-        } catch (MalformedRequestException e) {
-            throw new IOException(e);
-        }
     }
 }

@@ -17,7 +17,6 @@ import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.broker.metadata.GroupOffsets;
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.coordinator.OperationExecutor;
-import io.muster.gateway.message.MalformedRequestException;
 import io.muster.session.BrokerOffsets.Position;
 import java.io.IOException;
 import java.util.List;
@@ -258,13 +257,7 @@ class UnusableCommitsTest {
 
         private <T extends ApiMessage> void answer(
                 ApiKeys api, Class<T> type, Function<T, Optional<ApiMessage>> answer) {
-            server.answers(api, request -> {
-                try {
-                    return answer.apply(request.body(type));
-                } catch (MalformedRequestException e) {
-                    throw new IOException(e);
-                }
-            });
+            server.answers(api, request -> answer.apply(request.body(type)));
         }
 
         private ApiMessage metadata() {

@@ -7,11 +7,9 @@ import io.muster.core.collection.Partitions;
 import io.muster.gateway.StandInBroker;
 import io.muster.gateway.broker.BrokerClient;
 import io.muster.gateway.config.UpstreamConfig;
-import io.muster.gateway.message.MalformedRequestException;
 import io.muster.session.BrokerOffsets.Position;
 import io.muster.session.BrokerOffsets.Reading;
 import io.muster.session.BrokerOffsets.Wanted;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,11 +106,7 @@ class GroupOffsetsTest {
             StandInBroker broker, Class<T> type, ApiKeys api, Function<T, ApiMessage> answer) {
         broker.answers(api, request -> {
             requests.add(api);
-            try {
-                return Optional.of(answer.apply(request.body(type)));
-            } catch (MalformedRequestException e) {
-                throw new IOException(e);
-            }
+            return Optional.of(answer.apply(request.body(type)));
         });
     }
 

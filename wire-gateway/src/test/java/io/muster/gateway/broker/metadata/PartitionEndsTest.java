@@ -10,7 +10,6 @@ import io.muster.gateway.broker.OffsetReader;
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.message.MalformedRequestException;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +64,7 @@ class PartitionEndsTest {
         try (StandInBroker broker = new StandInBroker();
                 BrokerClient client = client(broker)) {
             broker.answers(ApiKeys.METADATA, request -> {
-                sizes.add(topicsIn(request));
+                sizes.add(request.body(MetadataRequestData.class).topics().size());
                 MetadataResponseData answer = metadata(broker.port());
                 if (sizes.size() < 3) {
                     answer.topics().clear();
@@ -121,14 +120,6 @@ class PartitionEndsTest {
         }
     }
 
-    private static int topicsIn(KafkaRequest request) throws IOException {
-        try {
-            return request.body(MetadataRequestData.class).topics().size();
-        } catch (MalformedRequestException e) {
-            throw new IOException(e);
-        }
-    }
-
     private static BrokerClient client(StandInBroker broker) {
         UpstreamConfig config = new UpstreamConfig(List.of("127.0.0.1:" + broker.port()), "test", Map.of());
         return new BrokerClient(config);
@@ -158,21 +149,17 @@ class PartitionEndsTest {
         return answer;
     }
 
-    private static Optional<ApiMessage> ends(KafkaRequest request) throws IOException {
-        try {
-            ListOffsetsResponseData answer = new ListOffsetsResponseData();
-            request.body(ListOffsetsRequestData.class).topics().forEach(asked -> {
-                ListOffsetsTopicResponse topic = new ListOffsetsTopicResponse().setName(asked.name());
-                asked.partitions()
-                        .forEach(one -> topic.partitions()
-                                .add(new ListOffsetsPartitionResponse()
-                                        .setPartitionIndex(one.partitionIndex())
-                                        .setOffset(100L + one.partitionIndex())));
-                answer.topics().add(topic);
-            });
-            return Optional.of(answer);
-        } catch (MalformedRequestException e) {
-            throw new IOException(e);
-        }
+    private static Optional<ApiMessage> ends(KafkaRequest request) throws MalformedRequestException {
+        ListOffsetsResponseData answer = new ListOffsetsResponseData();
+        request.body(ListOffsetsRequestData.class).topics().forEach(asked -> {
+            ListOffsetsTopicResponse topic = new ListOffsetsTopicResponse().setName(asked.name());
+            asked.partitions()
+                    .forEach(one -> topic.partitions()
+                            .add(new ListOffsetsPartitionResponse()
+                                    .setPartitionIndex(one.partitionIndex())
+                                    .setOffset(100L + one.partitionIndex())));
+            answer.topics().add(topic);
+        });
+        return Optional.of(answer);
     }
 }

@@ -209,7 +209,7 @@ class TopicPollerTest {
         return new TopicPoller(client, intervalMillis);
     }
 
-    private Optional<ApiMessage> metadata(KafkaRequest request) throws IOException {
+    private Optional<ApiMessage> metadata(KafkaRequest request) throws IOException, MalformedRequestException {
         if (failures.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
             throw new IOException("the broker fails");
         }
@@ -219,15 +219,11 @@ class TopicPollerTest {
                         .setNodeId(0)
                         .setHost("127.0.0.1")
                         .setPort(broker.port()));
-        try {
-            Set<String> names = new TreeSet<>();
-            request.body(MetadataRequestData.class).topics().stream()
-                    .map(MetadataRequestTopic::name)
-                    .forEach(names::add);
-            names.forEach(name -> answer.topics().add(topic(name)));
-        } catch (MalformedRequestException e) {
-            throw new IOException(e);
-        }
+        Set<String> names = new TreeSet<>();
+        request.body(MetadataRequestData.class).topics().stream()
+                .map(MetadataRequestTopic::name)
+                .forEach(names::add);
+        names.forEach(name -> answer.topics().add(topic(name)));
         return Optional.of(answer);
     }
 
