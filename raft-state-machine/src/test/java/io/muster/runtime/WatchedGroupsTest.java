@@ -36,7 +36,6 @@ import io.muster.session.BrokerOffsets.Wanted;
 import io.muster.session.CoordinatedGroups;
 import io.muster.session.OneShard;
 import io.muster.session.RefusalTable;
-import io.muster.session.ShardLeadership;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -269,11 +268,6 @@ class WatchedGroupsTest {
 
     private static final class Shards extends OneShard {
         final List<Command> submitted = new ArrayList<>();
-
-        @Override
-        public ShardLeadership leadership(int number) {
-            return new ShardLeadership(0, 1, "node1", true);
-        }
 
         @Override
         public CompletableFuture<Response> submit(Command command) {

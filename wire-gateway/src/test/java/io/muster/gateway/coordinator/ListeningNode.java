@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 
 /** A node that keeps what a gateway reports to it. */
-final class ListeningNode implements NodeSession, GatewayReports {
+class ListeningNode implements NodeSession, GatewayReports {
     final List<GatewayPresence> presences = new ArrayList<>();
     final List<List<RefusalTally>> refusals = new ArrayList<>();
     final List<Wire.Limits> limits = new ArrayList<>();

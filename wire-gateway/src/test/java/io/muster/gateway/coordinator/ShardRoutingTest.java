@@ -7,7 +7,6 @@ import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.gateway.coordinator.PendingRequest.Question;
 import io.muster.session.CoordinatorAnswer;
-import io.muster.session.GatewayReports;
 import io.muster.session.ShardLeadership;
 import java.util.ArrayList;
 import java.util.List;
@@ -346,7 +345,7 @@ class ShardRoutingTest {
     }
 
     /** A node at the other end of its session. */
-    private final class Node implements NodeSession {
+    private final class Node extends ListeningNode {
         private final String id;
         private final List<Long> sent = new ArrayList<>();
         private volatile boolean ready = true;
@@ -367,11 +366,6 @@ class ShardRoutingTest {
         }
 
         @Override
-        public boolean hasEnded() {
-            return false;
-        }
-
-        @Override
         public void send(PendingRequest request) {
             synchronized (sent) {
                 sent.add(request.number());
@@ -380,13 +374,5 @@ class ShardRoutingTest {
                 routing.onAnswer(this, request.number(), DONE);
             }
         }
-
-        @Override
-        public GatewayReports reports() {
-            return new ListeningNode();
-        }
-
-        @Override
-        public void ping() {}
     }
 }
