@@ -12,6 +12,7 @@ import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.history.HistoryEntry;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** When members that are silent expire, whatever the leader and its machine go through. */
@@ -21,9 +22,13 @@ final class MemberExpiryTest {
 
     private final ShardFixture shard = new ShardFixture();
 
+    @BeforeEach
+    void lead() {
+        shard.lead();
+    }
+
     @Test
     void silentMember_expires_afterItsSession() {
-        shard.lead();
         shard.joined("g", "m");
 
         shard.run(SESSION_MILLIS - 1_000);
@@ -35,7 +40,6 @@ final class MemberExpiryTest {
 
     @Test
     void pauseOfTheLeader_expiresNobody() {
-        shard.lead();
         int epoch = shard.joined("g", "m").memberEpoch();
 
         shard.standStill(2 * SESSION_MILLIS);
@@ -48,7 +52,6 @@ final class MemberExpiryTest {
 
     @Test
     void pause_thatTheShardSeesFirst_expiresNobody() {
-        shard.lead();
         int epoch = shard.joined("g", "m").memberEpoch();
 
         shard.standStill(2 * SESSION_MILLIS);
@@ -60,7 +63,6 @@ final class MemberExpiryTest {
 
     @Test
     void shardThatIsBusyAllTheTime_expiresSilentMembers() {
-        shard.lead();
         shard.joined("g", "m");
 
         for (long passed = 0; passed < SESSION_MILLIS + 3_000; passed += 3_000) {
@@ -74,7 +76,6 @@ final class MemberExpiryTest {
 
     @Test
     void groupThatAlwaysHasArrivals_expiresSilentMembers() {
-        shard.lead();
         int epoch = shard.joined("g", "silent").memberEpoch();
         for (int i = 0; i < 3; i++) {
             epoch = shard.joined("g", "loud").memberEpoch();
@@ -91,7 +92,6 @@ final class MemberExpiryTest {
 
     @Test
     void memberWithAnOddName_expires() {
-        shard.lead();
         shard.joined("g", "\0patience");
         shard.run(SESSION_MILLIS + 1_000);
 
@@ -100,7 +100,6 @@ final class MemberExpiryTest {
 
     @Test
     void sessionOfADeadMember_countsThroughFailOvers() {
-        shard.lead();
         shard.joined("g", "m");
 
         failOverAfter(SESSION_MILLIS / 3 + 100, 0);
@@ -115,7 +114,6 @@ final class MemberExpiryTest {
 
     @Test
     void timeWithoutALeader_doesNotCount_andThreeHeartbeatIntervalsAreAlwaysLeft() {
-        shard.lead();
         shard.joined("g", "m");
 
         failOverAfter(SESSION_MILLIS - 1_000, 10 * SESSION_MILLIS);
@@ -127,7 +125,6 @@ final class MemberExpiryTest {
 
     @Test
     void silentMemberThatHeartbeatsAgain_hasItsFullSessionAtTheNextLeader() {
-        shard.lead();
         int epoch = shard.joined("g", "m").memberEpoch();
         shard.ask(beat("g", "m", epoch));
         shard.run(SESSION_MILLIS - 1_000);
@@ -141,7 +138,6 @@ final class MemberExpiryTest {
 
     @Test
     void staticMemberThatLeavesJustAsItsSilenceIsNoticed_hasItsFullSessionToComeBack() {
-        shard.lead();
         shard.ask(SampleHeartbeats.ofInstance(join("g", "m"), "i"));
         shard.work(SESSION_MILLIS - 1_000);
         shard.ask(SampleHeartbeats.ofInstance(beat("g", "m", MemberHeartbeat.TEMPORARY_LEAVE_EPOCH), "i"));
@@ -154,7 +150,6 @@ final class MemberExpiryTest {
 
     @Test
     void memberThatMissesEveryOtherHeartbeat_writesNothing() {
-        shard.lead();
         int epoch = shard.joined("g", "m").memberEpoch();
         shard.runUntilFenced("g");
         shard.ask(beat("g", "m", epoch));
@@ -170,7 +165,6 @@ final class MemberExpiryTest {
 
     @Test
     void newLeader_armsTheTimersOfGroupsThatNobodyAsksFor() {
-        shard.lead();
         shard.joined("g", "m");
 
         shard.leader().leaderLost();
@@ -182,7 +176,6 @@ final class MemberExpiryTest {
 
     @Test
     void heartbeatThatLiesInTheMailbox_keepsTheSessionAlive() {
-        shard.lead();
         int epoch = shard.joined("g", "m").memberEpoch();
         shard.run(SESSION_MILLIS - 300);
 
@@ -201,7 +194,6 @@ final class MemberExpiryTest {
 
     @Test
     void massExpiry_isDecidedInSlices_withOneHistoryEntryEach() {
-        shard.lead();
         IntStream.range(0, 1_000).forEach(i -> {
             var unused = shard.leader().submit(join("g", "m" + i));
         });
@@ -219,7 +211,6 @@ final class MemberExpiryTest {
 
     @Test
     void sessionThatEndsDuringAProposal_expiresAfterIt() {
-        shard.lead();
         shard.joined("g", "m");
         shard.run(SESSION_MILLIS - 300);
         shard.holdOutcomes();

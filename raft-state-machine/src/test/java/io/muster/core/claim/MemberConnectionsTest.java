@@ -24,6 +24,7 @@ import io.muster.core.value.member.RecordedConnection;
 import io.muster.core.value.member.RecordedConnections;
 import io.muster.core.value.member.ShardTime;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** One member that commits by several connections. */
@@ -35,10 +36,14 @@ class MemberConnectionsTest {
 
     private final ClaimStory story = new ClaimStory();
 
+    @BeforeEach
+    void holdClaim() {
+        story.heldAs(FIRST, "a");
+    }
+
     @Test
     void commit_byAnotherConnection_waitsForTheFirstToBeSettled() {
         // Given
-        story.heldAs(FIRST, "a");
         story.accept(commit("c1", "a", P0));
 
         // When
@@ -57,7 +62,6 @@ class MemberConnectionsTest {
     @Test
     void commit_byAnotherConnection_fencesTheFirst_whichIsNeverSettled() {
         // Given
-        story.heldAs(FIRST, "a");
         story.accept(commit("c1", "a", P0));
         story.accept(commitElsewhere("c2", "a", P0));
 
@@ -77,7 +81,6 @@ class MemberConnectionsTest {
     @Test
     void commit_byAnotherConnection_ofOtherPartitions_isAdmitted() {
         // Given
-        story.heldAs(FIRST, "a");
         story.accept(commit("c1", "a", P0));
 
         // Then
@@ -91,7 +94,6 @@ class MemberConnectionsTest {
     @Test
     void commit_byAConnectionOlderThanTheMembersNewest_isRefusedForGood() {
         // Given
-        story.heldAs(FIRST, "a");
         story.pass(60_000);
         story.accept(commitBy("new", 1_000, "c1"));
         story.accept(new CommitCommand.Settled("g", "c1", false));
@@ -112,9 +114,6 @@ class MemberConnectionsTest {
 
     @Test
     void firstCommit_byAConnection_isRecorded_laterOnesAreNot() {
-        // Given
-        story.heldAs(FIRST, "a");
-
         // When
         Decision first = story.accept(commitBy("one", 10, "c1"));
         Decision second = story.accept(commitBy("one", 20, "c2"));
@@ -139,7 +138,6 @@ class MemberConnectionsTest {
     @Test
     void newLeader_knowsTheConnectionThatTheMemberCommittedByLast() {
         // Given
-        story.heldAs(FIRST, "a");
         story.accept(commitBy("one", 10, "c1"));
 
         // When
@@ -152,7 +150,6 @@ class MemberConnectionsTest {
     @Test
     void newLeader_refusesAConnectionThatMayHaveBeenLeft_andTakesOneThatWasOpenedSince() {
         // Given
-        story.heldAs(FIRST, "a");
         story.accept(commitBy("old", 60_000, "c1"));
         story.accept(new CommitCommand.Settled("g", "c1", false));
         story.accept(commitBy("new", 10, "c2"));
@@ -171,7 +168,6 @@ class MemberConnectionsTest {
     @Test
     void newLeader_takesAConnectionOfAGatewayThatKnewOfTheRecordedOne_thoughItWasOpenedBeforeItBegan() {
         // Given
-        story.heldAs(FIRST, "a");
         story.time(new ShardTime(0, 1, 7));
         story.accept(commitBy("one", 60_000, "c1"));
 
@@ -195,9 +191,6 @@ class MemberConnectionsTest {
 
     @Test
     void newLeader_takesTheFirstConnectionOfAMember_howeverOld() {
-        // Given
-        story.heldAs(FIRST, "a");
-
         // When
         fenceOfNewLeader();
 
@@ -208,7 +201,6 @@ class MemberConnectionsTest {
     @Test
     void leaderThatLostItsMemory_takesOnlyConnectionsThatWereOpenedSince() {
         // Given
-        story.heldAs(FIRST, "a");
         story.pass(60_000);
         story.accept(commitBy("one", 10_000, "c1"));
 
@@ -224,7 +216,6 @@ class MemberConnectionsTest {
     @Test
     void commit_ofAGroupWhoseCommitsInFlightWereForgotten_waitsForTheFence() {
         // Given
-        story.heldAs(FIRST, "a");
         story.accept(commitBy("old", 60_000, "c1"));
 
         // When
