@@ -8,6 +8,7 @@ import io.muster.gateway.channel.HostNames;
 import io.muster.gateway.frame.FrameLimits;
 import io.muster.gateway.frame.KafkaFrameDecoder;
 import io.muster.gateway.frame.ReplyMemory;
+import io.muster.gateway.kafka.api.OpenSession;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
 import io.muster.gateway.kafka.permissions.PermissionMemory;
 import io.muster.gateway.kafka.permissions.PermissionRefresh;
@@ -24,7 +25,6 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -62,6 +62,7 @@ class SaslStateTest {
                     socket -> new KafkaFrameDecoder(FrameLimits.of(0, 1), new ReplyMemory(1, () -> 0L).of(loop))),
             Optional::empty,
             new IgnoringListener());
+    private final SaslState asked = new SaslState(true, upstream, permissions);
 
     @AfterEach
     void stop() {
@@ -70,9 +71,6 @@ class SaslStateTest {
 
     @Test
     void request_ofAClientThatHasNotAuthenticated_endsTheConnection() {
-        // Given
-        SaslState asked = new SaslState(true, upstream, permissions);
-
         // Then
         assertThatCode(() -> asked.onRequest(ApiKeys.API_VERSIONS)).doesNotThrowAnyException();
         assertThatCode(() -> asked.onRequest(ApiKeys.SASL_HANDSHAKE)).doesNotThrowAnyException();
@@ -110,7 +108,6 @@ class SaslStateTest {
     void principal_isThatOfTheFirstToken_onceTheBrokerHasAcceptedIt(String first, String principal)
             throws MalformedRequestException {
         // Given
-        SaslState asked = new SaslState(true, upstream, permissions);
         for (String text : List.of(first, "\0other\0secret")) {
             asked.onForward(handshake(0));
             assertThat(asked.isToken(token(text))).isTrue();
@@ -129,7 +126,6 @@ class SaslStateTest {
     void principal_isUnknown_ifTheBrokerRefusesTheFirstBearerToken_andAcceptsAnother()
             throws MalformedRequestException {
         // Given
-        SaslState asked = new SaslState(true, upstream, permissions);
         asked.onForward(handshake(0));
         assertThat(asked.isToken(token(bearer("{\"sub\":\"alice\"}")))).isTrue();
         asked.onBrokerResponse(token("{\"status\":\"invalid_token\"}"));
@@ -162,7 +158,6 @@ class SaslStateTest {
     @Test
     void bareTokens_areTokens_untilARequestComes() throws MalformedRequestException {
         // Given
-        SaslState asked = new SaslState(true, upstream, permissions);
         assertThat(asked.isToken(token("\0A\0B"))).isFalse();
 
         // When
@@ -182,9 +177,6 @@ class SaslStateTest {
     @ParameterizedTest
     @ValueSource(strings = {"r=fyko,s=QSXC,i=4096", "{\"status\":\"invalid_token\"}"})
     void challenge_thatAnybodyGets_isNoLogin(String challenge) {
-        // Given
-        SaslState asked = new SaslState(true, upstream, permissions);
-
         // When
         asked.onBrokerResponse(token(challenge));
         asked.onBrokerResponse(
@@ -198,7 +190,6 @@ class SaslStateTest {
     @Test
     void request_afterATokenThatTheBrokerHasNotAnswered_endsTheConnection() throws MalformedRequestException {
         // Given
-        SaslState asked = new SaslState(true, upstream, permissions);
         asked.onForward(handshake(0));
 
         // When
@@ -210,9 +201,6 @@ class SaslStateTest {
 
     @Test
     void requests_afterAHandshakeWithRequests_areNoTokens() throws MalformedRequestException {
-        // Given
-        SaslState asked = new SaslState(true, upstream, permissions);
-
         // When
         asked.onForward(handshake(1));
 
@@ -224,7 +212,6 @@ class SaslStateTest {
     @Test
     void whatTheClientMayDo_isForgotten_whenItSaysAnewWhoItIs() throws MalformedRequestException {
         // Given
-        SaslState asked = new SaslState(true, upstream, permissions);
         assertThat(permissions.mayRead("g")).isCompletedWithValue(true);
         assertThat(permissions.hasCachedRead("g")).isTrue();
 
@@ -257,13 +244,8 @@ class SaslStateTest {
     }
 
     private static KafkaRequest handshake(int version) throws MalformedRequestException {
-        ByteBuffer frame = KafkaFrames.request(
-                ApiKeys.SASL_HANDSHAKE,
-                (short) version,
-                "client",
-                1,
-                new SaslHandshakeRequestData().setMechanism("PLAIN"));
-        return KafkaRequest.parse(frame.position(KafkaFrames.LENGTH_BYTES));
+        return OpenSession.request(
+                ApiKeys.SASL_HANDSHAKE, version, new SaslHandshakeRequestData().setMechanism("PLAIN"));
     }
 
     private static ByteBuf token(String text) {
