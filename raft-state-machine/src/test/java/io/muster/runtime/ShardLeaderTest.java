@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.muster.cluster.ClusterIdentity;
 import io.muster.core.SampleCommits;
-import io.muster.core.collection.Partitions;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.ConsumerCommand;
@@ -16,7 +15,6 @@ import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.GroupDescription;
 import io.muster.core.message.GroupInspection;
-import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.ConsumerHeartbeatResponse;
@@ -27,9 +25,7 @@ import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
-import io.muster.core.value.member.ClientInfo;
 import io.muster.core.value.member.ShardTime;
-import io.muster.core.value.topology.Topology;
 import io.muster.runtime.log.ProposalOutcome;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.runtime.query.ShardCounters;
@@ -107,16 +103,7 @@ final class ShardLeaderTest {
     }
 
     private static StreamsHeartbeat streams(String memberId, int epoch) {
-        Topology.Subtopology subtopology =
-                new Topology.Subtopology("0", List.of("orders"), List.of(), List.of(), List.of(), List.of(), List.of());
-        return new StreamsHeartbeat(
-                new MemberHeartbeat.Sender("g", memberId, epoch, null, null, 30_000, new ClientInfo("client", ""), 1),
-                0,
-                new Topology(0, List.of(subtopology)),
-                new StreamsHeartbeat.OwnedTasks(Partitions.none(), Partitions.none(), Partitions.none()),
-                new StreamsHeartbeat.ProcessDetails(memberId, null, null),
-                StreamsHeartbeat.OffsetReport.UNCHANGED,
-                false);
+        return SampleHeartbeats.streams("g", memberId, epoch, "orders");
     }
 
     @Test
