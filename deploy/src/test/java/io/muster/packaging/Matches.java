@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Picks parts out of text files. */
-final class Matches {
+public final class Matches {
     private Matches() {}
 
     /** The first group of each match. */
-    static List<String> of(String regex, String text) {
+    public static List<String> of(String regex, String text) {
         return Pattern.compile(regex)
                 .matcher(text)
                 .results()

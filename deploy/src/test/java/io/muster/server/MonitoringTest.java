@@ -13,6 +13,7 @@ import io.muster.gateway.connection.GatewayMeters;
 import io.muster.gateway.direct.LayoutMeters;
 import io.muster.gateway.metrics.Meters;
 import io.muster.node.data.StartException;
+import io.muster.packaging.Matches;
 import io.muster.packaging.Scrape;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse.Certificate.Kind;
 import io.muster.security.Validity;
@@ -42,7 +43,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -133,7 +133,7 @@ class MonitoringTest {
 
     @Test
     void closeReasons_areAsDocumented() throws IOException {
-        assertThat(find("(?m)^\\| `(\\w+)` \\|[^|\\n]*\\|$", Files.readString(DOCS)))
+        assertThat(Matches.of("(?m)^\\| `(\\w+)` \\|[^|\\n]*\\|$", Files.readString(DOCS)))
                 .map(String::toUpperCase)
                 .map(CloseReason::valueOf)
                 .containsExactlyInAnyOrder(CloseReason.values());
@@ -149,7 +149,7 @@ class MonitoringTest {
                 new Meters(registry),
                 () -> Map.of(Kind.KIND_NODE, validity, Kind.KIND_AUTHORITY, validity, Kind.KIND_GATEWAY, validity));
         return String.join(
-                "", find("(?m)^(.*muster_(gateway_record|gateway_direct|certificate)_.*\\n)", registry.scrape()));
+                "", Matches.of("(?m)^(.*muster_(gateway_record|gateway_direct|certificate)_.*\\n)", registry.scrape()));
     }
 
     private Future<?> start(String id, String role) throws IOException, InvalidConfigException {
@@ -190,13 +190,5 @@ class MonitoringTest {
     private HttpResponse<String> get(String id, String path) throws IOException, InterruptedException {
         URI uri = URI.create("http://127.0.0.1:" + ports.get(id) + path);
         return http.send(HttpRequest.newBuilder(uri).timeout(LIMIT).build(), HttpResponse.BodyHandlers.ofString());
-    }
-
-    private static List<String> find(String regex, String text) {
-        return Pattern.compile(regex)
-                .matcher(text)
-                .results()
-                .map(match -> match.group(1))
-                .toList();
     }
 }

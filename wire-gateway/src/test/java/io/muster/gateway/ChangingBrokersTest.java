@@ -8,7 +8,6 @@ import io.muster.gateway.config.BrokerWatchConfig;
 import io.muster.gateway.config.GatewayConfig;
 import io.muster.gateway.config.UpstreamConfig;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -284,7 +283,7 @@ class ChangingBrokersTest {
     }
 
     private boolean isOpen(int brokerId) throws IOException {
-        return accepts(basePort + brokerId);
+        return RawClient.canConnect(basePort + brokerId);
     }
 
     private DescribeClusterResponseData described(RawClient client, DescribeClusterResponseData upstream)
@@ -297,15 +296,6 @@ class ChangingBrokersTest {
     private static MetadataResponseData metadata(RawClient client) throws IOException {
         client.send(ApiKeys.METADATA, 12, 1, new MetadataRequestData());
         return (MetadataResponseData) client.receive(ApiKeys.METADATA, 12);
-    }
-
-    private static boolean accepts(int port) throws IOException {
-        try {
-            new RawClient(port).close();
-            return true;
-        } catch (ConnectException e) {
-            return false;
-        }
     }
 
     private static ConditionFactory await() {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.gateway.config.DirectListener;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,12 +80,7 @@ final class DirectPortTest {
     }
 
     private boolean isOpen() throws IOException {
-        try {
-            new RawClient(port).close();
-            return true;
-        } catch (ConnectException e) {
-            return false;
-        }
+        return RawClient.canConnect(port);
     }
 
     private static void call(RawClient client) throws IOException {

@@ -4,6 +4,7 @@ import io.muster.gateway.message.KafkaFrames;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -27,6 +28,16 @@ public final class RawClient implements AutoCloseable {
         socket.setSoTimeout(TIMEOUT_MILLIS);
         socket.setTcpNoDelay(true);
         in = new DataInputStream(socket.getInputStream());
+    }
+
+    /** Whether something listens at the port. */
+    static boolean canConnect(int port) throws IOException {
+        try {
+            new RawClient(port).close();
+            return true;
+        } catch (ConnectException e) {
+            return false;
+        }
     }
 
     public static byte[] frame(ApiKeys api, int version, int correlationId, ApiMessage body) {
