@@ -27,8 +27,8 @@ final class AdoptedClientGroup extends OtherClientGroup {
     }
 
     @Override
-    void startFirstInstance() {
-        super.startFirstInstance();
+    void settle() {
+        super.settle();
         awaitType(GroupType.CLASSIC);
         run("groups config %s --set %s=true".formatted(id(), CONFIG));
         awaitType(type);

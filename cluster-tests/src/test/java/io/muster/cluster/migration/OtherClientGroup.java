@@ -78,9 +78,8 @@ class OtherClientGroup implements AutoCloseable {
         return id;
     }
 
-    /** Waits for its commits too, because by default the next owner of a partition without one begins at the end. */
-    void startFirstInstance() {
-        startInstance();
+    /** Waits for the first instance's commits, because by default the next owner of a partition without one begins at the end. */
+    void settle() {
         awaitCommits();
         assertOnlyOrdinaryErrors();
     }
@@ -92,10 +91,6 @@ class OtherClientGroup implements AutoCloseable {
     void awaitRecovery() {
         awaitCommits();
         awaitProgress();
-    }
-
-    void startSecondInstance() {
-        startInstance();
     }
 
     /** A member with the other protocol joins and leaves, so a classic group becomes a consumer group and returns. */
@@ -165,7 +160,8 @@ class OtherClientGroup implements AutoCloseable {
                         note("the partitions " + paused + " pause: " + (failure == null ? groups.get(id) : failure)));
     }
 
-    private void startInstance() {
+    /** Returns when it reads its share. */
+    void startInstance() {
         members.add(start(client, read));
         awaitProgress();
         if (client.name().equals("kafka-python")) {

@@ -89,15 +89,16 @@ final class OtherClientsRun implements AutoCloseable {
         inEach("start", group -> {
             starts.acquireUninterruptibly();
             try {
-                group.startFirstInstance();
+                group.startInstance();
             } finally {
                 starts.release();
             }
+            group.settle();
         });
         stopServer.run();
         inEach("stopped server", group -> {
             group.awaitRecovery();
-            group.startSecondInstance();
+            group.startInstance();
         });
         startServer.run();
         inEach("migration", OtherClientGroup::migrate);
