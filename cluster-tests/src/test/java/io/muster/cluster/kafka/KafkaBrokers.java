@@ -305,6 +305,10 @@ public final class KafkaBrokers implements AutoCloseable {
         all.setProperty("transaction.state.log.min.isr", "1");
         all.setProperty("share.coordinator.state.topic.min.isr", "1");
         all.setProperty("group.initial.rebalance.delay.ms", "0");
+        if (!Benchmark.isOn()) {
+            // Otherwise each start fills 128 MB with zeros.
+            all.setProperty("log.cleaner.dedupe.buffer.size", "4000000");
+        }
         BiConsumer<String, String> override = (key, value) -> all.setProperty(
                 key, value.replace("{id}", Integer.toString(id)).replace("{default}", all.getProperty(key, "")));
         setup.properties().forEach(override);
