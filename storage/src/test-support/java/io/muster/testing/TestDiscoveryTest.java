@@ -62,12 +62,12 @@ class TestDiscoveryTest {
     }
 
     @Test
-    void everyTag_namesATier() {
+    void everyTag_isKnownToTheBuild() {
         Stream<AnnotatedElement> tests =
                 CLASSES.stream().flatMap(type -> Stream.concat(Stream.of(type), testMethods(type)));
 
         assertThat(tests.flatMap(test -> findRepeatableAnnotations(test, Tag.class).stream()))
-                .allSatisfy(tag -> assertThat(tag.value()).isIn(Set.of("full", "soak")));
+                .allSatisfy(tag -> assertThat(tag.value()).isIn(Set.of("full", "soak", "virtual")));
     }
 
     private static boolean declaresTests(Class<?> type) {

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Many seeds, each one a life of groups that are upgraded and downgraded; see docs/testing.md. */
 @Tag("full")
+@Tag("virtual")
 final class MigrationSimulationTest {
     private static final int SEEDS = 9;
 

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A neighbour cannot hurt a healthy group, the bystander. The shard's thread has a limited {@link ShardSpeed}, at which 150 groups stand
  * for 10,000.
  */
+@Tag("virtual")
 final class OverloadSimulationTest {
 
     @TempDir

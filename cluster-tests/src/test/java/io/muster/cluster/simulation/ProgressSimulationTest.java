@@ -8,6 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** No single fault stops a group or costs a session, unless its clients are cut off from their gateway; see docs/testing.md. */
+@Tag("virtual")
 final class ProgressSimulationTest {
     @TempDir
     private Path directory;

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Many seeds, each one a life of a Streams application that changes its topology; see docs/testing.md. */
 @Tag("full")
+@Tag("virtual")
 final class RollSimulationTest {
     private static final int SEEDS = 10;
 

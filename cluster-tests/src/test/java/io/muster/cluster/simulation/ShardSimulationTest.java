@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Many seeds, each one a life of a shard; see docs/testing.md. */
+@Tag("virtual")
 final class ShardSimulationTest {
     private static final int SEEDS = 13;
     private static final int ADVERTISED_SEEDS = 2;

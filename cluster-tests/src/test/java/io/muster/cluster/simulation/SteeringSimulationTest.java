@@ -7,6 +7,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Many seeds of pauses, drains and seeks; see docs/testing.md. */
 @Tag("full")
+@Tag("virtual")
 final class SteeringSimulationTest {
     private static final int SEEDS = 6;
 

@@ -19,6 +19,7 @@ import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /** Random lives of a group whose members keep to the protocol; a failing one is replayed from its seed. */
 @AddLifecycleHook(PropertySeeds.class)
+@Tag("virtual")
 class ConsumerGroupProperties {
     @Property(tries = 250)
     @Tag("full")

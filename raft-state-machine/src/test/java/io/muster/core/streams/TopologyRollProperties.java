@@ -22,6 +22,7 @@ import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /** Random versions run side by side in one group; a failing life is replayed from its seed. */
 @AddLifecycleHook(PropertySeeds.class)
+@Tag("virtual")
 class TopologyRollProperties {
     @Property(tries = 30)
     @Tag("full")
