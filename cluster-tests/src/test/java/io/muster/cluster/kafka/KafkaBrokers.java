@@ -343,7 +343,12 @@ public final class KafkaBrokers implements AutoCloseable {
         List<String> options = new ArrayList<>(
                 Benchmark.isOn()
                         ? Benchmark.BROKER_OPTIONS
-                        : List.of(heap, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+                        : List.of(
+                                heap,
+                                "-XX:+UseSerialGC",
+                                "-XX:TieredStopAtLevel=1",
+                                "-XX:+UnlockDiagnosticVMOptions",
+                                "-XX:-BytecodeVerificationRemote"));
         options.add("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn");
         options.add("-Dlogback.configurationFile=io/muster/quickstart/logback-kafka.xml");
         // In a benchmark, Kafka and Muster compete on equal terms.
