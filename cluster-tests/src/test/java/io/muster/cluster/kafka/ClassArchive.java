@@ -60,9 +60,14 @@ final class ClassArchive {
                 classPathOf(Stream.concat(jars(), others)));
     }
 
-    /** Writes the archive at the second call. That takes seconds, which a build with only one such cluster would not get back. */
+    /**
+     * Writes the archive at the second call. That takes seconds, which a build with only one such cluster would not get back. With
+     * {@code -Darchives.early=true}, many will follow on the tests' own class path, so their first call writes it.
+     */
     void write(Path classList) throws IOException {
-        if (Files.exists(archive) || offers.incrementAndGet() != 2) {
+        List<String> own = List.of(System.getProperty("java.class.path").split(File.pathSeparator));
+        boolean early = Boolean.getBoolean("archives.early") && entries.equals(own);
+        if (Files.exists(archive) || offers.incrementAndGet() != (early ? 1 : 2)) {
             return;
         }
         Utils.delete(directory.toFile());
