@@ -1,6 +1,5 @@
 package io.muster;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -17,7 +16,6 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.muster.codec.ValueCodec;
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.state.DecisionClock;
 import io.muster.core.state.DecisionContext;
@@ -63,14 +61,21 @@ final class ArchitectureTest {
             "runtime.budget runtime.topic",
             "runtime session",
             // Bytes.
-            "storage",
+            "codec.value storage",
             "codec",
             "backup wire",
             // The node's port.
             "rpc.transport",
-            "rpc rpc.client admin.explain",
-            "admin.check admin.health",
-            "admin.doctor",
+            "rpc rpc.client",
+            // The admin service.
+            "admin.facts admin.load",
+            "admin.check admin.report",
+            "admin.finding",
+            "admin.explain",
+            "admin.health",
+            "admin.call admin.doctor",
+            "admin.nodes admin.steering",
+            "admin.groups",
             "admin",
             // Replication.
             "raft.config",
@@ -89,7 +94,9 @@ final class ArchitectureTest {
             "gateway.kafka",
             "gateway.config gateway.coordinator",
             "gateway.broker gateway.kafka.api.common gateway.tls",
+            "gateway.broker.producer gateway.broker.seek",
             "gateway.broker.claim gateway.broker.metadata gateway.proxy gateway.serving",
+            "gateway.broker.listing",
             "gateway.direct",
             "gateway.check gateway.release",
             "gateway.frame gateway.kafka.api.classic gateway.kafka.api.configs gateway.kafka.api.groups"
@@ -103,7 +110,8 @@ final class ArchitectureTest {
             "server.console certs",
             "server",
             "cli.client cli.monitoring quickstart",
-            "cli.cluster",
+            "cli.cluster cli.groups.output",
+            "cli.groups.steering cli.groups.topology",
             "cli.groups",
             "cli");
 
@@ -139,8 +147,7 @@ final class ArchitectureTest {
             .resideInAPackage("io.muster.gateway..")
             .should()
             .dependOnClassesThat(
-                    resideInAnyPackage(packages("storage codec backup rpc admin.. raft.. formatone node.. runtime"))
-                            .and(not(type(ValueCodec.class))));
+                    resideInAnyPackage(packages("storage codec backup rpc admin.. raft.. formatone node.. runtime")));
 
     @ArchTest
     static final ArchRule apisAndBrokerClient_doNotKnowEachOther =
@@ -151,7 +158,10 @@ final class ArchitectureTest {
         checkUsers(classes, "org.rocksdb..", "storage");
         checkUsers(classes, "org.apache.ratis..", "raft..");
         checkUsers(classes, "org.apache.kafka..", "gateway.. server.assignor quickstart");
-        checkUsers(classes, "io.grpc..", "rpc.. admin gateway.coordinator server.. cli.. quickstart");
+        checkUsers(
+                classes,
+                "io.grpc..",
+                "rpc.. admin admin.call admin.groups admin.nodes admin.steering gateway.coordinator server.. cli.. quickstart");
         checkUsers(classes, "io.micrometer..", "gateway gateway.metrics gateway.connection server.monitoring");
         checkUsers(
                 classes,

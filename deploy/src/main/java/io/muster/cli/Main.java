@@ -9,7 +9,7 @@ import io.muster.cli.cluster.NodesCommand;
 import io.muster.cli.cluster.RestoreCommand;
 import io.muster.cli.cluster.TenantsCommand;
 import io.muster.cli.groups.GroupsCommand;
-import io.muster.cli.groups.MembersCommand;
+import io.muster.cli.groups.steering.MembersCommand;
 import io.muster.server.DnsCache;
 import io.muster.support.MusterVersion;
 import java.io.PrintWriter;

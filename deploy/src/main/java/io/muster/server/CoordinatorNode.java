@@ -2,14 +2,14 @@ package io.muster.server;
 
 import io.grpc.ServerInterceptors;
 import io.muster.admin.AdminService;
-import io.muster.admin.NodeEnvironment;
 import io.muster.admin.StoppedCoordinatorInterceptor;
+import io.muster.admin.call.NodeEnvironment;
 import io.muster.admin.health.SamplerSetup;
 import io.muster.capacity.DiskState;
 import io.muster.capacity.DiskWatch;
 import io.muster.capacity.MemoryPlan;
 import io.muster.gateway.broker.BrokerClient;
-import io.muster.gateway.broker.claim.CoordinatedGroupReader;
+import io.muster.gateway.broker.listing.CoordinatedGroupReader;
 import io.muster.gateway.broker.metadata.BrokerListReader;
 import io.muster.gateway.broker.metadata.BrokerRefresh;
 import io.muster.gateway.broker.metadata.GroupOffsets;

@@ -1,6 +1,6 @@
 package io.muster.server;
 
-import io.muster.codec.UnknownRecordException;
+import io.muster.codec.value.UnknownRecordException;
 import io.muster.node.data.DataFormat;
 import io.muster.node.data.QuorumRecovery;
 import io.muster.node.data.StartException;

@@ -1,5 +1,6 @@
 package io.muster.admin;
 
+import io.muster.admin.nodes.DoctorCalls;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.WatchClusterResponse;

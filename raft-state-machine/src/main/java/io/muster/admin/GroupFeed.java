@@ -1,5 +1,8 @@
 package io.muster.admin;
 
+import io.muster.admin.groups.GroupCalls;
+import io.muster.admin.call.AdminErrors;
+import io.muster.admin.call.LeaderCalls;
 import io.grpc.Channel;
 import io.grpc.Context;
 import io.grpc.Status;

@@ -1,5 +1,9 @@
 package io.muster.admin;
 
+import io.muster.admin.call.MethodTable;
+import io.muster.admin.call.LeaderCalls;
+import io.muster.admin.nodes.DoctorCalls;
+import io.muster.admin.groups.GroupCalls;
 import com.google.rpc.QuotaFailure;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;

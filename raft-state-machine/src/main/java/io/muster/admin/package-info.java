@@ -1,6 +1,4 @@
-/**
- * The admin service. AdminService lists its methods; a call about a group or shard is forwarded to that shard's leader.
- */
+/** The admin service. AdminService lists its methods, which the packages below this one answer. The streams that watch are here. */
 @NullMarked
 package io.muster.admin;
 

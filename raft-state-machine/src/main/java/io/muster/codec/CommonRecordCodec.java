@@ -1,6 +1,9 @@
 package io.muster.codec;
 
 import io.muster.codec.proto.Records;
+import io.muster.codec.value.SeekCodec;
+import io.muster.codec.value.UnknownRecordException;
+import io.muster.codec.value.ValueCodec;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.value.claim.Claim;
 import io.muster.core.value.claim.OffsetsDigest;

@@ -2,6 +2,10 @@ package io.muster.codec;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.muster.codec.proto.Records;
+import io.muster.codec.value.SeekCodec;
+import io.muster.codec.value.TopologyCodec;
+import io.muster.codec.value.UnknownRecordException;
+import io.muster.codec.value.ValueCodec;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.GroupRecord;

@@ -1,5 +1,6 @@
 package io.muster.codec;
 
+import io.muster.codec.value.UnknownRecordException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,6 +1,7 @@
 package io.muster.codec;
 
 import io.muster.cluster.ClusterIdentity;
+import io.muster.codec.value.UnknownRecordException;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.GroupRecord;

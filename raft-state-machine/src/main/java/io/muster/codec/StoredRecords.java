@@ -4,6 +4,8 @@ import io.muster.cluster.ClusterIdentity;
 import io.muster.cluster.NodeDirectory;
 import io.muster.codec.proto.Records;
 import io.muster.codec.proto.Values;
+import io.muster.codec.value.NodeDirectoryCodec;
+import io.muster.codec.value.ValueCodec;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.value.claim.Claim;

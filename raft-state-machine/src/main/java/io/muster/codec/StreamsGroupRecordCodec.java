@@ -1,6 +1,8 @@
 package io.muster.codec;
 
 import io.muster.codec.proto.Records;
+import io.muster.codec.value.TopologyCodec;
+import io.muster.codec.value.ValueCodec;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.MemberProfile;
 import io.muster.core.message.StreamsGroupRecord;

@@ -1,6 +1,7 @@
 package io.muster.codec;
 
 import io.muster.codec.proto.Records;
+import io.muster.codec.value.ValueCodec;
 import io.muster.runtime.log.Token;
 
 /** Translates tokens. */

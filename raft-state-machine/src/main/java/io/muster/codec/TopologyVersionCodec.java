@@ -1,6 +1,8 @@
 package io.muster.codec;
 
 import io.muster.codec.proto.Records.StreamsTopologyVersionSet;
+import io.muster.codec.value.TopologyCodec;
+import io.muster.codec.value.UnknownRecordException;
 import io.muster.core.value.topology.TopicFacts;
 import io.muster.core.value.topology.TopologyVersion;
 import io.muster.core.value.topology.TopologyVersion.State;

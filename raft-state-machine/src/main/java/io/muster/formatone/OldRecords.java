@@ -2,11 +2,11 @@ package io.muster.formatone;
 
 import io.muster.codec.CommonRecordCodec;
 import io.muster.codec.GroupRecordCodec;
-import io.muster.codec.TopologyCodec;
-import io.muster.codec.UnknownRecordException;
-import io.muster.codec.ValueCodec;
 import io.muster.codec.proto.Records;
 import io.muster.codec.proto.Values;
+import io.muster.codec.value.TopologyCodec;
+import io.muster.codec.value.UnknownRecordException;
+import io.muster.codec.value.ValueCodec;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.ConsumerGroupRecord;

@@ -1,7 +1,7 @@
 package io.muster.node;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.muster.admin.LocalNode;
+import io.muster.admin.call.LocalNode;
 import io.muster.backup.BackupException;
 import io.muster.capacity.DiskReading;
 import io.muster.capacity.DiskState;

@@ -5,7 +5,7 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.muster.cluster.NodeDirectory;
-import io.muster.codec.ValueCodec;
+import io.muster.codec.value.ValueCodec;
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.limit.MessageSizeLimits;
 import io.muster.core.limit.RefusalReason;

@@ -2,7 +2,7 @@ package io.muster.rpc;
 
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import io.muster.codec.ValueCodec;
+import io.muster.codec.value.ValueCodec;
 import io.muster.rpc.proto.PeerServiceGrpc;
 import io.muster.rpc.proto.Wire;
 import io.muster.session.NodeIdentity;

@@ -2,6 +2,7 @@ package io.muster.runtime;
 
 import io.muster.core.GroupEngine;
 import io.muster.core.GroupSnapshot;
+import io.muster.core.LeaderSnapshot;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand;
@@ -32,7 +33,6 @@ import io.muster.runtime.query.GroupDirectory;
 import io.muster.runtime.query.GroupObservation;
 import io.muster.runtime.query.GroupSelection;
 import io.muster.runtime.query.GroupSummary;
-import io.muster.runtime.query.LeaderSnapshot;
 import io.muster.runtime.query.ShardCounters;
 import io.muster.runtime.timer.GatewayLosses;
 import io.muster.runtime.timer.GroupTimers;

@@ -1,6 +1,7 @@
 package io.muster.runtime;
 
 import io.muster.core.GroupEngine;
+import io.muster.core.LeaderSnapshot;
 import io.muster.core.claim.ClaimStatus;
 import io.muster.core.message.Command;
 import io.muster.core.message.InternalCommand;
@@ -29,7 +30,6 @@ import io.muster.runtime.query.GroupObservation;
 import io.muster.runtime.query.GroupQueries;
 import io.muster.runtime.query.GroupSelection;
 import io.muster.runtime.query.GroupSummary;
-import io.muster.runtime.query.LeaderSnapshot;
 import io.muster.runtime.query.ShardCounters;
 import io.muster.runtime.query.ShardHealth;
 import io.muster.runtime.query.TenantUsage;

@@ -1,6 +1,6 @@
 package io.muster.wire;
 
-import io.muster.codec.ValueCodec;
+import io.muster.codec.value.ValueCodec;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.ObservedGroup;
 import io.muster.core.value.classic.ClassicGroup;

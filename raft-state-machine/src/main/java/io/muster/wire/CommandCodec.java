@@ -1,8 +1,8 @@
 package io.muster.wire;
 
-import io.muster.codec.SeekCodec;
-import io.muster.codec.TopologyCodec;
-import io.muster.codec.ValueCodec;
+import io.muster.codec.value.SeekCodec;
+import io.muster.codec.value.TopologyCodec;
+import io.muster.codec.value.ValueCodec;
 import io.muster.codec.proto.Values;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;

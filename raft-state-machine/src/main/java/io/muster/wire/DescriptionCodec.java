@@ -1,7 +1,7 @@
 package io.muster.wire;
 
-import io.muster.codec.TopologyCodec;
-import io.muster.codec.ValueCodec;
+import io.muster.codec.value.TopologyCodec;
+import io.muster.codec.value.ValueCodec;
 import io.muster.core.message.GroupDescription;
 import io.muster.core.message.GroupDescription.DescribedConsumerMember;
 import io.muster.core.message.GroupDescription.DescribedStreamsMember;

@@ -1,7 +1,7 @@
 package io.muster.wire;
 
-import io.muster.codec.TopologyCodec;
-import io.muster.codec.ValueCodec;
+import io.muster.codec.value.TopologyCodec;
+import io.muster.codec.value.ValueCodec;
 import io.muster.codec.proto.Values;
 import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.MemberHeartbeat.Delivery;

@@ -1,9 +1,9 @@
 package io.muster.wire;
 
 import io.muster.cluster.NodeDirectory;
-import io.muster.codec.NodeDirectoryCodec;
-import io.muster.codec.UnknownRecordException;
-import io.muster.codec.ValueCodec;
+import io.muster.codec.value.NodeDirectoryCodec;
+import io.muster.codec.value.UnknownRecordException;
+import io.muster.codec.value.ValueCodec;
 import io.muster.codec.proto.Values;
 import io.muster.rpc.proto.Wire;
 import io.muster.runtime.port.Requester;

@@ -1,6 +1,6 @@
 package io.muster.wire;
 
-import io.muster.codec.ValueCodec;
+import io.muster.codec.value.ValueCodec;
 import io.muster.core.limit.RefusalCause;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;

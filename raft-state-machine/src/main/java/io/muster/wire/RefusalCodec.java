@@ -1,6 +1,6 @@
 package io.muster.wire;
 
-import io.muster.codec.ValueCodec;
+import io.muster.codec.value.ValueCodec;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.Wire;
 import io.muster.session.RefusalTally;

@@ -1,7 +1,7 @@
 package io.muster.wire;
 
-import io.muster.codec.SeekCodec;
-import io.muster.codec.ValueCodec;
+import io.muster.codec.value.SeekCodec;
+import io.muster.codec.value.ValueCodec;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.steering.PartitionOffsets;

@@ -1,5 +1,6 @@
 package io.muster.admin;
 
+import io.muster.admin.call.NodeEnvironment;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
@@ -25,7 +26,7 @@ import io.muster.runtime.query.GroupObservation;
 import io.muster.runtime.query.GroupQueries;
 import io.muster.runtime.query.GroupSelection;
 import io.muster.runtime.query.GroupSummary;
-import io.muster.runtime.query.LeaderSnapshot;
+import io.muster.core.LeaderSnapshot;
 import io.muster.runtime.query.TenantUsage;
 import io.muster.session.BrokerOffsets;
 import io.muster.session.BrokerTopicSettings;
@@ -48,24 +49,24 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /** A real admin service over shards whose leader and groups the test sets. */
-final class AdminNode extends IdleNode implements AutoCloseable {
+public final class AdminNode extends IdleNode implements AutoCloseable {
     /** More than any gRPC message of Muster's may have. */
-    static final int BACKUP_MEGABYTES = 80;
+    public static final int BACKUP_MEGABYTES = 80;
 
     private static final int SHARDS = 2;
 
     final Map<String, Integer> epochs = new ConcurrentSkipListMap<>();
     final List<Runnable> watchers = new CopyOnWriteArrayList<>();
-    final List<String> absentWithConfigs = new CopyOnWriteArrayList<>();
+    public final List<String> absentWithConfigs = new CopyOnWriteArrayList<>();
     final List<String> submitted = new CopyOnWriteArrayList<>();
     final List<List<TenantUsage>> tenants = List.of(new CopyOnWriteArrayList<>(), new CopyOnWriteArrayList<>());
-    final AtomicLong backedUpMegabytes = new AtomicLong();
-    volatile String leaderId;
-    volatile boolean givesSnapshots = true;
+    public final AtomicLong backedUpMegabytes = new AtomicLong();
+    public volatile String leaderId;
+    public volatile boolean givesSnapshots = true;
     volatile Set<String> liveFollowers = Set.of();
 
     /** Decides the commands and gives the snapshots, under its own lock. */
-    volatile Optional<GroupStory> story = Optional.empty();
+    public volatile Optional<GroupStory> story = Optional.empty();
 
     private final String id;
     private final Scheduler timer = new Scheduler("timer");
@@ -73,11 +74,11 @@ final class AdminNode extends IdleNode implements AutoCloseable {
     private final RpcServer server;
     private final ManagedChannel channel;
 
-    AdminNode(String id, String leaderId, Peer... peers) throws IOException {
+    public AdminNode(String id, String leaderId, Peer... peers) throws IOException {
         this(id, leaderId, Optional.empty(), Optional.empty(), peers);
     }
 
-    AdminNode(
+    public AdminNode(
             String id,
             String leaderId,
             Optional<BrokerOffsets> offsets,
@@ -100,11 +101,11 @@ final class AdminNode extends IdleNode implements AutoCloseable {
                 .build();
     }
 
-    Peer peer() {
+    public Peer peer() {
         return new Peer(id, "127.0.0.1", server.port());
     }
 
-    AdminServiceBlockingStub stub() {
+    public AdminServiceBlockingStub stub() {
         return AdminServiceGrpc.newBlockingStub(channel).withDeadlineAfter(120, TimeUnit.SECONDS);
     }
 

@@ -1,5 +1,7 @@
 package io.muster.admin;
 
+import io.muster.admin.call.CallDeadlines;
+import io.muster.admin.call.LeaderCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;

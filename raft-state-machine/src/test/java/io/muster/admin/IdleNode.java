@@ -1,5 +1,6 @@
 package io.muster.admin;
 
+import io.muster.admin.call.LocalNode;
 import io.muster.capacity.DiskReading;
 import io.muster.capacity.ShardSizes;
 import io.muster.cluster.NodeDirectory;
@@ -15,7 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** A healthy node with nothing to report. It supports no operation on its shards' files or leaders. */
-class IdleNode extends OneShard implements LocalNode {
+public class IdleNode extends OneShard implements LocalNode {
     @Override
     public Set<String> liveFollowers() {
         return Set.of();

@@ -2,6 +2,7 @@ package io.muster.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.codec.value.UnknownRecordException;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupRecord;
 import io.muster.raft.apply.EntryApplier;

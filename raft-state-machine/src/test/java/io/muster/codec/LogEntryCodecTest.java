@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.muster.codec.proto.Records;
+import io.muster.codec.value.UnknownRecordException;
 import io.muster.core.message.FeatureLevel;
 import org.junit.jupiter.api.Test;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cluster.ClusterIdentity;
 import io.muster.cluster.NodeDirectory;
+import io.muster.codec.value.NodeDirectoryCodec;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.InMemoryShardStore;
 import io.muster.storage.ShardStore;

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import io.muster.codec.proto.Records;
 import io.muster.codec.proto.Values;
+import io.muster.codec.value.UnknownRecordException;
 import io.muster.core.GroupEngine;
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.collection.Partitions;

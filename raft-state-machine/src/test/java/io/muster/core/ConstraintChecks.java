@@ -2,7 +2,7 @@ package io.muster.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.admin.explain.ConstraintReport;
+import io.muster.admin.report.ConstraintReport;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupMember;
 import io.muster.core.value.steering.Constraints;

@@ -1,10 +1,9 @@
 package io.muster.core;
 
-import io.muster.admin.explain.ConstraintReport;
 import io.muster.admin.explain.Explanations;
 import io.muster.admin.explain.WhatIf;
+import io.muster.admin.report.ConstraintReport;
 import io.muster.rpc.proto.AdminWire;
-import io.muster.runtime.query.LeaderSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

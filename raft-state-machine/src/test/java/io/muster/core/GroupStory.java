@@ -39,7 +39,6 @@ import io.muster.core.value.topic.TopicCatalogue;
 import io.muster.core.value.topic.TopicCatalogue.Absent;
 import io.muster.core.value.topic.TopicCatalogue.Present;
 import io.muster.core.value.topic.TopicInfo;
-import io.muster.runtime.query.LeaderSnapshot;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -21,7 +21,6 @@ import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.OffsetsDigest;
 import io.muster.core.value.topic.TopicCatalogue;
 import io.muster.core.value.topic.TopicInfo;
-import io.muster.runtime.query.LeaderSnapshot;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.HashMap;

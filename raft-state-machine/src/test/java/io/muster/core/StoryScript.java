@@ -19,7 +19,6 @@ import io.muster.core.value.steering.SeekGuard;
 import io.muster.core.value.steering.SeekPosition;
 import io.muster.core.value.steering.SeekRequest;
 import io.muster.core.value.topic.PartitionRacks;
-import io.muster.runtime.query.LeaderSnapshot;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.codec.LogEntryCodec;
 import io.muster.codec.StoredRecords;
-import io.muster.codec.UnknownRecordException;
+import io.muster.codec.value.UnknownRecordException;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.StreamsGroupRecord;

@@ -14,7 +14,7 @@ import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.stub.MetadataUtils;
 import io.muster.cluster.ClusterIdentity;
-import io.muster.codec.ValueCodec;
+import io.muster.codec.value.ValueCodec;
 import io.muster.rpc.client.AdminPeers.Peer;
 import io.muster.rpc.client.PeerGreetings;
 import io.muster.rpc.client.PeerGreetings.Answer;

@@ -1,12 +1,12 @@
 package io.muster.runtime;
 
+import io.muster.core.LeaderSnapshot;
 import io.muster.core.message.Response;
 import io.muster.runtime.log.TenantLimit;
 import io.muster.runtime.query.GroupObservation;
 import io.muster.runtime.query.GroupQueries;
 import io.muster.runtime.query.GroupSelection;
 import io.muster.runtime.query.GroupSummary;
-import io.muster.runtime.query.LeaderSnapshot;
 import io.muster.runtime.query.TenantUsage;
 import java.util.List;
 import java.util.Optional;

@@ -3,12 +3,12 @@ package io.muster.runtime;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.admin.explain.TopicDrift;
 import io.muster.admin.health.HealthSampler;
 import io.muster.admin.health.LagHistory;
 import io.muster.admin.health.SampledGroups;
 import io.muster.admin.health.SamplerConfig;
 import io.muster.admin.health.SamplerSetup;
+import io.muster.admin.report.TopicDrift;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.GroupCommand;

@@ -1,7 +1,7 @@
 package io.muster.session;
 
 import io.muster.cluster.ClusterIdentity;
-import io.muster.codec.ValueCodec;
+import io.muster.codec.value.ValueCodec;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;

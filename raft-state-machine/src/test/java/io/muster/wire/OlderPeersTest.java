@@ -2,7 +2,7 @@ package io.muster.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.codec.ValueCodec;
+import io.muster.codec.value.ValueCodec;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.limit.RefusalCause;
 import io.muster.core.limit.ServiceLimit;

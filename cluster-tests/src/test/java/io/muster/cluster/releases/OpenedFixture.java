@@ -11,7 +11,7 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.muster.cli.groups.GroupJson;
+import io.muster.cli.groups.output.GroupJson;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.nodes.EmbeddedNode;

@@ -4,7 +4,7 @@ import io.grpc.Status;
 import io.grpc.stub.ClientResponseObserver;
 import io.muster.cluster.KnownNodes;
 import io.muster.cluster.NodeDirectory;
-import io.muster.codec.ValueCodec;
+import io.muster.codec.value.ValueCodec;
 import io.muster.core.message.FeatureLevel;
 import io.muster.gateway.coordinator.CoordinatorClientConfig.NodeAddress;
 import io.muster.rpc.proto.Wire;

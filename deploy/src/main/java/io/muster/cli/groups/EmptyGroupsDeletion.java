@@ -5,6 +5,7 @@ import io.muster.cli.client.AdminSteps;
 import io.muster.cli.client.FailoverClient;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
+import io.muster.cli.groups.output.GroupText;
 import io.muster.rpc.proto.AdminWire.GroupListing;
 import java.util.List;
 import java.util.Optional;

@@ -5,6 +5,7 @@ import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.AdminSteps;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
+import io.muster.cli.groups.output.ExplainOutput;
 import io.muster.core.limit.ClientText;
 import io.muster.core.state.GroupConfigDefinition;
 import io.muster.core.state.GroupConfigDefinition.ValueType;

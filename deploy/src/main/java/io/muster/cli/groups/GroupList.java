@@ -1,11 +1,15 @@
 package io.muster.cli.groups;
 
-import io.muster.admin.explain.ForeignClaimFindings;
+import io.muster.admin.finding.ForeignClaimFindings;
 import io.muster.admin.health.GroupOrder;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.CommandFailure;
 import io.muster.cli.client.Json;
+import io.muster.cli.groups.output.ExplainOutput;
+import io.muster.cli.groups.output.GroupJson;
+import io.muster.cli.groups.output.GroupTable;
+import io.muster.cli.groups.output.GroupText;
 import io.muster.core.value.GroupState;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire;

@@ -7,6 +7,7 @@ import io.muster.cli.client.AdminSteps;
 import io.muster.cli.client.CommandFailure;
 import io.muster.cli.client.FailoverClient;
 import io.muster.cli.client.Json;
+import io.muster.cli.groups.output.ConstraintOutput;
 import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire;

@@ -1,4 +1,4 @@
-/** The commands about groups and their members. */
+/** The commands that show, configure, release and delete groups. */
 @NullMarked
 package io.muster.cli.groups;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.muster.cli.CommandRun;
+import io.muster.cli.groups.output.ConstraintOutput;
 import io.muster.rpc.RpcServer;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cli.CommandRun;
 import io.muster.cli.client.AdminOptions;
+import io.muster.cli.groups.output.ExplainOutput;
+import io.muster.cli.groups.output.GroupTable;
+import io.muster.cli.groups.output.RefusalOutput;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.Finding;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.muster.admin.check;
 
 import io.muster.admin.check.ProcessorGraph.Node;
-import io.muster.admin.explain.Phrases;
+import io.muster.admin.facts.Phrases;
 import io.muster.core.limit.ClientText;
 import io.muster.core.message.Response;
 import io.muster.core.topology.TopologyDifference;

@@ -1,6 +1,6 @@
 package io.muster.admin.check;
 
-import io.muster.admin.explain.Phrases;
+import io.muster.admin.facts.Phrases;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.FeatureLevel;

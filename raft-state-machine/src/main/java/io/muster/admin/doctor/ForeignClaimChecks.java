@@ -1,6 +1,6 @@
 package io.muster.admin.doctor;
 
-import io.muster.admin.explain.ForeignClaimFindings;
+import io.muster.admin.finding.ForeignClaimFindings;
 import io.muster.rpc.proto.AdminWire.ForeignClaims;
 import io.muster.rpc.proto.AdminWire.ForeignClaims.Kind;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse;

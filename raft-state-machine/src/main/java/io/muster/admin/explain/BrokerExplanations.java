@@ -1,6 +1,8 @@
 package io.muster.admin.explain;
 
-import static io.muster.admin.explain.Phrases.count;
+import io.muster.admin.facts.Phrases;
+import io.muster.admin.facts.FindingKind;
+import static io.muster.admin.facts.Phrases.count;
 
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.value.claim.MusterMembers;

@@ -1,9 +1,11 @@
 package io.muster.admin.explain;
 
+import io.muster.admin.facts.GroupFacts;
+import io.muster.admin.report.LoadReport;
 import io.muster.core.collection.Partitions;
 import io.muster.core.load.Layout;
-import io.muster.core.load.LoadAdvice;
-import io.muster.core.load.LoadAdvice.MemberLoad;
+import io.muster.admin.load.LoadAdvice;
+import io.muster.admin.load.LoadAdvice.MemberLoad;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.load.LoadMove;

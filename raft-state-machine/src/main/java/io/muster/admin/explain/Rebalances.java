@@ -1,8 +1,11 @@
 package io.muster.admin.explain;
 
-import static io.muster.admin.explain.Phrases.count;
+import io.muster.admin.facts.GroupFacts;
+import io.muster.admin.facts.KnownMembers;
+import io.muster.admin.facts.Phrases;
+import static io.muster.admin.facts.Phrases.count;
 
-import io.muster.admin.explain.GroupFacts.MemberFacts;
+import io.muster.admin.facts.GroupFacts.MemberFacts;
 import io.muster.core.group.HoldUps;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.value.Durations;

@@ -1,5 +1,7 @@
 package io.muster.admin.explain;
 
+import io.muster.admin.finding.RefusalFindings;
+import io.muster.admin.facts.FindingKind;
 import io.muster.rpc.proto.AdminWire.Finding;
 import io.muster.rpc.proto.AdminWire.Finding.Severity;
 import io.muster.rpc.proto.AdminWire.GroupExplanation;

@@ -1,5 +1,7 @@
 package io.muster.admin.explain;
 
+import io.muster.admin.finding.PartitionLags;
+import io.muster.admin.finding.StallFindings;
 import io.muster.core.value.Durations;
 import io.muster.rpc.proto.AdminWire.GroupExplanation;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;

@@ -1,13 +1,16 @@
 package io.muster.admin.explain;
 
-import static io.muster.admin.explain.Phrases.count;
+import io.muster.admin.finding.AssignorFindings;
+import io.muster.admin.facts.GroupFacts;
+import io.muster.admin.facts.Phrases;
+import static io.muster.admin.facts.Phrases.count;
 
-import io.muster.admin.explain.GroupFacts.MemberFacts;
+import io.muster.admin.facts.GroupFacts.MemberFacts;
 import io.muster.core.collection.Partitions;
 import io.muster.core.group.LoadPlans;
 import io.muster.core.group.MemberSelection;
 import io.muster.core.load.Layout;
-import io.muster.core.load.LoadAdvice;
+import io.muster.admin.load.LoadAdvice;
 import io.muster.core.streams.state.TaskFootprints;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
@@ -23,7 +26,7 @@ import io.muster.core.value.topology.Topology.TaskId;
 import io.muster.rpc.proto.AdminWire.WhatIfRequest;
 import io.muster.rpc.proto.AdminWire.WhatIfResponse;
 import io.muster.runtime.port.CustomAssignor;
-import io.muster.runtime.query.LeaderSnapshot;
+import io.muster.core.LeaderSnapshot;
 import io.muster.wire.AdminGroupCodec;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,7 +1,4 @@
-/**
- * Explains a group's state, history, lag and refusals to operators. Pure functions from snapshots to the admin API's
- * messages.
- */
+/** Puts the findings about a group together into an explanation and a verdict, and answers what-if questions. */
 @NullMarked
 package io.muster.admin.explain;
 

@@ -3,7 +3,7 @@ package io.muster.admin.health;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.muster.admin.explain.ForeignClaimFindings;
+import io.muster.admin.finding.ForeignClaimFindings;
 import io.muster.cluster.ShardRouter;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.claim.ClaimLineage;

@@ -1,10 +1,10 @@
 package io.muster.admin.health;
 
-import io.muster.admin.explain.Restarts;
+import io.muster.admin.finding.Restarts;
 import io.muster.admin.health.MemberProgress.Sampled;
 import io.muster.core.collection.Partitions;
-import io.muster.core.load.LoadAdvice.MemberLoad;
-import io.muster.core.load.LoadAdvice.State;
+import io.muster.admin.load.LoadAdvice.MemberLoad;
+import io.muster.admin.load.LoadAdvice.State;
 import io.muster.core.value.history.HistoryEntry;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;

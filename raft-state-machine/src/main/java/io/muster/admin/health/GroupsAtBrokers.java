@@ -11,7 +11,7 @@ import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupType;
 import io.muster.rpc.proto.AdminWire.MigrationCheck.Clients;
 import io.muster.runtime.port.BrokerOperations;
-import io.muster.runtime.query.LeaderSnapshot;
+import io.muster.core.LeaderSnapshot;
 import io.muster.session.CoordinatedGroups.Description;
 import java.util.Optional;
 import java.util.Set;

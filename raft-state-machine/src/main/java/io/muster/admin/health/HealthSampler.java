@@ -1,11 +1,11 @@
 package io.muster.admin.health;
 
-import io.muster.admin.explain.TopicDrift;
+import io.muster.admin.report.TopicDrift;
 import io.muster.cluster.ShardRouter;
 import io.muster.core.GroupSnapshot;
 import io.muster.runtime.port.BrokerOperations;
 import io.muster.runtime.query.GroupQueries;
-import io.muster.runtime.query.LeaderSnapshot;
+import io.muster.core.LeaderSnapshot;
 import io.muster.session.CoordinatedGroups.DeniedException;
 import io.muster.session.LocalShards;
 import io.muster.session.RefusalTable;

@@ -1,12 +1,12 @@
 package io.muster.admin.health;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.muster.admin.explain.LoadReport;
+import io.muster.admin.report.LoadReport;
 import io.muster.admin.health.HeapShare.Rank;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.collection.Partitions;
-import io.muster.core.load.LoadAdvice;
-import io.muster.core.load.LoadAdvice.MemberLoad;
+import io.muster.admin.load.LoadAdvice;
+import io.muster.admin.load.LoadAdvice.MemberLoad;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
 import io.muster.rpc.proto.AdminWire.GroupLoad;
 import io.muster.session.BrokerOffsets.Reading;

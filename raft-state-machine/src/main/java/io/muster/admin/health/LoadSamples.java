@@ -1,11 +1,11 @@
 package io.muster.admin.health;
 
-import io.muster.admin.explain.LoadReport;
+import io.muster.admin.report.LoadReport;
 import io.muster.admin.health.HeapShare.Rank;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.load.Layout;
-import io.muster.core.load.LoadAdvice;
-import io.muster.core.load.OffsetSample;
+import io.muster.admin.load.LoadAdvice;
+import io.muster.admin.load.OffsetSample;
 import io.muster.core.message.OperatorCommand.BalanceLoad;
 import io.muster.core.message.Response;
 import io.muster.core.state.GroupConfigs;

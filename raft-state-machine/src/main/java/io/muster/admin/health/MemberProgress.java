@@ -1,6 +1,6 @@
 package io.muster.admin.health;
 
-import io.muster.core.load.LoadAdvice.MemberLoad;
+import io.muster.admin.load.LoadAdvice.MemberLoad;
 import io.muster.rpc.proto.AdminWire.PartitionLag;
 import io.muster.rpc.proto.AdminWire.PartitionLag.Doubt;
 import io.muster.rpc.proto.AdminWire.PartitionLag.Progress;

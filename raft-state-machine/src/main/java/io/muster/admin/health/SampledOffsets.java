@@ -1,6 +1,6 @@
 package io.muster.admin.health;
 
-import io.muster.core.load.OffsetSample;
+import io.muster.admin.load.OffsetSample;
 import io.muster.core.value.load.UnitId;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
 import io.muster.rpc.proto.AdminWire.PartitionLag;

@@ -1,8 +1,8 @@
 package io.muster.admin.health;
 
 import io.muster.core.load.Layout;
-import io.muster.core.load.LoadAdvice;
-import io.muster.core.load.LoadTracker;
+import io.muster.admin.load.LoadAdvice;
+import io.muster.admin.load.LoadTracker;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;

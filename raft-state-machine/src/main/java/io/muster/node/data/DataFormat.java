@@ -1,6 +1,6 @@
 package io.muster.node.data;
 
-import io.muster.codec.UnknownRecordException;
+import io.muster.codec.value.UnknownRecordException;
 import io.muster.formatone.FormatOne;
 import io.muster.raft.config.RaftMember;
 import io.muster.raft.files.StoppedShard;

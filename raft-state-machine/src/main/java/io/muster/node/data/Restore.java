@@ -5,7 +5,7 @@ import io.muster.backup.BackupReader;
 import io.muster.backup.BackupSummary;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.codec.RestoredRecords;
-import io.muster.codec.UnknownRecordException;
+import io.muster.codec.value.UnknownRecordException;
 import io.muster.node.RandomIds;
 import io.muster.raft.files.NodesFile;
 import io.muster.raft.files.RestoredShards;

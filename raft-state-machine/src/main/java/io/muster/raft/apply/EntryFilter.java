@@ -1,7 +1,7 @@
 package io.muster.raft.apply;
 
 import io.muster.codec.LogEntryCodec;
-import io.muster.codec.UnknownRecordException;
+import io.muster.codec.value.UnknownRecordException;
 import io.muster.core.collection.SafeCopies;
 import io.muster.raft.config.SkippedEntry;
 import io.muster.runtime.log.LogEntry;

@@ -1,8 +1,8 @@
 package io.muster.raft.files;
 
 import io.muster.cluster.NodeDirectory;
-import io.muster.codec.NodeDirectoryCodec;
-import io.muster.codec.UnknownRecordException;
+import io.muster.codec.value.NodeDirectoryCodec;
+import io.muster.codec.value.UnknownRecordException;
 import io.muster.support.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;

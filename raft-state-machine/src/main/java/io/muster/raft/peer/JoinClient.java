@@ -2,7 +2,7 @@ package io.muster.raft.peer;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
-import io.muster.codec.NodeDirectoryCodec;
+import io.muster.codec.value.NodeDirectoryCodec;
 import io.muster.raft.files.ShardDirectories;
 import io.muster.raft.proto.JoinWire;
 import io.muster.raft.proto.JoinWire.CompareReply;

@@ -4,7 +4,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.muster.cluster.ClusterIdentity;
-import io.muster.codec.ValueCodec;
+import io.muster.codec.value.ValueCodec;
 import io.muster.rpc.client.AdminPeers.Peer;
 import io.muster.rpc.proto.PeerServiceGrpc;
 import io.muster.rpc.proto.Wire;

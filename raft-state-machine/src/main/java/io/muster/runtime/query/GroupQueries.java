@@ -1,5 +1,6 @@
 package io.muster.runtime.query;
 
+import io.muster.core.LeaderSnapshot;
 import io.muster.core.message.Response;
 import io.muster.runtime.log.TenantLimit;
 import java.util.List;

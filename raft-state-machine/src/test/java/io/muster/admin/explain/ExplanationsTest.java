@@ -1,5 +1,7 @@
 package io.muster.admin.explain;
 
+import io.muster.admin.facts.KnownMembers;
+import io.muster.admin.facts.FindingKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.consumer.ConsumerStoryScript;

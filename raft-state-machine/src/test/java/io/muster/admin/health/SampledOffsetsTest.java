@@ -2,7 +2,7 @@ package io.muster.admin.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.core.load.OffsetSample;
+import io.muster.admin.load.OffsetSample;
 import io.muster.core.value.load.UnitId;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
 import io.muster.rpc.proto.AdminWire.PartitionLag;

@@ -3,6 +3,7 @@ package io.muster.core.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.admin.explain.WhatIf;
+import io.muster.core.LeaderSnapshot;
 import io.muster.core.MeteredGroup;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.message.BrokerQuestion;
@@ -24,7 +25,6 @@ import io.muster.core.value.topology.Topology;
 import io.muster.core.value.topology.Topology.Subtopology;
 import io.muster.core.value.topology.Topology.TaskId;
 import io.muster.rpc.proto.AdminWire.WhatIfRequest;
-import io.muster.runtime.query.LeaderSnapshot;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

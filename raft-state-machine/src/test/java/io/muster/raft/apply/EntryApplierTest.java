@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.muster.codec.LogEntryCodec;
 import io.muster.codec.StoredRecords;
-import io.muster.codec.UnknownRecordException;
 import io.muster.codec.WrittenEntry;
+import io.muster.codec.value.UnknownRecordException;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.FeatureLevel;

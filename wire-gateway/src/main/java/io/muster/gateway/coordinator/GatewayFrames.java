@@ -1,6 +1,6 @@
 package io.muster.gateway.coordinator;
 
-import io.muster.codec.ValueCodec;
+import io.muster.codec.value.ValueCodec;
 import io.muster.core.limit.MessageSizeLimits;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;

@@ -2,8 +2,8 @@ package io.muster.gateway.coordinator;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.cluster.ClusterIdentity;
-import io.muster.codec.ValueCodec;
 import io.muster.codec.proto.Values;
+import io.muster.codec.value.ValueCodec;
 import io.muster.rpc.proto.Wire;
 import java.util.Optional;
 import java.util.function.Supplier;

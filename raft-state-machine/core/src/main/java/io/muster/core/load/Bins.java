@@ -7,19 +7,19 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /** A mutable assignment of weighted units to members with capacities. Units and members are indexes into a {@link Layout}. */
-final class Bins {
-    final double[] weights;
-    final double[] capacities;
-    final int[] owners;
+public final class Bins {
+    public final double[] weights;
+    public final double[] capacities;
+    public final int[] owners;
 
     /** The members, ordered from the least busy to the busiest. */
-    final NavigableSet<Integer> byBusy;
+    public final NavigableSet<Integer> byBusy;
 
     private final double[] loads;
     private final List<NavigableSet<Integer>> units = new ArrayList<>();
 
     /** @param capacities the capacity of each member, which must be above 0 */
-    Bins(double[] weights, double[] capacities, int[] owners) {
+    public Bins(double[] weights, double[] capacities, int[] owners) {
         this.weights = weights;
         this.capacities = capacities;
         this.owners = owners.clone();
@@ -43,24 +43,24 @@ final class Bins {
     }
 
     /** Returns the member's load as a share of its capacity. */
-    double busy(int member) {
+    public double busy(int member) {
         return loads[member] / capacities[member];
     }
 
-    double busyWith(int member, int unit) {
+    public double busyWith(int member, int unit) {
         return (loads[member] + weights[unit]) / capacities[member];
     }
 
-    double busyWithout(int member, int unit) {
+    public double busyWithout(int member, int unit) {
         return (loads[member] - weights[unit]) / capacities[member];
     }
 
     /** Returns the member's units, heaviest first. */
-    NavigableSet<Integer> unitsOf(int member) {
+    public NavigableSet<Integer> unitsOf(int member) {
         return units.get(member);
     }
 
-    void move(int unit, int to) {
+    public void move(int unit, int to) {
         int from = owners[unit];
         if (from != Layout.NOBODY) {
             units.get(from).remove(unit);

@@ -61,7 +61,7 @@ public record Layout(List<Member> members, List<Unit> units, Fit fit, String obs
     }
 
     /** Whether a planned move may take the unit from its owner to this member. */
-    boolean mayMove(int unit, int member) {
+    public boolean mayMove(int unit, int member) {
         return members.get(member).takesNew()
                 && fit.allows(unit, member)
                 && keepsPreference(unit, units.get(unit).owner(), member);

@@ -1,4 +1,4 @@
-/** Assignment by load: measures a group from samples of its offsets, plans moves, and places units by weight. No class knows a group type (ADR 31). */
+/** Places a group's partitions or tasks by the weights of a stored plan. It knows no group type (ADR 31). */
 @NullMarked
 package io.muster.core.load;
 

@@ -23,7 +23,7 @@ import org.apache.kafka.common.protocol.types.SchemaException;
  * first, which is the mark. A broker that cannot parse the topics keeps all offsets, but other malformed metadata would fail the join.
  * It ends inside the list of topics, because Redpanda reads nothing after that list.
  */
-final class ClaimMetadata {
+public final class ClaimMetadata {
     private static final short BODY_VERSION = 0;
     private static final short HEADER_VERSION = 1;
     private static final byte[] UNMARKED = {0};
@@ -59,7 +59,7 @@ final class ClaimMetadata {
     }
 
     /** The mark in a member's metadata; empty if it has none, or the broker did not name it. */
-    static String markIn(byte[] metadata) {
+    public static String markIn(byte[] metadata) {
         ByteBuffer mark = bodyOf(metadata)
                 .map(ConsumerProtocolSubscription::userData)
                 .orElseGet(() -> ByteBuffer.wrap(metadata).position(Math.min(TRUNCATED_HEADER_BYTES, metadata.length)));

@@ -30,7 +30,7 @@ import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
 
 /** Reads groups at one broker, many per request, on connections that no other operation uses. Confined to the network's thread. */
-final class GroupInspector {
+public final class GroupInspector {
     private static final int DESCRIPTIONS_PER_REQUEST = 500;
     private static final int OFFSETS_PER_REQUEST = 100;
     private static final long FIRST_POLL_MILLIS = 2;
@@ -45,14 +45,14 @@ final class GroupInspector {
     private final BatchedQuery<DescribedGroup> descriptions;
     private final BatchedQuery<OffsetFetchResponseGroup> offsets;
 
-    GroupInspector(BrokerNetwork network, Node broker) {
+    public GroupInspector(BrokerNetwork network, Node broker) {
         this.network = network;
         this.connections = new ConnectionPool(network, broker, 2);
         this.descriptions = new BatchedQuery<>(network, DESCRIPTIONS_PER_REQUEST, this::describeAll);
         this.offsets = new BatchedQuery<>(network, OFFSETS_PER_REQUEST, this::fetchAll);
     }
 
-    CompletableFuture<DescribedGroup> describe(String groupId) {
+    public CompletableFuture<DescribedGroup> describe(String groupId) {
         return descriptions.ask(groupId);
     }
 
@@ -133,7 +133,7 @@ final class GroupInspector {
     }
 
     /** Whether the broker has no classic group of this id, and so no offsets of one. */
-    static boolean isDead(DescribedGroup group) {
+    public static boolean isDead(DescribedGroup group) {
         return DEAD.equals(group.groupState());
     }
 

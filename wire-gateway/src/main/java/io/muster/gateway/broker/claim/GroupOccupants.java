@@ -13,7 +13,7 @@ import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup
 import org.apache.kafka.common.protocol.Errors;
 
 /** Tells from a broker's description of a group who keeps the claim out of it. */
-final class GroupOccupants {
+public final class GroupOccupants {
     private static final String STREAMS_ASSIGNOR = "stream";
 
     /** Kafka Streams appends this to its {@code client.id}, and an application cannot change that. */
@@ -31,7 +31,7 @@ final class GroupOccupants {
     }
 
     /** Empty unless a classic Streams application has the group. A broker names the assignor only while the group is stable. */
-    static Optional<OwnedElsewhere> classicStreams(DescribedGroup group) {
+    public static Optional<OwnedElsewhere> classicStreams(DescribedGroup group) {
         boolean isStreams = group.protocolData().isEmpty()
                 ? group.members().stream()
                         .anyMatch(member ->

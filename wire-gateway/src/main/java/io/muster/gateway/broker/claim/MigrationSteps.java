@@ -22,7 +22,7 @@ import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProt
 import org.apache.kafka.common.protocol.Errors;
 
 /** Performs the steps of a {@link MemberSwap} at the broker, and decides nothing. Confined to the network's thread. */
-final class MigrationSteps {
+public final class MigrationSteps {
     private final OperationsAtBroker broker;
     private final OperationTask task;
     private final MemberSwap swap;
@@ -118,7 +118,7 @@ final class MigrationSteps {
         return ClassicConversion.decide(stateOf(group), consumersOf(group), read);
     }
 
-    static ClassicConversion.State stateOf(DescribedGroup group) {
+    public static ClassicConversion.State stateOf(DescribedGroup group) {
         return switch (group.groupState()) {
             case "Stable" -> ClassicConversion.State.STABLE;
             case "CompletingRebalance" -> ClassicConversion.State.COMPLETING_REBALANCE;
@@ -126,7 +126,7 @@ final class MigrationSteps {
         };
     }
 
-    static List<ClassicConversion.Listed> consumersOf(DescribedGroup group) {
+    public static List<ClassicConversion.Listed> consumersOf(DescribedGroup group) {
         return group.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL)
                 ? group.members().stream()
                         .map(member -> listed(member, group.protocolData()))

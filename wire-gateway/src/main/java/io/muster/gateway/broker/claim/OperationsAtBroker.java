@@ -14,6 +14,8 @@ import io.muster.core.value.claim.OffsetsDigest;
 import io.muster.gateway.broker.BrokerConnection;
 import io.muster.gateway.broker.BrokerNetwork;
 import io.muster.gateway.broker.ConnectionPool;
+import io.muster.gateway.broker.producer.ProducerFencer;
+import io.muster.gateway.broker.seek.SeekRequests;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,4 +1,4 @@
-/** Performs the leaders' operations at the brokers, most of which concern the claim, with Muster's own principal. */
+/** Runs the leaders' operations at the brokers with Muster's own principal, and performs those of the claim and of migrations. */
 @NullMarked
 package io.muster.gateway.broker.claim;
 

@@ -1,0 +1,76 @@
+package io.muster.cli.groups.steering;
+
+import io.muster.cli.client.AdminOptions;
+import io.muster.core.limit.ClientText;
+import io.muster.rpc.proto.AdminWire.SeekGroupRequest;
+import io.muster.rpc.proto.AdminWire.SeekReport;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/** Reads and writes the values of {@code --expect}, such as {@code orders:0=17,1=none}. */
+final class ExpectedOffsets {
+    private static final Pattern OFFSET = Pattern.compile("([0-9]{1,9})=(?:none|([0-9]{1,18}))");
+    private static final Set<String> REPLACED = Set.of("--dry-run", "--expect", "--by-duration", "--to-datetime");
+
+    private ExpectedOffsets() {}
+
+    static List<SeekReport.Partition> parse(List<String> values, AdminOptions options) {
+        List<SeekReport.Partition> expected = new ArrayList<>();
+        for (String value : values) {
+            int colon = value.indexOf(':');
+            for (String text : value.substring(colon + 1).split(",", -1)) {
+                Matcher offset = OFFSET.matcher(text);
+                if (colon < 1 || !offset.matches()) {
+                    throw options.usageError("--expect must be as in orders:0=17,1=none, but is '" + value + "'");
+                }
+                SeekReport.Partition.Builder partition = SeekReport.Partition.newBuilder()
+                        .setTopic(value.substring(0, colon))
+                        .setPartition(Integer.parseInt(offset.group(1)));
+                if (offset.group(2) != null) {
+                    partition.setOldOffset(Long.parseLong(offset.group(2)));
+                }
+                expected.add(partition.build());
+            }
+        }
+        return expected;
+    }
+
+    /** The command that carries out a preview. It names a time in place of a duration, which would move on. */
+    static String command(ParseResult given, SeekGroupRequest request, SeekReport preview) {
+        List<String> words = new ArrayList<>(List.of("muster groups seek", ClientText.shellWord(request.getGroupId())));
+        for (OptionSpec option : given.matchedOptionsSet()) {
+            String name = option.longestName();
+            if (REPLACED.contains(name)) {
+                continue;
+            }
+            if (!option.typeInfo().isBoolean()) {
+                option.originalStringValues().forEach(value -> words.add(name + " " + quoted(value)));
+            } else if (option.<Boolean>getValue()) {
+                words.add(name);
+            }
+        }
+        if (request.hasToTimeMillis()) {
+            words.add("--to-datetime " + Instant.ofEpochMilli(request.getToTimeMillis()));
+        }
+        Map<String, StringJoiner> topics = new TreeMap<>();
+        for (SeekReport.Partition each : preview.getPartitionsList()) {
+            topics.computeIfAbsent(each.getTopic(), topic -> new StringJoiner(",", topic + ":", ""))
+                    .add(each.getPartition() + "=" + (each.hasOldOffset() ? each.getOldOffset() : "none"));
+        }
+        topics.values().forEach(offsets -> words.add("--expect " + quoted(offsets.toString())));
+        return String.join(" ", words) + " --execute";
+    }
+
+    private static String quoted(String value) {
+        return value.matches("[\\w.,:=/+-]+") ? value : ClientText.shellWord(value);
+    }
+}

@@ -1,0 +1,32 @@
+package io.muster.cli.groups.steering;
+
+import io.muster.cli.client.AdminOptions;
+import io.muster.rpc.proto.AdminWire.StartOffset;
+import picocli.CommandLine.Option;
+
+/** The operator's choice for partitions that have records but no committed offset. */
+public final class StartOffsetOption {
+    @Option(
+            names = "--uncommitted",
+            paramLabel = "earliest|latest",
+            description =
+                    "Commits this offset first where a partition has none. Give the application's auto.offset.reset."
+                            + " Default: only empty partitions get one, and the others are named.")
+    private String policy = "";
+
+    public StartOffset choice(AdminOptions options) {
+        return switch (policy) {
+            case "" -> StartOffset.START_OFFSET_UNSPECIFIED;
+            case "earliest" -> StartOffset.START_OFFSET_EARLIEST;
+            case "latest" -> StartOffset.START_OFFSET_LATEST;
+            default -> throw options.usageError("--uncommitted must be earliest or latest, but is '" + policy + "'");
+        };
+    }
+
+    /** An earlier release ignores the choice, and sends no report. */
+    public void warnUnless(boolean isReported, AdminOptions options) {
+        if (!isReported && !policy.isEmpty()) {
+            options.progress("Warning: The group's leader runs an earlier release, which ignores --uncommitted.");
+        }
+    }
+}

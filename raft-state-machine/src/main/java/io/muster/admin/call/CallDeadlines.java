@@ -1,0 +1,73 @@
+package io.muster.admin.call;
+
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.Deadline;
+import io.grpc.Status;
+import io.muster.support.Futures;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Keeps work within the deadline of the current call. Needs the call's gRPC context. */
+public final class CallDeadlines {
+    private CallDeadlines() {}
+
+    /** What is left of the caller's time, or {@code otherwiseMillis} if it set no deadline. */
+    public static long remainingMillis(long otherwiseMillis) {
+        return countdown(otherwiseMillis).getAsLong();
+    }
+
+    /** As {@link #remainingMillis}, for later steps on any thread. */
+    public static LongSupplier countdown(long otherwiseMillis) {
+        Deadline deadline = Context.current().getDeadline();
+        return () -> deadline == null ? otherwiseMillis : deadline.timeRemaining(TimeUnit.MILLISECONDS);
+    }
+
+    /** How long to wait for a part that the answer can do without. Leaves a fifth of the caller's time for the answer. */
+    public static long partMillis(long maxMillis) {
+        return Math.min(maxMillis, remainingMillis(Long.MAX_VALUE) / 5 * 4);
+    }
+
+    /** As {@link #partMillis(long)}, limited only by the caller. */
+    public static long partMillis() {
+        return remainingMillis(LeaderCalls.TIMEOUT_MILLIS) / 5 * 4;
+    }
+
+    /** How long to wait for the brokers, where their silence must not make this node look slow. */
+    public static long brokersMillis() {
+        return partMillis() / 2;
+    }
+
+    /** Throws if the caller has cancelled, or its deadline has passed. */
+    public static void requireNotCancelled() {
+        Status ended = Contexts.statusFromCancelled(Context.current());
+        if (ended != null) {
+            throw ended.asRuntimeException();
+        }
+    }
+
+    /** Queues slow work. It does not start if the caller has given up by then. */
+    public static <T> CompletableFuture<T> supply(Supplier<T> work, Executor threads) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    requireNotCancelled();
+                    return work.get();
+                },
+                Context.currentContextExecutor(threads));
+    }
+
+    /** Runs a later step in the current call's context, on whichever thread completes the step before. */
+    public static Executor sameCall() {
+        return Context.current().fixedContextExecutor(Runnable::run);
+    }
+
+    /** The results of calls that run side by side, in their order. */
+    public static <T> CompletableFuture<List<T>> all(Stream<CompletableFuture<T>> calls) {
+        return Futures.all(calls.toList());
+    }
+}

@@ -1,0 +1,124 @@
+package io.muster.admin.call;
+
+import com.google.protobuf.Message;
+import com.google.rpc.ResourceInfo;
+import io.grpc.Channel;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.muster.cluster.ShardRouter;
+import io.muster.rpc.client.AdminPeers;
+import io.muster.rpc.transport.ErrorDetails;
+import io.muster.session.LocalShards;
+import io.muster.session.NodeIdentity;
+import io.muster.session.ShardLeadership;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Routes an operator's request to the leader of its shard, which may be this node. */
+public record LeaderCalls(NodeIdentity self, LocalShards shards, AdminPeers peers) {
+    /** For callers that set no deadline. */
+    public static final long TIMEOUT_MILLIS = 15_000;
+
+    private static final Executor NEXT_LEADER_CHECK =
+            CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS, Runnable::run);
+
+    /** Throws INVALID_ARGUMENT for an id that Kafka's protocol cannot carry. */
+    public int shardOf(String groupId) {
+        if (groupId.isEmpty() || groupId.length() > Short.MAX_VALUE) {
+            throw AdminErrors.invalid("group_id", "a group id has 1 to " + Short.MAX_VALUE + " characters");
+        }
+        return new ShardRouter(shards.count()).shardOf(groupId);
+    }
+
+    /** For forwarding a stream; empty unless another known node leads. */
+    public Optional<Channel> channelTo(ShardLeadership leadership) {
+        return Optional.of(leadership.leaderId())
+                .filter(leader -> !leader.equals(self.nodeId()) && peers.knows(leader))
+                .map(leader -> peers.channel(leader, ForwardingHeader.of(leadership.shard())));
+    }
+
+    /** Answers one request at the leader of a shard; UNAVAILABLE if it has none. Needs the call's gRPC context. */
+    public <Q extends Message, A> CompletableFuture<A> ask(
+            MethodDescriptor<Q, A> method, int shard, Q request, Function<Q, CompletableFuture<A>> here) {
+        requireShard(shard);
+        CallDeadlines.requireNotCancelled();
+        ShardLeadership leadership = shards.leadership(shard);
+        if (leadership.here()) {
+            return here.apply(request);
+        }
+        String leader = leadership.leaderId();
+        if (isForwarded(request) || leader.isEmpty() || leader.equals(self.nodeId())) {
+            return CompletableFuture.failedFuture(noLeader(shard));
+        }
+        CompletableFuture<A> answer = peers.ask(
+                leader,
+                method,
+                Level4Forwarding.marked(request, shard),
+                CallDeadlines.remainingMillis(TIMEOUT_MILLIS),
+                ForwardingHeader.of(shard));
+        if (method.isSafe()) {
+            failOnLeaderChange(leadership, answer);
+        }
+        return answer.exceptionally(failure -> {
+            throw forwardingError(leadership, failure);
+        });
+    }
+
+    /** A read does not wait for a silent leader that has been replaced. */
+    private void failOnLeaderChange(ShardLeadership asked, CompletableFuture<?> answer) {
+        NEXT_LEADER_CHECK.execute(() -> {
+            if (answer.isDone()) {
+                return;
+            }
+            if (shards.leadership(asked.shard()).leaderId().equals(asked.leaderId())) {
+                failOnLeaderChange(asked, answer);
+            } else {
+                answer.completeExceptionally(noLeader(asked.shard()));
+            }
+        });
+    }
+
+    public static StatusRuntimeException noLeader(int shard) {
+        return ErrorDetails.error(
+                Status.UNAVAILABLE.withDescription("shard " + shard + " has no leader at the moment; try again"),
+                ErrorDetails.NO_LEADER,
+                ErrorDetails.resource("shard", shard));
+    }
+
+    /** Names the leader where the caller would otherwise blame the node that it asked. */
+    public static StatusRuntimeException forwardingError(ShardLeadership asked, Throwable failure) {
+        Status status = Status.fromThrowable(failure);
+        String leader = "node " + asked.leaderId() + " leads shard " + asked.shard();
+        ResourceInfo node = ErrorDetails.resource("node", asked.leaderId());
+        if (status.getCode() == Status.Code.UNIMPLEMENTED) {
+            return ErrorDetails.error(
+                    status.withDescription(leader + " and runs a version without this call; finish the upgrade"),
+                    "LEADER_TOO_OLD",
+                    node);
+        }
+        if (status.getCode() == Status.Code.UNAVAILABLE
+                && ErrorDetails.reasonOf(failure).isEmpty()) {
+            return ErrorDetails.error(
+                    status.withDescription(leader + " and did not complete the call: "
+                            + Objects.requireNonNullElse(status.getDescription(), "the connection was lost")),
+                    ErrorDetails.LEADER_UNREACHABLE,
+                    node);
+        }
+        return AdminErrors.errorOf(failure);
+    }
+
+    public void requireShard(int shard) {
+        if (shard < 0 || shard >= shards.count()) {
+            throw AdminErrors.invalid("shard", "there is no shard " + shard + "; the cluster has " + shards.count());
+        }
+    }
+
+    public static boolean isForwarded(Message request) {
+        return ForwardingHeader.shardOf(request).isPresent();
+    }
+}
