@@ -54,7 +54,7 @@ public record LeaderFacts(
     }
 
     /** Whether an offset reset between the two times explains a change of the partition's offset, or a seek has set that offset since the first time. */
-    boolean explain(String topic, int partition, long afterMillis, long beforeMillis) {
+    boolean explainsOffsetChange(String topic, int partition, long afterMillis, long beforeMillis) {
         return (resetAtMillis >= afterMillis && resetAtMillis <= beforeMillis + REPORT_MILLIS)
                 || wasSought(topic, partition, afterMillis);
     }

@@ -164,7 +164,7 @@ final class PartitionProgress {
     private void onAdvance(PartitionLag.Builder lag, long waitedFrom, StallLimit limit, long nowMillis) {
         long newest = committed - 1;
         long oldest = Math.min(waitedFrom, newest);
-        if (!ends.beginAfter(newest)) {
+        if (!ends.predatesSamples(newest)) {
             topic.onDelay(nowMillis - ends.writtenAtMillis(newest) + ends.errorMillis(newest), limit, nowMillis);
         }
         if (!lag.getMemberId().isEmpty()) {
@@ -193,7 +193,7 @@ final class PartitionProgress {
             lag.setLag(end - lag.getLogStartOffset())
                     .setLagIsEstimate(true)
                     .setLagMillis(nowMillis - ends.writtenAtMillis(lag.getLogStartOffset()))
-                    .setLagMillisIsLowerBound(ends.beginAfter(lag.getLogStartOffset()));
+                    .setLagMillisIsLowerBound(ends.predatesSamples(lag.getLogStartOffset()));
         }
     }
 
@@ -321,7 +321,7 @@ final class PartitionProgress {
         if (limit.groupMillis() > 0) {
             return true;
         }
-        long delayMillis = topic.isEmerging(limit, nowMillis)
+        long delayMillis = topic.awaitsFirstCommitCycle(limit, nowMillis)
                 ? limit.unknownDelayMillis()
                 : topic.delayMillis().orElse(0);
         return limit.exceeds(
@@ -381,7 +381,7 @@ final class PartitionProgress {
         }
         if (committed != NONE) {
             lag.setLagMillis(end <= firstWaiting ? 0 : nowMillis - ends.writtenAtMillis(firstWaiting))
-                    .setLagMillisIsLowerBound(end > firstWaiting && ends.beginAfter(firstWaiting));
+                    .setLagMillisIsLowerBound(end > firstWaiting && ends.predatesSamples(firstWaiting));
         }
     }
 }

@@ -34,7 +34,7 @@ final class PartitionSkips {
     private long sinceMillis;
 
     /** Whether a consumer has had to reset its position since the offset became unusable, or the next owner will have to. */
-    private boolean exposed;
+    private boolean mustResetPosition;
 
     /** The end offset when the partition was last seen without an owner. A commit below it shows that the consumer did not jump to the end. */
     private long unownedEnd = NONE;
@@ -88,12 +88,12 @@ final class PartitionSkips {
         if (hasOffset && now < start) {
             // A reset is assumed only if the offset stays more than one below the log start for two samples. The owner
             // may be ahead of its commit, or may have left out only a transaction marker.
-            exposed |= now == committed && now + 1 < logStart;
+            mustResetPosition |= now == committed && now + 1 < logStart;
             lose(Cause.CAUSE_OVERTAKEN, start, sample);
         } else if (hasOffset) {
             long from = wasUsable ? Math.min(committed, divergence.orElse(committed)) : divergence.orElse(start);
             lose(Cause.CAUSE_BEYOND_END, from, sample);
-            exposed = true;
+            mustResetPosition = true;
         } else if (committed != NONE) {
             // While a group has members, its offsets disappear only when the topic is deleted.
             boolean isStopped = !sample.hadMembers();
@@ -101,16 +101,16 @@ final class PartitionSkips {
                     isStopped ? Cause.CAUSE_VANISHED : Cause.CAUSE_NO_OFFSET,
                     isStopped && wasUsable ? committed : start,
                     sample);
-            exposed = true;
+            mustResetPosition = true;
         } else if (end == NONE) {
             lose(Cause.CAUSE_NO_OFFSET, isLater ? start : nowEnd, sample);
-            exposed = isLater;
+            mustResetPosition = isLater;
         }
-        exposed |= nowOwner.isEmpty() || (end != NONE && !nowOwner.equals(owner));
+        mustResetPosition |= nowOwner.isEmpty() || (end != NONE && !nowOwner.equals(owner));
         if (nowOwner.isEmpty()) {
             unownedEnd = nowEnd;
         } else if (nowEnd <= Math.max(owedFrom, start) && cause != Cause.CAUSE_BEYOND_END) {
-            exposed = false;
+            mustResetPosition = false;
         }
     }
 
@@ -126,17 +126,17 @@ final class PartitionSkips {
     private void onUsable(Skip.Builder skip, long now, long start, String nowOwner, GroupSample sample) {
         if (end == NONE && isLater && !nowOwner.isEmpty()) {
             lose(Cause.CAUSE_NO_OFFSET, start, sample);
-            exposed = true;
+            mustResetPosition = true;
         } else if (committed != NONE
                 && committed + 1 < start
                 && now >= end
                 && ((wasBehind && end > start) || !nowOwner.equals(owner))) {
             lose(Cause.CAUSE_OVERTAKEN, start, sample);
-            exposed = true;
+            mustResetPosition = true;
         }
         boolean byConsumer =
                 now >= unownedEnd && (sample.hadMembers() || sample.owners().hasMembers());
-        if (exposed && now > Math.max(owedFrom, start) && (byConsumer || now == committed) && counts(sample)) {
+        if (mustResetPosition && now > Math.max(owedFrom, start) && (byConsumer || now == committed) && counts(sample)) {
             long from = doubt == null ? owedFrom : Math.min(owedFrom, doubt.getFromOffset());
             doubt = skip.setCause(cause)
                     .setFromOffset(from)
@@ -146,7 +146,7 @@ final class PartitionSkips {
             doubtAfterMillis = sample.previousMillis();
         }
         cause = Cause.CAUSE_UNSPECIFIED;
-        exposed = false;
+        mustResetPosition = false;
         unownedEnd = NONE;
     }
 
@@ -166,14 +166,14 @@ final class PartitionSkips {
                 || (committed != NONE && committed < skip.getToOffset())
                 || sample.nowMillis() - skip.getSinceMillis() > KEPT_MILLIS
                 || sample.facts()
-                        .explain(skip.getTopic(), skip.getPartition(), doubtAfterMillis, skip.getSinceMillis());
+                        .explainsOffsetChange(skip.getTopic(), skip.getPartition(), doubtAfterMillis, skip.getSinceMillis());
     }
 
     private void describe(Skip.Builder skip, long start, GroupSample sample, List<Skip> found) {
         if (doubt != null) {
             found.add(inLog(doubt.toBuilder(), start));
         }
-        if (!exposed || !counts(sample)) {
+        if (!mustResetPosition || !counts(sample)) {
             return;
         }
         skip.setCause(cause).setFromOffset(owedFrom).setToOffset(end).setSinceMillis(sinceMillis);

@@ -67,7 +67,7 @@ final class TopicRhythm {
     }
 
     /** Whether the group has committed recently, but no full cycle between two commits has yet shown how long its records wait. */
-    boolean isEmerging(StallLimit limit, long nowMillis) {
+    boolean awaitsFirstCommitCycle(StallLimit limit, long nowMillis) {
         return !hasSeenCycle && committedAtMillis > 0 && nowMillis - committedAtMillis < limit.millis();
     }
 

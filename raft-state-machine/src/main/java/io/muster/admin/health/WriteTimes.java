@@ -34,7 +34,7 @@ final class WriteTimes {
     }
 
     /** Whether the offset was written before the first point, so that its age is only a lower bound. */
-    boolean beginAfter(long offset) {
+    boolean predatesSamples(long offset) {
         return points.valueAt(0, END) > offset;
     }
 
@@ -48,7 +48,7 @@ final class WriteTimes {
 
     /** Returns the most by which thinning has shifted {@link #writtenAtMillis}. The error matters where records are sparse. */
     long errorMillis(long offset) {
-        return beginAfter(offset) ? 0 : points.valueAt(indexAfter(offset), ERROR);
+        return predatesSamples(offset) ? 0 : points.valueAt(indexAfter(offset), ERROR);
     }
 
     private int indexAfter(long offset) {

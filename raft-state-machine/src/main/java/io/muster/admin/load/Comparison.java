@@ -17,8 +17,8 @@ final class Comparison {
     private final Measures measures;
     private final int[] undoneOwners;
     private final BitSet affected;
-    private final Outlook present;
-    private final Outlook undone;
+    private final BacklogForecast present;
+    private final BacklogForecast undone;
     private final boolean isLongAgo;
 
     /** @param isLongAgo whether the moves are so old that a member's pace may have changed for other reasons */
@@ -35,13 +35,13 @@ final class Comparison {
                         ? before[unit]
                         : owners[unit])
                 .toArray();
-        affected = Outlook.affected(owners, undoneOwners);
+        affected = BacklogForecast.affected(owners, undoneOwners);
         double[] now = shown(measures, earlier);
         double[] then = shown(earlier, measures);
         Arrays.setAll(
                 then, member -> isLongAgo && measures.members().get(member).isSaturated() ? now[member] : then[member]);
-        present = Outlook.of(measures, now, owners, affected);
-        undone = Outlook.of(measures, then, undoneOwners, affected);
+        present = BacklogForecast.of(measures, now, owners, affected);
+        undone = BacklogForecast.of(measures, then, undoneOwners, affected);
     }
 
     /**
@@ -86,15 +86,15 @@ final class Comparison {
      * Returns a unit that no move can speed up, or {@link Layout#NOBODY}. Such a unit was behind while others of the same member kept up, and the moves changed
      * neither which units are behind nor how fast they fall back. A consumer with one thread per partition behaves like this.
      */
-    int selfLimited() {
+    int unitThatNoMoveHelps() {
         int[] owners = earlier.owners();
         int[] units = IntStream.range(0, owners.length)
                 .filter(unit -> owners[unit] != NOBODY && affected.get(owners[unit]))
                 .toArray();
-        double promised = Outlook.of(measures, shown(earlier, earlier), measures.owners(), donors())
+        double promised = BacklogForecast.of(measures, shown(earlier, earlier), measures.owners(), donors())
                 .waiting();
         if (2 * present.waiting() < promised + undone.waiting()
-                || present.waiting() > Outlook.MUCH * undone.waiting()
+                || present.waiting() > BacklogForecast.MUCH * undone.waiting()
                 || Arrays.stream(units).anyMatch(unit -> isBehind(earlier, unit) != isBehind(measures, unit))) {
             return NOBODY;
         }

@@ -54,11 +54,11 @@ final class GroupSize {
     /** The capacity of a typical member, or 0 if it is unknown. */
     private double capacity;
     /** The share by which the capacity may be too low. A group that has not been overloaded grows only if the higher capacity would not suffice. */
-    private double doubt;
+    private double capacityError;
     /** The highest pace that any member has shown. A capacity below the peak indicates a slowdown, which may soon pass. */
     private double peak;
     /** The rate per member at which the group last failed to keep up. */
-    private double tooMuch = Double.POSITIVE_INFINITY;
+    private double overloadingRate = Double.POSITIVE_INFINITY;
     /** The pace that the average member must have had for the last overload to end when it did. */
     private double drainPace;
 
@@ -147,12 +147,12 @@ final class GroupSize {
         retryAt = output.at() + (cap != null || output.capacity() < peak ? wait : Math.max(wait, MAX_WAIT / 4));
         sizeToRestore = cap == null ? 0 : cap.size();
         isTrial = false;
-        doubt = 0;
+        capacityError = 0;
         if (cap != null) {
             needed = cap.size();
             capacity = 0;
-            tooMuch = Double.POSITIVE_INFINITY;
-        } else if ((outcome.leavesItToMembers() || isUnheeded) && canBeSplit) {
+            overloadingRate = Double.POSITIVE_INFINITY;
+        } else if ((outcome.needsMoreMembers() || isUnheeded) && canBeSplit) {
             grow(output, measures, targetBusy);
         } else {
             capacity = isTypical(output.capacity(), measures) ? output.capacity() : capacity;
@@ -162,7 +162,7 @@ final class GroupSize {
 
     private void grow(GroupOutput output, Measures measures, double targetBusy) {
         double rate = measures.total(OfUnit::rate);
-        tooMuch = rate > output.throughput() ? rate / output.size() : tooMuch;
+        overloadingRate = rate > output.throughput() ? rate / output.size() : overloadingRate;
         capacity = Math.max(output.capacity(), measures.max(OfMember::isKnown, OfMember::proven));
         int toDrain = Packing.loosely(measures, unit -> unit.rate() + unit.backlog() / DRAIN, capacity);
         // The step must exceed 10%, because Kubernetes' autoscaler ignores smaller changes.
@@ -178,7 +178,7 @@ final class GroupSize {
 
     private void onRecovery(double pace) {
         drainPace = pace;
-        tooMuch = pace > MARGIN * tooMuch ? Double.POSITIVE_INFINITY : tooMuch;
+        overloadingRate = pace > MARGIN * overloadingRate ? Double.POSITIVE_INFINITY : overloadingRate;
         last = null;
         beforeStep = null;
         cap = null;
@@ -193,9 +193,9 @@ final class GroupSize {
                 member -> member.isSaturated() && member.paceByKey().size() == 1;
         double measured = measures.median(drains, OfMember::capacity);
         double error = measures.median(drains, OfMember::timingError);
-        if ((capacity == 0 || error < doubt) && isTypical(measured, measures)) {
+        if ((capacity == 0 || error < capacityError) && isTypical(measured, measures)) {
             capacity = measured;
-            doubt = error;
+            capacityError = error;
             retryAt = now + (capacity < peak ? wait : MAX_WAIT / 4);
         }
     }
@@ -218,7 +218,7 @@ final class GroupSize {
             // Until the overload has ended, only onOverload may add or remove members.
             int most = Math.max(
                     settledSize,
-                    last != null ? needed : Packing.atTarget(measures, capacity / (1 - doubt), targetBusy));
+                    last != null ? needed : Packing.atTarget(measures, capacity / (1 - capacityError), targetBusy));
             needed = Math.min(
                     most,
                     Math.max(
@@ -231,7 +231,7 @@ final class GroupSize {
                     : sizeToRestore > 0 ? sizeToRestore : size;
         }
         if (now < retryAt) {
-            needed = Math.max(needed, Math.min(size, (int) (rate / (MAX_BUSY * tooMuch)) + 1));
+            needed = Math.max(needed, Math.min(size, (int) (rate / (MAX_BUSY * overloadingRate)) + 1));
         }
         concludedAt = capacity > 0 || calmFor >= SETTLING ? now : concludedAt;
     }

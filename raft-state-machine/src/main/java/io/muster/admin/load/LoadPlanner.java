@@ -56,7 +56,7 @@ final class LoadPlanner {
         }
 
         /** Whether only more members can end the overload. False while moves may still end it, or if they have shown a unit that nothing speeds up. */
-        boolean leavesItToMembers() {
+        boolean needsMoreMembers() {
             return !cures && verdict != Verdict.MEASURING && (verdict != Verdict.DID_NOT_HELP || culprit == NOBODY);
         }
     }
@@ -110,9 +110,9 @@ final class LoadPlanner {
 
     private Outcome plan() {
         relieve();
-        BitSet affected = Outlook.affected(before, bins.owners);
-        Outlook present = Outlook.of(measures, bins.capacities, before, affected);
-        if (Outlook.of(measures, bins.capacities, bins.owners, affected).isBetterThan(present)) {
+        BitSet affected = BacklogForecast.affected(before, bins.owners);
+        BacklogForecast present = BacklogForecast.of(measures, bins.capacities, before, affected);
+        if (BacklogForecast.of(measures, bins.capacities, bins.owners, affected).isBetterThan(present)) {
             // An optimistic capacity is kept only up to the load with which the moves will test it.
             double tested =
                     MARGIN * Arrays.stream(measures.rates(bins.owners)).max().orElseThrow();

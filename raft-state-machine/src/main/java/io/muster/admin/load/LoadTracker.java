@@ -37,7 +37,7 @@ public final class LoadTracker {
     private final GroupMeter meter;
     private final GroupSize size = new GroupSize();
     private double targetBusy = 0.8;
-    private @Nullable Attempts attempts;
+    private @Nullable MoveRounds rounds;
     /** The measures behind the last advice, or null if that advice has no moves. */
     private @Nullable Measures planned;
 
@@ -88,11 +88,11 @@ public final class LoadTracker {
                 && measures.count(OfMember::keepsUp) == measures.members().size()) {
             restedAt = now;
             meter.costs.forget();
-            attempts = null;
+            rounds = null;
         }
         LoadWeights weights = weights(layout, trusted.capacities());
-        if (attempts != null && attempts.isOutdated(measures, weights)) {
-            attempts = null;
+        if (rounds != null && rounds.isOutdated(measures, weights)) {
+            rounds = null;
         }
         Outcome outcome = decide(measures);
         if (!layout.units().isEmpty() && !layout.members().isEmpty()) {
@@ -134,7 +134,7 @@ public final class LoadTracker {
         double topics = measures.max(
                 OfMember::isOverloaded, member -> member.paceByKey().size());
         boolean isNew = measures.max(OfMember::isOverloaded, OfMember::overloadedFor) < CATCH_UP;
-        if (isNew && (Capacities.areFew(measures) || (attempts != null && isSharp))) {
+        if (isNew && (Capacities.areFew(measures) || (rounds != null && isSharp))) {
             return plannedFor > Math.min(SETTLING, (isSharp ? 2 : 4) * topics - (isPrecise ? 2 : 0));
         }
         return plannedFor > 2 * SETTLING;
@@ -146,10 +146,10 @@ public final class LoadTracker {
         if (planned != null) {
             movedAt = now;
             plannedFor = 0;
-            if (attempts == null) {
-                attempts = new Attempts(now, planned, advice.plan().weights(), meter.costs);
+            if (rounds == null) {
+                rounds = new MoveRounds(now, planned, advice.plan().weights(), meter.costs);
             } else {
-                attempts.onRound(now, planned, advice.verdict());
+                rounds.onRound(now, planned, advice.verdict());
             }
         }
     }
@@ -159,7 +159,7 @@ public final class LoadTracker {
             if (size.isCapped()) {
                 return Outcome.still(Verdict.CAPPED, measures, NOBODY);
             }
-            return attempts == null ? LoadPlanner.plan(meter.costs.weigh(measures)) : attempts.next(now, measures);
+            return rounds == null ? LoadPlanner.plan(meter.costs.weigh(measures)) : rounds.next(now, measures);
         }
         List<Layout.Unit> units = measures.layout().units();
         for (int unit = 0; unit < units.size(); unit++) {

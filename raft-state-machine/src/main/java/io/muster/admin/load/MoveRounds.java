@@ -14,7 +14,7 @@ import java.util.List;
  * Tracks the rounds of moves that try to end one overload. A round can fail, because offsets do not measure work and a capacity may be a guess. Each round is
  * therefore compared with the best assignment before it. Times are in sample intervals. Not thread-safe.
  */
-final class Attempts {
+final class MoveRounds {
     /** Several rounds may fail, because a failed round reveals a capacity or a topic's cost that improves the next plan. */
     private static final int MAX_FAILURES = 4;
 
@@ -30,10 +30,10 @@ final class Attempts {
     private double lastRoundAt;
     private int failures;
     /** A unit whose backlog the moves did not affect, as when a consumer has one thread per partition. No further round is planned once one is found. */
-    private int selfLimited = NOBODY;
+    private int unitThatNoMoveHelps = NOBODY;
 
     /** Records the first round. The measures and weights are those from before its moves. */
-    Attempts(double now, Measures measures, LoadWeights weights, TopicCosts costs) {
+    MoveRounds(double now, Measures measures, LoadWeights weights, TopicCosts costs) {
         this.costs = costs;
         this.weights = weights;
         first = measures.inOrderOf(measures.layout().members());
@@ -74,9 +74,9 @@ final class Attempts {
         if (now - lastRoundAt < (comparison.isMeasured() ? SETTLING : 2 * CATCH_UP)) {
             return Outcome.still(Verdict.MEASURING, measures, NOBODY);
         }
-        selfLimited = selfLimited == NOBODY ? comparison.selfLimited() : selfLimited;
-        if (selfLimited != NOBODY) {
-            return Outcome.still(Verdict.DID_NOT_HELP, measures, selfLimited);
+        unitThatNoMoveHelps = unitThatNoMoveHelps == NOBODY ? comparison.unitThatNoMoveHelps() : unitThatNoMoveHelps;
+        if (unitThatNoMoveHelps != NOBODY) {
+            return Outcome.still(Verdict.DID_NOT_HELP, measures, unitThatNoMoveHelps);
         }
         Outcome next =
                 failures + (comparison.hasFailed() ? 1 : 0) < MAX_FAILURES && now - firstRoundAt < Measures.HORIZON

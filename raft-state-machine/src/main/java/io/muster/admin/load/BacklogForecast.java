@@ -12,11 +12,11 @@ import java.util.BitSet;
  * @param waiting the total time that the members' records will wait, up to {@link Measures#HORIZON}
  * @param busiest the highest ratio of traffic to capacity among the members, but at least 1
  */
-record Outlook(double waiting, double busiest) {
+record BacklogForecast(double waiting, double busiest) {
     /** If the backlog would also drain without moves, they must cut the waiting time by this factor. */
     static final double MUCH = 1.5;
 
-    static Outlook of(Measures measures, double[] capacities, int[] owners, BitSet members) {
+    static BacklogForecast of(Measures measures, double[] capacities, int[] owners, BitSet members) {
         double[] rates = measures.rates(owners);
         double[] backlogs = measures.sums(owners, OfUnit::backlog);
         double waiting = 0;
@@ -27,7 +27,7 @@ record Outlook(double waiting, double busiest) {
             waiting += time * (backlogs[member] - spare * time / 2);
             busiest = Math.max(busiest, rates[member] / capacities[member]);
         }
-        return new Outlook(waiting, busiest);
+        return new BacklogForecast(waiting, busiest);
     }
 
     /** Returns the members whose units differ between two assignments. */
@@ -42,16 +42,16 @@ record Outlook(double waiting, double busiest) {
         return affected;
     }
 
-    /** Whether the waiting time or the busiest member's load is clearly lower than in the other outlook, and neither is noticeably higher. */
-    boolean isBetterThan(Outlook other) {
+    /** Whether the waiting time or the busiest member's load is clearly lower than in the other forecast, and neither is noticeably higher. */
+    boolean isBetterThan(BacklogForecast other) {
         return ((other.busiest > 1 ? MARGIN : MUCH) * waiting < other.waiting
                         || MARGIN * MARGIN * busiest < other.busiest)
                 && MAX_BUSY * waiting <= other.waiting
                 && busiest <= other.busiest;
     }
 
-    /** Whether the waiting time, or the busiest member's load beyond its capacity, is more than 10% higher than in the other outlook. */
-    boolean isWorseThan(Outlook other) {
+    /** Whether the waiting time, or the busiest member's load beyond its capacity, is more than 10% higher than in the other forecast. */
+    boolean isWorseThan(BacklogForecast other) {
         return waiting > MARGIN * other.waiting || busiest - 1 > MARGIN * (other.busiest - 1);
     }
 }
