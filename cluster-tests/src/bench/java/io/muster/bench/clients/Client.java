@@ -1,7 +1,7 @@
 package io.muster.bench.clients;
 
-import io.muster.cluster.clients.Librdkafka;
-import io.muster.cluster.clients.Librdkafka.Kind;
+import io.muster.cluster.kit.Librdkafka;
+import io.muster.cluster.kit.Librdkafka.Kind;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;

@@ -10,7 +10,7 @@ import io.muster.bench.report.Reading;
 import io.muster.bench.report.ResultTable;
 import io.muster.bench.scenario.ScenarioRun.Turn;
 import io.muster.bench.servers.Contender;
-import io.muster.cluster.clients.Librdkafka;
+import io.muster.cluster.kit.Librdkafka;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.muster.bench.servers;
 
-import io.muster.cluster.clients.GroupView;
 import io.muster.cluster.kafka.KafkaBrokers;
+import io.muster.cluster.kit.GroupView;
 import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;

@@ -2,12 +2,12 @@ package io.muster.cluster.claim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.NumberedTopic;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.core.value.claim.ClaimMarks;
 import java.io.IOException;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.IdleMembers;
+import io.muster.cluster.kit.NumberedTopic;
 import io.muster.cluster.nodes.MusterCluster;
 import java.nio.file.Path;
 import java.time.Duration;

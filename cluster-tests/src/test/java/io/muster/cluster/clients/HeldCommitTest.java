@@ -2,12 +2,13 @@ package io.muster.cluster.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.cluster.clients.Librdkafka.Kind;
 import io.muster.cluster.kafka.BrokerProxy;
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
+import io.muster.cluster.kit.Librdkafka;
+import io.muster.cluster.kit.Librdkafka.Kind;
 import io.muster.cluster.nodes.MusterCluster;
 import java.io.IOException;
 import java.time.Duration;

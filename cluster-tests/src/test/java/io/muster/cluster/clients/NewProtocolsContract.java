@@ -5,6 +5,12 @@ import static org.assertj.core.api.Assertions.entry;
 
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.ConsumingMember;
+import io.muster.cluster.kit.Copier;
+import io.muster.cluster.kit.CopyApplication;
+import io.muster.cluster.kit.CountingInstance;
+import io.muster.cluster.kit.GroupsOfBrokers;
+import io.muster.cluster.kit.NumberedTopic;
 import io.muster.cluster.nodes.MusterCluster;
 import java.io.DataInputStream;
 import java.io.EOFException;

@@ -6,6 +6,8 @@ import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.Copier;
+import io.muster.cluster.kit.NumberedTopic;
 import io.muster.cluster.nodes.MusterCluster;
 import java.time.Duration;
 import java.util.List;

@@ -7,6 +7,8 @@ import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.NumberedTopic;
+import io.muster.cluster.kit.StreamsRelease;
 import io.muster.cluster.nodes.MusterCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,6 +10,7 @@ import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.NumberedTopic;
 import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.nodes.MusterCluster;
 import java.time.Duration;

@@ -7,6 +7,7 @@ import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.GroupView;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.rpc.proto.AdminWire.GroupHistoryEntry;
 import io.muster.rpc.proto.AdminWire.GroupRequest;

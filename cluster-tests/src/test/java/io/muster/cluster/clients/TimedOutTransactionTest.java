@@ -8,6 +8,7 @@ import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.TopicReading;
 import io.muster.cluster.nodes.MusterCluster;
 import java.nio.file.Path;
 import java.time.Duration;

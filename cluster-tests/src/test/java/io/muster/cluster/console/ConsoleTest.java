@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.muster.cli.Main;
-import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.SharedKafka;
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.NumberedTopic;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import io.muster.rpc.proto.AdminWire.GroupRequest;

@@ -2,9 +2,9 @@ package io.muster.cluster.deploys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.cluster.clients.ReadGaps;
 import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.kit.PollLoop;
+import io.muster.cluster.kit.ReadGaps;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

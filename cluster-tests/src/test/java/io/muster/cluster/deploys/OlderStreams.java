@@ -2,7 +2,7 @@ package io.muster.cluster.deploys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.cluster.clients.StreamsRelease;
+import io.muster.cluster.kit.StreamsRelease;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;

@@ -1,8 +1,8 @@
 package io.muster.cluster.deploys;
 
-import io.muster.cluster.clients.StreamsRelease;
 import io.muster.cluster.kafka.ChildProcess;
 import io.muster.cluster.kafka.ChildProcess.Surroundings;
+import io.muster.cluster.kit.StreamsRelease;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

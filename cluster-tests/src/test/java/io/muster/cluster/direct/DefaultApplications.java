@@ -3,9 +3,9 @@ package io.muster.cluster.direct;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.muster.cluster.clients.CopyApplication;
 import io.muster.cluster.kafka.DirectKafka;
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.CopyApplication;
 import io.muster.support.Scheduler;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.muster.cluster.direct;
 
-import io.muster.cluster.clients.Librdkafka;
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.Librdkafka;
 import io.muster.cluster.kit.PollLoop;
 import java.time.Duration;
 import java.util.Collection;

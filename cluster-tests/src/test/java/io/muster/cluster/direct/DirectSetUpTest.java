@@ -4,14 +4,14 @@ import static io.muster.cluster.direct.DefaultApplications.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.muster.cluster.clients.KafkaTool;
-import io.muster.cluster.clients.Librdkafka;
 import io.muster.cluster.gateway.TestAuthority;
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.Users;
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.KafkaTool;
+import io.muster.cluster.kit.Librdkafka;
 import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.muster.cluster.clients.NumberedTopic;
-import io.muster.cluster.clients.OtherClient;
 import io.muster.cluster.kafka.ChildProcess;
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.NumberedTopic;
+import io.muster.cluster.kit.OtherClient;
 import io.muster.testing.TestPorts;
 import io.netty.pkitesting.X509Bundle;
 import java.io.BufferedReader;

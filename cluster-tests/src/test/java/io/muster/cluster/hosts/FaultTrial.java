@@ -1,9 +1,9 @@
 package io.muster.cluster.hosts;
 
-import io.muster.cluster.clients.Librdkafka;
 import io.muster.cluster.hosts.ClientEvent.Kind;
 import io.muster.cluster.hosts.ClientPlan.Step;
 import io.muster.cluster.kafka.ChildProcess;
+import io.muster.cluster.kit.Librdkafka;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.muster.cluster.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.cluster.clients.Librdkafka;
+import io.muster.cluster.kit.Librdkafka;
 import io.muster.testing.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,2 @@
-/** The Java clients that the cluster tests share: their settings, a poll loop and a steady producer. Uses no other package of the tests. */
-@NullMarked
+/** What the cluster tests share: the settings of Java clients, a poll loop, a steady producer, and the applications and ledgers built on them. */
 package io.muster.cluster.kit;
-
-import org.jspecify.annotations.NullMarked;

@@ -3,11 +3,11 @@ package io.muster.cluster.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.muster.cluster.clients.ConsumingMember;
-import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ConsumingMember;
+import io.muster.cluster.kit.NumberedTopic;
 import io.muster.cluster.migration.MigratingGroup.Protocols;
 import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.nodes.MusterCluster;

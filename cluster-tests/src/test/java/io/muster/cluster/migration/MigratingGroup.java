@@ -3,7 +3,7 @@ package io.muster.cluster.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.muster.cluster.clients.OtherClient;
+import io.muster.cluster.kit.OtherClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.muster.cluster.migration;
 
-import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.NumberedTopic;
 import io.muster.cluster.kit.SteadyProducer;
 import io.muster.cluster.soak.OffsetWatch;
 import io.muster.cluster.soak.Violations;

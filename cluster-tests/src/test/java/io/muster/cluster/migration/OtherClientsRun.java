@@ -3,10 +3,10 @@ package io.muster.cluster.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.muster.cluster.clients.NumberedTopic;
-import io.muster.cluster.clients.OtherClient;
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.RawKafka;
+import io.muster.cluster.kit.NumberedTopic;
+import io.muster.cluster.kit.OtherClient;
 import io.muster.cluster.kit.SteadyProducer;
 import io.muster.cluster.nodes.MusterNode;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.muster.cluster.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.cluster.clients.OtherClient;
+import io.muster.cluster.kit.OtherClient;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.grpc.StatusRuntimeException;
 import io.muster.cli.Main;
-import io.muster.cluster.clients.ConsumingMember;
-import io.muster.cluster.clients.CopyApplication;
-import io.muster.cluster.clients.GroupView;
-import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ConsumingMember;
+import io.muster.cluster.kit.CopyApplication;
+import io.muster.cluster.kit.GroupView;
+import io.muster.cluster.kit.NumberedTopic;
 import io.muster.cluster.nodes.MusterLayout.Place;
 import io.muster.cluster.soak.OffsetWatch;
 import io.muster.cluster.soak.Violations;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.grpc.StatusRuntimeException;
-import io.muster.cluster.clients.ConsumingMember;
-import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.SharedKafka;
+import io.muster.cluster.kit.ConsumingMember;
+import io.muster.cluster.kit.NumberedTopic;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.DiskStatus.State;
 import io.muster.testing.Prerequisites;

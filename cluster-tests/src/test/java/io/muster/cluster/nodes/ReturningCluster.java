@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.grpc.StatusRuntimeException;
-import io.muster.cluster.clients.ConsumingMember;
-import io.muster.cluster.clients.CopyApplication;
-import io.muster.cluster.clients.Librdkafka;
-import io.muster.cluster.clients.Librdkafka.Kind;
-import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.kafka.KafkaBrokers;
+import io.muster.cluster.kit.ConsumingMember;
+import io.muster.cluster.kit.CopyApplication;
+import io.muster.cluster.kit.Librdkafka;
+import io.muster.cluster.kit.Librdkafka.Kind;
+import io.muster.cluster.kit.NumberedTopic;
 import io.muster.cluster.soak.OffsetWatch;
 import io.muster.cluster.soak.Violations;
 import io.muster.rpc.proto.AdminWire.GroupRequest;

@@ -2,13 +2,13 @@ package io.muster.cluster.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.cluster.clients.GroupView;
 import io.muster.cluster.kafka.KafkaBrokers;
 import io.muster.cluster.kafka.KafkaSetup;
 import io.muster.cluster.kafka.KafkaVersion;
 import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kafka.RawKafka.Sending;
 import io.muster.cluster.kafka.Users;
+import io.muster.cluster.kit.GroupView;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
 import java.io.UncheckedIOException;

@@ -2,7 +2,10 @@ package io.muster.cluster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.cluster.simulation.ConsumerInstance.Protocol;
+import io.muster.cluster.simulation.broker.SimulatedTopics;
+import io.muster.cluster.simulation.clients.ConsumerInstance;
+import io.muster.cluster.simulation.clients.ConsumerInstance.Protocol;
+import io.muster.cluster.simulation.machine.VirtualTime;
 import io.muster.core.state.Group;
 import io.muster.core.value.claim.Claim;
 import io.muster.raft.apply.DrivenStateMachine;

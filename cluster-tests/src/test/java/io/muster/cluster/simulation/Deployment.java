@@ -1,9 +1,10 @@
 package io.muster.cluster.simulation;
 
+import io.muster.cluster.simulation.clients.ClientChannel;
 import java.time.Duration;
 
 /** How a life's cluster and clients are set up. */
-enum Deployment {
+public enum Deployment {
     /** One broker, and two gateways that clients choose at random and that never step aside. Timeouts are short. */
     RANDOM_GATEWAY,
 
@@ -15,21 +16,21 @@ enum Deployment {
     /** The defaults for a crowd of groups that stands for 10,000. So many members get no short heartbeat intervals. */
     CROWDED;
 
-    boolean hasDefaultTimeouts() {
+    public boolean hasDefaultTimeouts() {
         return this == DEFAULTS || this == CROWDED;
     }
 
     /** In a crowd, the default of 500 is scaled down with the groups. Otherwise so few that first joins wait for each other. */
-    int joinConnections() {
+    public int joinConnections() {
         return this == CROWDED ? 8 : 2;
     }
 
     /** How many times rarer the work is that reads a whole store: flushes, snapshots and digests. */
-    int storeScanRarity() {
+    public int storeScanRarity() {
         return this == CROWDED ? 100 : 1;
     }
 
-    boolean advertises() {
+    public boolean advertises() {
         return this != RANDOM_GATEWAY;
     }
 
@@ -37,20 +38,20 @@ enum Deployment {
         return advertises() ? 3 : 2;
     }
 
-    int brokers() {
+    public int brokers() {
         return advertises() ? 3 : 1;
     }
 
-    long clientTimeoutMillis() {
+    public long clientTimeoutMillis() {
         return hasDefaultTimeouts() ? 30_000 : ClientChannel.TIMEOUT_MILLIS;
     }
 
-    int rebalanceTimeoutMillis() {
+    public int rebalanceTimeoutMillis() {
         return hasDefaultTimeouts() ? 300_000 : 8_000;
     }
 
     /** {@code gateway.retryTimeout}. */
-    Duration retryTimeout() {
+    public Duration retryTimeout() {
         return Duration.ofSeconds(hasDefaultTimeouts() ? 25 : 3);
     }
 }

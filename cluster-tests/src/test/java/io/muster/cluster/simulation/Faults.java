@@ -1,5 +1,11 @@
 package io.muster.cluster.simulation;
 
+import io.muster.cluster.simulation.gateway.SimulatedGateway;
+import io.muster.cluster.simulation.machine.VirtualTime;
+import io.muster.cluster.simulation.node.RaftPeer;
+import io.muster.cluster.simulation.node.ShardProcess;
+import io.muster.cluster.simulation.node.SimulatedNode;
+
 /** What goes wrong with nodes and gateways, until it is calm. */
 final class Faults {
     private final VirtualTime time;

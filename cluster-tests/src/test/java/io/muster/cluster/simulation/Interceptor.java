@@ -4,7 +4,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 
 /** Stands between the product and one of its interfaces. */
-interface Interceptor {
+public interface Interceptor {
     /** @param call runs the product's method */
     Object around(String method, Object[] arguments, Call call) throws Throwable;
 

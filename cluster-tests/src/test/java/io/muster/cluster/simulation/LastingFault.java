@@ -1,5 +1,8 @@
 package io.muster.cluster.simulation;
 
+import io.muster.cluster.simulation.gateway.SimulatedGateway;
+import io.muster.cluster.simulation.machine.Links;
+import io.muster.cluster.simulation.node.SimulatedNode;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

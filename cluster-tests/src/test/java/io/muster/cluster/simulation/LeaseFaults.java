@@ -1,11 +1,13 @@
 package io.muster.cluster.simulation;
 
+import io.muster.cluster.simulation.checks.Checks;
+import io.muster.cluster.simulation.machine.VirtualTime;
 import io.muster.rpc.proto.Wire;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /** Loses, delays and repeats the frames about leases, and rewrites them where a {@link Safeguard} is missing. */
-final class LeaseFaults {
+public final class LeaseFaults {
     enum Frame {
         RECALL,
         RENEWAL,
@@ -29,7 +31,7 @@ final class LeaseFaults {
         lost = Set.of(kinds);
     }
 
-    void toNode(Wire.GatewayFrame frame, Consumer<Wire.GatewayFrame> send, Consumer<Wire.NodeFrame> respond) {
+    public void toNode(Wire.GatewayFrame frame, Consumer<Wire.GatewayFrame> send, Consumer<Wire.NodeFrame> respond) {
         if (!frame.hasLeaseRenewals()) {
             send.accept(frame);
         } else if (!cluster.has(Safeguard.REPORTS_RENEW_SESSIONS)) {
@@ -43,7 +45,7 @@ final class LeaseFaults {
         }
     }
 
-    void toGateway(Wire.NodeFrame frame, Consumer<Wire.NodeFrame> send) {
+    public void toGateway(Wire.NodeFrame frame, Consumer<Wire.NodeFrame> send) {
         if (frame.hasLeaseGrants()) {
             Wire.NodeFrame.Builder sent = frame.toBuilder();
             if (!cluster.has(Safeguard.LEASE_TIMEOUT)) {

@@ -2,6 +2,8 @@ package io.muster.cluster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.cluster.simulation.clients.TimedConsumer;
+import io.muster.cluster.simulation.machine.VirtualTime;
 import io.muster.raft.apply.DrivenStateMachine;
 import java.nio.file.Path;
 import java.util.List;

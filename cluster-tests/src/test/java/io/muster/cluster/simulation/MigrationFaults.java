@@ -1,5 +1,8 @@
 package io.muster.cluster.simulation;
 
+import io.muster.cluster.simulation.checks.MigrationChecks;
+import io.muster.cluster.simulation.machine.VirtualTime;
+
 /** Strikes when a step of a migration begins, because the steps are too short for {@link Faults} to hit them often. */
 final class MigrationFaults {
     private static final int PERCENT = 22;

@@ -2,7 +2,12 @@ package io.muster.cluster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.cluster.simulation.ConsumerInstance.Protocol;
+import io.muster.cluster.simulation.broker.SimulatedTopics;
+import io.muster.cluster.simulation.checks.Checks;
+import io.muster.cluster.simulation.checks.MigrationChecks;
+import io.muster.cluster.simulation.clients.ConsumerInstance;
+import io.muster.cluster.simulation.clients.ConsumerInstance.Protocol;
+import io.muster.cluster.simulation.machine.VirtualTime;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupConfigs;

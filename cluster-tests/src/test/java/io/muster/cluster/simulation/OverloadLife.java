@@ -2,6 +2,12 @@ package io.muster.cluster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.cluster.simulation.checks.Checks;
+import io.muster.cluster.simulation.clients.Neighbour;
+import io.muster.cluster.simulation.clients.TimedConsumer;
+import io.muster.cluster.simulation.machine.Links;
+import io.muster.cluster.simulation.machine.VirtualTime;
+import io.muster.cluster.simulation.node.SimulatedNode;
 import io.muster.raft.apply.DrivenStateMachine;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,7 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * One life of a shard that gets more work than its {@link ShardSpeed} allows. The bystander, an established group, must not feel it. A
+ * One life of a shard that gets more work than its {@code ShardSpeed} allows. The bystander, an established group, must not feel it. A
  * missed goal fails the life only at its end, so that one run gives all figures.
  */
 final class OverloadLife {

@@ -1,5 +1,6 @@
 package io.muster.cluster.simulation;
 
+import io.muster.cluster.simulation.clients.Neighbour;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -7,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A neighbour cannot hurt a healthy group, the bystander. The shard's thread has a limited {@link ShardSpeed}, at which 150 groups stand
+ * A neighbour cannot hurt a healthy group, the bystander. The shard's thread has a limited {@code ShardSpeed}, at which 150 groups stand
  * for 10,000.
  */
 @Tag("virtual")

@@ -2,6 +2,12 @@ package io.muster.cluster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.cluster.simulation.broker.SimulatedTopics;
+import io.muster.cluster.simulation.checks.ProgressChecks;
+import io.muster.cluster.simulation.clients.ConsumerClient;
+import io.muster.cluster.simulation.clients.StreamsClient;
+import io.muster.cluster.simulation.machine.Links;
+import io.muster.cluster.simulation.machine.VirtualTime;
 import io.muster.gateway.serving.Shortfall;
 import io.muster.raft.apply.DrivenStateMachine;
 import java.io.IOException;

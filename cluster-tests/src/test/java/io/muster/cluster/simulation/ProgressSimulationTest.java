@@ -1,5 +1,6 @@
 package io.muster.cluster.simulation;
 
+import io.muster.cluster.simulation.checks.Checks;
 import java.nio.file.Path;
 import java.util.LongSummaryStatistics;
 import org.junit.jupiter.api.Tag;

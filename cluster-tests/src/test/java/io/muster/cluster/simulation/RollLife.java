@@ -2,6 +2,11 @@ package io.muster.cluster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.cluster.simulation.checks.Checks;
+import io.muster.cluster.simulation.checks.CommandChecks;
+import io.muster.cluster.simulation.checks.GroupChecks;
+import io.muster.cluster.simulation.clients.StreamsClient;
+import io.muster.cluster.simulation.machine.VirtualTime;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.StreamsCommand;

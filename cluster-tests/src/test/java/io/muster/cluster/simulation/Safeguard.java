@@ -4,7 +4,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /** What a life can do without, to show that the simulation finds the faults that it prevents. The product has no switch for any of them. */
-enum Safeguard {
+public enum Safeguard {
     /** Without it, a node that has lost its disk begins with an empty log, and votes (ADR 7). */
     NO_VOTE_WITHOUT_DATA,
 

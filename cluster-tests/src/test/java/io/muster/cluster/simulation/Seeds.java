@@ -13,13 +13,13 @@ import java.util.function.LongFunction;
  * The seeds of a run: from 1 on as many as wanted. {@code -Dsimulation.runs=N} sets how many, {@code -Dsimulation.from=N} the
  * first, {@code -Dsimulation.seed=N} runs one alone.
  */
-final class Seeds {
+public final class Seeds {
     private static final int MAX_EXTRA_SEEDS = 30;
 
     private Seeds() {}
 
     /** Runs the seeds and names the one that fails. */
-    static void forEach(int count, LongConsumer life) {
+    public static void forEach(int count, LongConsumer life) {
         forEach(1, count, () -> true, life);
     }
 

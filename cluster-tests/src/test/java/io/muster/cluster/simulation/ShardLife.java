@@ -2,6 +2,13 @@ package io.muster.cluster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.cluster.simulation.broker.SimulatedTopics;
+import io.muster.cluster.simulation.checks.Checks;
+import io.muster.cluster.simulation.clients.ConsumerClient;
+import io.muster.cluster.simulation.clients.LargeRequests;
+import io.muster.cluster.simulation.clients.StreamsClient;
+import io.muster.cluster.simulation.machine.VirtualTime;
+import io.muster.cluster.simulation.node.ShardProcess;
 import io.muster.core.value.claim.Claim;
 import io.muster.raft.apply.DrivenStateMachine;
 import java.io.IOException;

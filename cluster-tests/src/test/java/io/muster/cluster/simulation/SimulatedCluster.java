@@ -1,5 +1,17 @@
 package io.muster.cluster.simulation;
 
+import io.muster.cluster.simulation.broker.SimulatedBroker;
+import io.muster.cluster.simulation.broker.SimulatedTopics;
+import io.muster.cluster.simulation.checks.Checks;
+import io.muster.cluster.simulation.checks.CommandChecks;
+import io.muster.cluster.simulation.clients.CommitPrompts;
+import io.muster.cluster.simulation.gateway.SimulatedGateway;
+import io.muster.cluster.simulation.machine.Links;
+import io.muster.cluster.simulation.machine.Network;
+import io.muster.cluster.simulation.machine.VirtualTime;
+import io.muster.cluster.simulation.node.ShardProcess;
+import io.muster.cluster.simulation.node.SimulatedNode;
+import io.muster.cluster.simulation.node.SlowLogic;
 import io.muster.core.GroupEngine;
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.consumer.ConsumerGroupLogic;
@@ -25,8 +37,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Three nodes, the gateways, a network, the brokers, and what must hold of them. */
-final class SimulatedCluster {
-    static final int NODES = 3;
+public final class SimulatedCluster {
+    public static final int NODES = 3;
     private static final long CHECK_MILLIS = 500;
     private static final Comparator<ShardProcess> BY_TERM =
             Comparator.comparingLong(process -> process.raft().term());
@@ -81,63 +93,63 @@ final class SimulatedCluster {
         time.after(CHECK_MILLIS, this::checkNowAndThen);
     }
 
-    VirtualTime time() {
+    public VirtualTime time() {
         return time;
     }
 
-    boolean has(Safeguard safeguard) {
+    public boolean has(Safeguard safeguard) {
         return safeguards.contains(safeguard);
     }
 
-    CoordinatorConfig config() {
+    public CoordinatorConfig config() {
         return config;
     }
 
-    SimulatedTopics topics() {
+    public SimulatedTopics topics() {
         return topics;
     }
 
-    Checks checks() {
+    public Checks checks() {
         return checks;
     }
 
-    CommitPrompts prompts() {
+    public CommitPrompts prompts() {
         return prompts;
     }
 
-    Deployment deployment() {
+    public Deployment deployment() {
         return deployment;
     }
 
-    Links links() {
+    public Links links() {
         return links;
     }
 
-    Network network() {
+    public Network network() {
         return network;
     }
 
-    SimulatedBroker broker() {
+    public SimulatedBroker broker() {
         return broker;
     }
 
-    LeaseFaults leaseFaults() {
+    public LeaseFaults leaseFaults() {
         return leaseFaults;
     }
 
-    CommandChecks commandChecks() {
+    public CommandChecks commandChecks() {
         return commandChecks;
     }
 
-    SimulatedNode node(int id) {
+    public SimulatedNode node(int id) {
         return nodes.get(id);
     }
 
-    List<SimulatedNode> nodes() {
+    public List<SimulatedNode> nodes() {
         return nodes;
     }
 
-    SimulatedGateway gateway() {
+    public SimulatedGateway gateway() {
         return gateways.get(time.pick(gateways.size()));
     }
 
@@ -145,7 +157,7 @@ final class SimulatedCluster {
         return gateways;
     }
 
-    SimulatedGateway gatewayAt(String host) {
+    public SimulatedGateway gatewayAt(String host) {
         return gateways.stream()
                 .filter(gateway -> gateway.host().equals(host))
                 .findFirst()
@@ -166,7 +178,7 @@ final class SimulatedCluster {
     }
 
     /** The product's engine, whose decisions take as long as the node is slow. */
-    GroupEngine engine(SimulatedNode node) {
+    public GroupEngine engine(SimulatedNode node) {
         ClaimLogic claims = new ClaimLogic();
         return new GroupEngine(
                 SlowLogic.of(new ConsumerGroupLogic(claims), node::work),
@@ -196,12 +208,12 @@ final class SimulatedCluster {
     // ---- who leads
 
     /** The node that leads in the newest term and is ready. */
-    Optional<ShardProcess> leader() {
+    public Optional<ShardProcess> leader() {
         return readyLeaders().max(BY_TERM);
     }
 
     /** 0 unless exactly one node believes that it leads. */
-    long termOfOnlyLeader() {
+    public long termOfOnlyLeader() {
         List<ShardProcess> leaders = readyLeaders().toList();
         return leaders.size() == 1 ? leaders.get(0).raft().term() : 0;
     }
@@ -222,14 +234,14 @@ final class SimulatedCluster {
     }
 
     /** Sends a command past the gateways. */
-    void submit(Command command) {
+    public void submit(Command command) {
         target().submit(command);
     }
 
     // ---- checks
 
     /** After each task of a leader: what it has in memory is what its store says, but for the steps that need no record. */
-    void checkMemory(ShardProcess process) {
+    public void checkMemory(ShardProcess process) {
         boolean leads = leader().filter(leading -> leading == process).isPresent()
                 && InspectedLeader.term(process.shard()) == process.raft().term();
         if (!leads) {
@@ -283,12 +295,12 @@ final class SimulatedCluster {
     }
 
     /** A node says that it must not go on: that is never right here. */
-    void fatal(SimulatedNode node, String reason, Throwable cause) {
+    public void fatal(SimulatedNode node, String reason, Throwable cause) {
         time.fail(new AssertionError(node + " stops: " + reason, cause));
     }
 
     /** The process dies, and is started again after a while. */
-    void crash(SimulatedNode node) {
+    public void crash(SimulatedNode node) {
         node.kill();
         time.after(500 + time.pick(3_000), node::start);
     }

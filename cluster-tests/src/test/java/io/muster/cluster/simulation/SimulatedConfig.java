@@ -1,17 +1,19 @@
 package io.muster.cluster.simulation;
 
 import io.muster.cluster.ClusterIdentity;
+import io.muster.cluster.simulation.machine.VirtualTime;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.CoordinatorConfig.TypeDefaults;
 import io.muster.core.value.claim.MusterMembers;
 import java.util.List;
 
 /** The cluster's configuration: Kafka's, with times that pass within a short life. */
-final class SimulatedConfig {
-    static final String CLUSTER_NAME = "sim";
-    static final String CLAIM_NAME = MusterMembers.CLAIM_PREFIX + CLUSTER_NAME;
-    static final ClusterIdentity IDENTITY = new ClusterIdentity("simulation", "incarnation", 1, List.of("0", "1", "2"));
-    static final int HEARTBEAT_MILLIS = 2_000;
+public final class SimulatedConfig {
+    public static final String CLUSTER_NAME = "sim";
+    public static final String CLAIM_NAME = MusterMembers.CLAIM_PREFIX + CLUSTER_NAME;
+    public static final ClusterIdentity IDENTITY =
+            new ClusterIdentity("simulation", "incarnation", 1, List.of("0", "1", "2"));
+    public static final int HEARTBEAT_MILLIS = 2_000;
 
     private static final int SESSION_MILLIS = 10_000;
     private static final int CLAIM_SESSION_MILLIS = 40_000;

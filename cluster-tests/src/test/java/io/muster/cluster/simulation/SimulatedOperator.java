@@ -1,5 +1,6 @@
 package io.muster.cluster.simulation;
 
+import io.muster.cluster.simulation.machine.VirtualTime;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.GroupCommand.MemberKey;
 import io.muster.core.message.OperatorCommand;

@@ -1,5 +1,8 @@
 package io.muster.cluster.simulation;
 
+import io.muster.cluster.simulation.checks.SteeringChecks;
+import io.muster.cluster.simulation.machine.VirtualTime;
+import io.muster.cluster.simulation.node.ShardProcess;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.GroupCommand;

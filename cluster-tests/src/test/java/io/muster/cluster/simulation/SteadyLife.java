@@ -2,6 +2,9 @@ package io.muster.cluster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.cluster.simulation.clients.TimedConsumer;
+import io.muster.cluster.simulation.machine.VirtualTime;
+import io.muster.cluster.simulation.node.SimulatedNode;
 import io.muster.core.message.GroupCommand;
 import io.muster.raft.apply.DrivenStateMachine;
 import java.nio.file.Path;

@@ -2,6 +2,11 @@ package io.muster.cluster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.cluster.simulation.broker.SimulatedTopics;
+import io.muster.cluster.simulation.checks.SteeringChecks;
+import io.muster.cluster.simulation.clients.ConsumerClient;
+import io.muster.cluster.simulation.clients.StreamsClient;
+import io.muster.cluster.simulation.machine.VirtualTime;
 import io.muster.core.state.Group;
 import io.muster.raft.apply.DrivenStateMachine;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.muster.cluster.soak;
 
 import static org.awaitility.Awaitility.await;
 
-import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.kafka.KafkaBrokers;
+import io.muster.cluster.kit.NumberedTopic;
 import io.muster.cluster.nodes.MusterCluster;
 import java.time.Duration;
 import java.util.ArrayList;

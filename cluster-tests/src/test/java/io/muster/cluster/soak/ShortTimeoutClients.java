@@ -1,6 +1,6 @@
 package io.muster.cluster.soak;
 
-import io.muster.cluster.clients.NumberedTopic;
+import io.muster.cluster.kit.NumberedTopic;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.grpc.StatusRuntimeException;
-import io.muster.cluster.clients.ConsumingMember;
-import io.muster.cluster.clients.CopyApplication;
-import io.muster.cluster.clients.GroupView;
-import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.kafka.KafkaBrokers;
+import io.muster.cluster.kit.ConsumingMember;
+import io.muster.cluster.kit.CopyApplication;
+import io.muster.cluster.kit.GroupView;
+import io.muster.cluster.kit.NumberedTopic;
 import io.muster.cluster.nodes.MusterCluster;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package io.muster.cluster.soak;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.cluster.clients.CopyApplication;
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.CopyApplication;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;

@@ -2,7 +2,7 @@ package io.muster.cluster.steering;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.cluster.clients.Librdkafka;
+import io.muster.cluster.kit.Librdkafka;
 import io.muster.cluster.nodes.AdminRun;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.steering.AccountedTopic.Layout;

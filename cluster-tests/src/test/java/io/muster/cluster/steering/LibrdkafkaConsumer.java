@@ -2,8 +2,8 @@ package io.muster.cluster.steering;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.cluster.clients.Librdkafka;
-import io.muster.cluster.clients.Librdkafka.Kind;
+import io.muster.cluster.kit.Librdkafka;
+import io.muster.cluster.kit.Librdkafka.Kind;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 

@@ -1,7 +1,7 @@
 package io.muster.cluster.steering;
 
-import io.muster.cluster.clients.NumberedTopic;
 import io.muster.cluster.kit.ClientSettings;
+import io.muster.cluster.kit.NumberedTopic;
 import io.muster.cluster.kit.SteadyProducer;
 import java.time.Duration;
 import java.util.List;

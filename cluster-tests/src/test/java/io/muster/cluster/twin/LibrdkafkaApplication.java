@@ -1,6 +1,6 @@
 package io.muster.cluster.twin;
 
-import io.muster.cluster.clients.Librdkafka;
+import io.muster.cluster.kit.Librdkafka;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

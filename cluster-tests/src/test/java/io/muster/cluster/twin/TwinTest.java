@@ -2,7 +2,7 @@ package io.muster.cluster.twin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.cluster.clients.Librdkafka;
+import io.muster.cluster.kit.Librdkafka;
 import io.muster.cluster.nodes.PreviousRelease;
 import java.nio.file.Files;
 import java.nio.file.Path;

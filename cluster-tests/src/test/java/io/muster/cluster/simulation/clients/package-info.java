@@ -1,0 +1,2 @@
+/** Simulated consumers, Streams instances and producers. */
+package io.muster.cluster.simulation.clients;

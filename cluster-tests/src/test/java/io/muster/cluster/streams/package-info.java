@@ -1,0 +1,2 @@
+/** Real Kafka Streams applications, of several versions. */
+package io.muster.cluster.streams;
