@@ -15,6 +15,8 @@
     <module>storage</module>
     <module>raft-state-machine/core</module>
     <module>raft-state-machine/messages</module>
+    <module>raft-state-machine/link</module>
+    <module>raft-state-machine/admin</module>
     <module>raft-state-machine</module>
     <module>wire-gateway</module>
     <module>deploy</module>
@@ -108,6 +110,8 @@
       <dependency><groupId>io.muster</groupId><artifactId>storage</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.muster</groupId><artifactId>core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.muster</groupId><artifactId>messages</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.muster</groupId><artifactId>link</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.muster</groupId><artifactId>admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.muster</groupId><artifactId>raft-state-machine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.muster</groupId><artifactId>wire-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.muster</groupId><artifactId>deploy</artifactId><version>${project.version}</version></dependency>
@@ -259,10 +263,10 @@
               </goals>
               <configuration>
                 <sources>
-                  <source>../storage/src/test-support/java</source>
+                  <source>${maven.multiModuleProjectDirectory}/storage/src/test-support/java</source>
                 </sources>
                 <resources>
-                  <resource><directory>../storage/src/test-support/resources</directory></resource>
+                  <resource><directory>${maven.multiModuleProjectDirectory}/storage/src/test-support/resources</directory></resource>
                 </resources>
               </configuration>
             </execution>

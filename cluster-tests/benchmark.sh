@@ -8,7 +8,7 @@ name=muster-$(awk -F '[<>]' '/<version>/ { print $3; exit }' ../pom.xml)
 distribution=$(dirname "$PWD")/deploy/target/$name/$name
 out=$PWD/target/benchmark
 
-sources=(../{,raft-state-machine/messages/}pom.xml ../{storage,raft-state-machine{,/core},wire-gateway,deploy}/{pom.xml,src/main} pom.xml src)
+sources=(../{,raft-state-machine/messages/}pom.xml ../{storage,raft-state-machine{,/core,/link,/admin},wire-gateway,deploy}/{pom.xml,src/main} pom.xml src)
 if [ ! -x "$distribution/bin/muster" ] || [ ! -f "$out/stamp" ] || [ -n "$(find "${sources[@]}" -newer "$out/stamp" -print -quit)" ]; then
   echo "Building Muster and the benchmark, which takes a few minutes the first time ..." >&2
   # The build only adds files, so those of an earlier one would stay on the class paths.

@@ -141,6 +141,8 @@
       <dependencies>
         <dependency><groupId>io.muster</groupId><artifactId>storage</artifactId></dependency>
         <dependency><groupId>io.muster</groupId><artifactId>core</artifactId></dependency>
+        <dependency><groupId>io.muster</groupId><artifactId>link</artifactId></dependency>
+        <dependency><groupId>io.muster</groupId><artifactId>admin</artifactId></dependency>
         <dependency><groupId>io.muster</groupId><artifactId>raft-state-machine</artifactId></dependency>
         <dependency><groupId>io.muster</groupId><artifactId>wire-gateway</artifactId></dependency>
         <dependency><groupId>io.muster</groupId><artifactId>deploy</artifactId><scope>compile</scope></dependency>

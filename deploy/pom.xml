@@ -12,6 +12,7 @@
     <sbom.phase>none</sbom.phase>
   </properties>
   <dependencies>
+    <dependency><groupId>io.muster</groupId><artifactId>raft-state-machine</artifactId></dependency>
     <dependency><groupId>io.muster</groupId><artifactId>wire-gateway</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId></dependency>

@@ -10,7 +10,7 @@ stamp=$root/deploy/target/distribution.stamp
 log=$root/deploy/target/quickstart-build.log
 
 is_built() {
-  local sources=("$root"/{,raft-state-machine/messages/}pom.xml "$root"/{storage,raft-state-machine{,/core},wire-gateway,deploy}/{pom.xml,src/main})
+  local sources=("$root"/{,raft-state-machine/messages/}pom.xml "$root"/{storage,raft-state-machine{,/core,/link,/admin},wire-gateway,deploy}/{pom.xml,src/main})
   [ -x "$distribution/bin/muster" ] && [ -f "$stamp" ] && [ -z "$(find "${sources[@]}" -newer "$stamp" -print -quit)" ]
 }
 

@@ -9,34 +9,35 @@
   <artifactId>raft-state-machine</artifactId>
   <dependencies>
     <dependency><groupId>io.muster</groupId><artifactId>storage</artifactId></dependency>
-    <dependency><groupId>io.muster</groupId><artifactId>core</artifactId></dependency>
-    <dependency><groupId>io.muster</groupId><artifactId>messages</artifactId></dependency>
+    <dependency><groupId>io.muster</groupId><artifactId>admin</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId></dependency>
-    <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
-    <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId></dependency>
-    <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId></dependency>
-    <dependency><groupId>io.grpc</groupId><artifactId>grpc-services</artifactId></dependency>
-    <dependency><groupId>io.grpc</groupId><artifactId>grpc-util</artifactId></dependency>
-    <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-        <filtering>true</filtering>
-        <includes><include>**/version.txt</include></includes>
-      </resource>
-      <resource>
-        <directory>src/main/resources</directory>
-        <excludes><exclude>**/version.txt</exclude></excludes>
-      </resource>
-    </resources>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-support</id>
+            <configuration>
+              <sources combine.children="append">
+                <source>core/src/test-support/java</source>
+                <source>link/src/test-support/java</source>
+              </sources>
+              <resources combine.children="append">
+                <resource><directory>core/src/test-support/resources</directory></resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
   <profiles>
     <!-- Benchmarks: mvn -Pbench -pl raft-state-machine -am -DskipTests test -Dbench=NAME ["-Dbench.options=JMH OPTIONS"] -->

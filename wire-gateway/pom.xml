@@ -13,7 +13,7 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.muster</groupId><artifactId>raft-state-machine</artifactId></dependency>
+    <dependency><groupId>io.muster</groupId><artifactId>link</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-base</artifactId></dependency>

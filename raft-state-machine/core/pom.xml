@@ -7,12 +7,30 @@
     <version>0.6.1-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <!-- The group logic, with neither Ratis, gRPC nor RocksDB on its class path. Its tests are in the outer module, whose own tests tell the same stories. -->
+  <!-- The group logic, with neither Ratis, gRPC nor RocksDB on its class path. -->
   <artifactId>core</artifactId>
-  <properties>
-    <maven.test.skip>true</maven.test.skip>
-  </properties>
   <dependencies>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-support</id>
+            <configuration>
+              <sources combine.children="append">
+                <source>src/test-support/java</source>
+              </sources>
+              <resources combine.children="append">
+                <resource><directory>src/test-support/resources</directory></resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -24,8 +24,13 @@ import org.junit.jupiter.params.provider.CsvSource;
  * layers, or depend on a default. A name is {@code Class.CONSTANT}, one of Muster's settings, or a config of Kafka's consumer.
  */
 class TimeConstantsTest {
-    private static final List<String> MODULES =
-            List.of("raft-state-machine/core", "raft-state-machine", "wire-gateway", "deploy");
+    private static final List<String> MODULES = List.of(
+            "raft-state-machine/core",
+            "raft-state-machine/link",
+            "raft-state-machine/admin",
+            "raft-state-machine",
+            "wire-gateway",
+            "deploy");
 
     private static Map<String, Duration> settings;
     private static List<String> classes;

@@ -81,7 +81,8 @@ class DistributionIT {
     void ownJars_holdNeitherTheTimeNorTheUserOfTheBuild() throws IOException {
         String fixed = Matches.of("outputTimestamp>(.+)Z<", Files.readString(Path.of("../pom.xml")))
                 .get(0);
-        for (String module : List.of("storage", "core", "messages", "raft-state-machine", "wire-gateway", "deploy")) {
+        for (String module : List.of(
+                "storage", "core", "messages", "link", "admin", "raft-state-machine", "wire-gateway", "deploy")) {
             try (JarFile jar = new JarFile(
                     files("lib/" + module + "-" + Built.VERSION + ".jar").get(0).toFile())) {
                 assertThat(jar.stream().map(ZipEntry::getTimeLocal).distinct())

@@ -43,6 +43,8 @@ class QuickstartScriptTest {
                 "storage",
                 "raft-state-machine",
                 "raft-state-machine/core",
+                "raft-state-machine/link",
+                "raft-state-machine/admin",
                 "raft-state-machine/messages",
                 "wire-gateway",
                 "deploy")) {

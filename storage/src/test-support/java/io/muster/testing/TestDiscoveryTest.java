@@ -34,7 +34,8 @@ class TestDiscoveryTest {
     @Test
     void everyClassWithTests_isPickedUp() throws IOException {
         // Given
-        String poms = Files.readString(Path.of("../pom.xml")) + Files.readString(Path.of("pom.xml"));
+        Path root = Path.of(Files.isDirectory(Path.of("../.mvn")) ? ".." : "../..");
+        String poms = Files.readString(root.resolve("pom.xml")) + Files.readString(Path.of("pom.xml"));
         List<String> suffixes =
                 INCLUDE.matcher(poms).results().map(match -> match.group(1)).toList();
 

@@ -1,0 +1,133 @@
+package io.muster.admin.groups;
+
+import io.grpc.Context;
+import io.muster.admin.call.AdminErrors;
+import io.muster.admin.call.LeaderCalls;
+import io.muster.admin.call.LocalGroups;
+import io.muster.admin.call.MethodTable;
+import io.muster.admin.steering.StartOffsets;
+import io.muster.core.LeaderSnapshot;
+import io.muster.core.group.MemberSelection;
+import io.muster.core.message.Command;
+import io.muster.core.message.GroupCommand;
+import io.muster.core.message.GroupCommand.MemberKey;
+import io.muster.core.message.GroupInspection;
+import io.muster.core.message.OperatorCommand;
+import io.muster.core.message.Response;
+import io.muster.core.value.member.MemberNames;
+import io.muster.core.value.member.MemberOrigin;
+import io.muster.core.value.member.MemberSelector;
+import io.muster.rpc.proto.AdminServiceGrpc;
+import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.GroupDetails;
+import io.muster.rpc.proto.AdminWire.GroupHistoryResponse;
+import io.muster.rpc.proto.AdminWire.GroupRequest;
+import io.muster.rpc.proto.AdminWire.GroupResponse;
+import io.muster.rpc.proto.AdminWire.StartOffset;
+import io.muster.rpc.proto.Wire;
+import io.muster.wire.AdminGroupCodec;
+import io.muster.wire.InspectionCodec;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/**
+ * Answers the admin calls that read or change one group.
+ *
+ * @param encoder takes the encoding of groups off the shards' threads
+ */
+public record GroupCalls(
+        String nodeId, LocalGroups groups, LeaderCalls leaders, StartOffsets startOffsets, Executor encoder) {
+    public void addTo(MethodTable methods) {
+        methods.addForGroup(AdminServiceGrpc.getInspectGroupMethod(), this::inspect)
+                .addForGroup(AdminServiceGrpc.getGroupHistoryMethod(), this::history)
+                .addForGroup(AdminServiceGrpc.getDeleteGroupMethod(), change(GroupCommand.Delete::new))
+                .addForGroup(AdminServiceGrpc.getReleaseGroupMethod(), change(GroupCommand.Release::new))
+                .addForGroup(AdminServiceGrpc.getResetTopologyMethod(), change(OperatorCommand.ResetTopology::new))
+                .addForGroup(AdminServiceGrpc.getRemoveMemberMethod(), this::removeMember)
+                .addForGroup(AdminServiceGrpc.getFreezeGroupMethod(), this::freeze)
+                .addForGroup(AdminServiceGrpc.getThawGroupMethod(), change(OperatorCommand.Thaw::new));
+    }
+
+    /** Reads a group at its leader. */
+    CompletableFuture<GroupDetails> describe(GroupRequest request) {
+        int shard = leaders.shardOf(request.getGroupId());
+        return leaders.ask(
+                AdminServiceGrpc.getDescribeGroupMethod(),
+                shard,
+                request,
+                led -> describeHere(led.getGroupId(), encoder));
+    }
+
+    /** Reads a group whose shard this node leads, and encodes it on the given thread. */
+    public CompletableFuture<GroupDetails> describeHere(String groupId, Executor thread) {
+        return groups.observe(groupId)
+                .thenApplyAsync(
+                        seen -> AdminGroupCodec.encode(seen)
+                                .setShard(leaders.shardOf(groupId))
+                                .setLeaderId(nodeId)
+                                .build(),
+                        thread);
+    }
+
+    /** See {@link LocalGroups#watch}. */
+    public Runnable watch(String groupId, Runnable changed) {
+        return groups.watch(groupId, changed);
+    }
+
+    private CompletableFuture<Wire.Inspection> inspect(AdminWire.InspectGroupRequest request) {
+        return groups.observe(request.getGroupId())
+                .thenApplyAsync(seen -> InspectionCodec.encode((GroupInspection) seen.inspection()), encoder);
+    }
+
+    private CompletableFuture<GroupHistoryResponse> history(GroupRequest request) {
+        return groups.submit(new OperatorCommand.History(request.getGroupId()))
+                .thenApply(history -> GroupHistoryResponse.newBuilder()
+                        .addAllEntries(AdminGroupCodec.encode(((Response.GroupHistory) history).entries()))
+                        .build());
+    }
+
+    private CompletableFuture<GroupResponse> removeMember(AdminWire.RemoveMemberRequest request) {
+        return groups.snapshotIfLeader(request.getGroupId())
+                .thenComposeAsync(
+                        leader -> startOffsets.around(
+                                new GroupCommand.RemoveMembers(request.getGroupId(), named(request, leader), true),
+                                StartOffset.START_OFFSET_UNSPECIFIED),
+                        Context.current().fixedContextExecutor(encoder));
+    }
+
+    /** A name that finds nobody goes to the decision as it is, which answers with the right error. */
+    private static List<MemberKey> named(AdminWire.RemoveMemberRequest request, Optional<LeaderSnapshot> leader) {
+        List<MemberKey> asGiven = List.of(new MemberKey(request.getMemberId(), request.getInstanceId()));
+        if (leader.isEmpty()
+                || request.getMemberId().isEmpty()
+                || !request.getInstanceId().isEmpty()) {
+            return asGiven;
+        }
+        List<MemberOrigin> found =
+                MemberSelection.find(leader.get().snapshot().group(), new MemberSelector(request.getMemberId(), ""));
+        if (found.isEmpty()) {
+            return asGiven;
+        }
+        if (!MemberNames.isOneProcess(found)) {
+            throw AdminErrors.invalid("member_id", MemberNames.ambiguous(request.getMemberId(), found));
+        }
+        return found.stream()
+                .map(member -> new MemberKey(member.memberId(), ""))
+                .toList();
+    }
+
+    private CompletableFuture<GroupResponse> freeze(AdminWire.FreezeGroupRequest request) {
+        return startOffsets.around(
+                new OperatorCommand.Freeze(
+                        request.getGroupId(), request.getDurationMillis(), request.getKeepLost(), request.getNote()),
+                request.getStartOffset());
+    }
+
+    private Function<GroupRequest, CompletableFuture<GroupResponse>> change(Function<String, Command> ofGroupId) {
+        return request -> groups.submit(ofGroupId.apply(request.getGroupId()))
+                .thenApply(done -> GroupResponse.getDefaultInstance());
+    }
+}

@@ -1,0 +1,139 @@
+package io.muster.admin.nodes;
+
+import io.grpc.Status;
+import io.muster.admin.call.CallDeadlines;
+import io.muster.admin.call.LocalNode;
+import io.muster.admin.call.MethodTable;
+import io.muster.admin.call.NodeEnvironment;
+import io.muster.admin.doctor.ClusterReport;
+import io.muster.admin.doctor.ClusterReport.Sample;
+import io.muster.admin.doctor.Diagnosis;
+import io.muster.admin.health.ForeignClaimSearch;
+import io.muster.admin.health.SampledGroups;
+import io.muster.rpc.client.AdminPeers;
+import io.muster.rpc.proto.AdminServiceGrpc;
+import io.muster.rpc.proto.AdminWire.ClusterStatusResponse;
+import io.muster.rpc.proto.AdminWire.DiagnoseResponse;
+import io.muster.rpc.proto.AdminWire.NodeFactsRequest;
+import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
+import io.muster.rpc.proto.AdminWire.NodeState;
+import io.muster.session.ConnectedGateways;
+import io.muster.support.MusterVersion;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** The admin calls behind {@code muster doctor}, and the status with its diagnosis. They need no quorum and change nothing. */
+public record DoctorCalls(
+        LocalNode local,
+        AdminPeers peers,
+        NodeStatusCalls states,
+        ConnectedGateways gateways,
+        NodeEnvironment environment,
+        SampledGroups sampledGroups,
+        ForeignClaimSearch foreignClaims,
+        long startedNanos) {
+    /** The least that a status waits for the facts of a node that has just answered. */
+    private static final long QUICK_FACTS_MILLIS = 3_000;
+
+    public void addTo(MethodTable methods) {
+        methods.add(
+                        AdminServiceGrpc.getNodeFactsMethod(),
+                        request -> foreignClaims
+                                .facts(CallDeadlines.brokersMillis())
+                                .thenApply(claims -> ownFacts(request).toBuilder()
+                                        .mergeFrom(claims)
+                                        .build()))
+                .add(
+                        AdminServiceGrpc.getDiagnoseMethod(),
+                        request -> states.ofAll()
+                                .thenApply(states::clusterOf)
+                                .thenComposeAsync(
+                                        status -> diagnose(status, false, CallDeadlines.partMillis()),
+                                        CallDeadlines.sameCall()))
+                .add(
+                        AdminServiceGrpc.getClusterStatusMethod(),
+                        request -> request.getDiagnose()
+                                ? withDiagnosis(states.ofCluster(request.getDigests()), false)
+                                : states.ofCluster(request.getDigests()));
+    }
+
+    /** The status with its diagnosis, cheap enough to ask for every second. */
+    public CompletableFuture<ClusterStatusResponse> poll() {
+        return withDiagnosis(states.ofCluster(false), true);
+    }
+
+    private CompletableFuture<ClusterStatusResponse> withDiagnosis(
+            CompletableFuture<ClusterStatusResponse> answer, boolean cachedGroups) {
+        long maxMillis = Math.max(QUICK_FACTS_MILLIS, CallDeadlines.remainingMillis(0) / 20);
+        return answer.thenComposeAsync(
+                status -> diagnose(status, cachedGroups, CallDeadlines.partMillis(maxMillis))
+                        .thenApply(diagnosis ->
+                                status.toBuilder().setDiagnosis(diagnosis).build()),
+                CallDeadlines.sameCall());
+    }
+
+    private NodeFactsResponse ownFacts(NodeFactsRequest request) {
+        NodeFactsResponse.Builder facts = NodeFactsResponse.newBuilder()
+                .setVersion(MusterVersion.current())
+                .setClockMillis(System.currentTimeMillis())
+                .setUptimeMillis(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos))
+                .putAllRaftLinks(local.raftLinks())
+                .putAllSettings(environment.settings())
+                .putAllGatewayVersions(gateways.versions());
+        new TreeMap<>(environment.certificates().get())
+                .forEach((kind, validity) -> facts.addCertificates(NodeFactsResponse.Certificate.newBuilder()
+                        .setKind(kind)
+                        .setValidFromMillis(validity.start().toEpochMilli())
+                        .setExpiresAtMillis(validity.expiry().toEpochMilli())));
+        if (environment.sampler().config().enabled()) {
+            facts.setGroups(request.getCachedGroups() ? sampledGroups.cachedCounts() : sampledGroups.counts());
+        }
+        return facts.build();
+    }
+
+    private CompletableFuture<DiagnoseResponse> diagnose(
+            ClusterStatusResponse status, boolean cachedGroups, long timeoutMillis) {
+        NodeFactsRequest request =
+                NodeFactsRequest.newBuilder().setCachedGroups(cachedGroups).build();
+        Map<String, Sample> samples = new ConcurrentHashMap<>();
+        Stream<CompletableFuture<NodeState>> nodes = status.getNodesList().stream()
+                .map(node -> node.getReachable()
+                        ? sample(node, request, timeoutMillis, samples)
+                        : CompletableFuture.completedFuture(node));
+        return CallDeadlines.all(nodes)
+                .thenApply(
+                        all -> status.toBuilder().clearNodes().addAllNodes(all).build())
+                .thenApply(checked -> Diagnosis.of(new ClusterReport(checked, samples)));
+    }
+
+    /** Adds the node's sample. A node that lacks the call is an older one; any other failure makes it unreachable. */
+    private CompletableFuture<NodeState> sample(
+            NodeState node, NodeFactsRequest request, long timeoutMillis, Map<String, Sample> samples) {
+        long sentAtMillis = System.currentTimeMillis();
+        long sentNanos = System.nanoTime();
+        return peers.ask(node.getNodeId(), AdminServiceGrpc.getNodeFactsMethod(), request, timeoutMillis)
+                .thenApply(facts -> {
+                    long roundTripMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentNanos);
+                    samples.put(node.getNodeId(), new Sample(facts, sentAtMillis, roundTripMillis));
+                    return node;
+                })
+                .exceptionally(failure -> withoutFacts(node, Status.fromThrowable(failure)));
+    }
+
+    private static NodeState withoutFacts(NodeState node, Status status) {
+        if (status.getCode() == Status.Code.UNIMPLEMENTED) {
+            return node;
+        }
+        boolean timedOut = NodeStatusCalls.isTimeout(status);
+        return node.toBuilder()
+                .setReachable(false)
+                .setTrouble(NodeStatusCalls.failureReason(status))
+                .setTimedOut(timedOut)
+                .setSlow(timedOut) // it has just sent its status
+                .build();
+    }
+}

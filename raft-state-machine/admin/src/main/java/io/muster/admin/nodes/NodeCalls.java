@@ -1,0 +1,181 @@
+package io.muster.admin.nodes;
+
+import com.google.protobuf.Message;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.muster.admin.call.CallDeadlines;
+import io.muster.admin.call.LeaderCalls;
+import io.muster.admin.call.LocalNode;
+import io.muster.admin.call.MethodTable;
+import io.muster.cluster.NodeDirectory;
+import io.muster.cluster.NodeDirectory.Node;
+import io.muster.core.message.FeatureLevel;
+import io.muster.rpc.client.AdminPeers;
+import io.muster.rpc.proto.AdminServiceGrpc;
+import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.ChangeNodesResponse;
+import io.muster.rpc.proto.AdminWire.ListNodesResponse;
+import io.muster.rpc.proto.AdminWire.ListedNode;
+import io.muster.rpc.proto.AdminWire.NodeState;
+import io.muster.session.NodeIdentity;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Answers the admin calls that list and change the cluster's nodes. The leader of shard 0 decides on changes. */
+public record NodeCalls(
+        NodeIdentity self, LocalNode node, NodeStatusCalls states, LeaderCalls leaders, AdminPeers peers) {
+    public void addTo(MethodTable methods) {
+        methods.add(AdminServiceGrpc.getListNodesMethod(), request -> list());
+        addChange(
+                methods,
+                AdminServiceGrpc.getAddNodeMethod(),
+                (rules, request) -> rules.add(request.getNodeId(), request.getRaftAddress(), request.getRpcAddress()));
+        addChange(
+                methods, AdminServiceGrpc.getRemoveNodeMethod(), (rules, request) -> rules.remove(request.getNodeId()));
+        addChange(
+                methods,
+                AdminServiceGrpc.getReplaceNodeMethod(),
+                (rules, request) ->
+                        rules.replace(request.getNodeId(), request.getRaftAddress(), request.getRpcAddress()));
+    }
+
+    private <Q extends Message> void addChange(
+            MethodTable methods,
+            MethodDescriptor<Q, ChangeNodesResponse> method,
+            BiFunction<NodeChangeRules, Q, NodeDirectory> rule) {
+        methods.add(method, request -> leaders.ask(method, 0, request, led -> change(rules -> rule.apply(rules, led))));
+    }
+
+    /** The directory is read before the nodes are asked. If it changes meanwhile, its version makes the proposal fail. */
+    private CompletableFuture<ChangeNodesResponse> change(Function<NodeChangeRules, NodeDirectory> rule) {
+        NodeDirectory current = self.nodes().current();
+        return states.ofAll().thenComposeAsync(all -> change(current, rule, all), CallDeadlines.sameCall());
+    }
+
+    private CompletableFuture<ChangeNodesResponse> change(
+            NodeDirectory current, Function<NodeChangeRules, NodeDirectory> rule, List<NodeState> all) {
+        String incarnation = self.cluster().incarnation();
+        if (incarnation.isEmpty()) {
+            throw LeaderCalls.noLeader(0);
+        }
+        NodeDirectory next = rule.apply(new NodeChangeRules(current.of(incarnation), reachable(all)));
+        if (next.equals(current)) {
+            return CompletableFuture.completedFuture(response(current));
+        }
+        requireLevel(all);
+        return requireEqualFiles(current, reachable(all))
+                .thenCompose(equal -> node.proposeNodes(next))
+                .thenApply(stored -> {
+                    if (!stored) {
+                        throw NodeChangeRules.refusal(
+                                Status.UNAVAILABLE,
+                                "CHANGE_NOT_CONFIRMED",
+                                "another change or a new leader came in between; see 'muster nodes list', and repeat the command");
+                    }
+                    return response(next);
+                });
+    }
+
+    /** The first change stores this node's list for all. A node whose own entry differs could not start again. */
+    private CompletableFuture<Void> requireEqualFiles(NodeDirectory current, Set<String> up) {
+        Set<String> others = current.isStored() ? Set.of() : up;
+        return CompletableFuture.allOf(others.stream()
+                .filter(id -> !id.equals(self.nodeId()))
+                .map(id -> peers.ask(
+                                id,
+                                AdminServiceGrpc.getListNodesMethod(),
+                                AdminWire.ListNodesRequest.getDefaultInstance(),
+                                CallDeadlines.remainingMillis(LeaderCalls.TIMEOUT_MILLIS))
+                        .thenAccept(theirs -> requireEqualFile(current, id, theirs)))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private void requireEqualFile(NodeDirectory current, String otherId, ListNodesResponse theirs) {
+        List<Node> listed = theirs.getNodesList().stream()
+                .map(each -> new Node(
+                        each.getNodeId(), 0, each.getRaftAddress(), each.getRpcAddress(), NodeDirectory.State.VOTING))
+                .toList();
+        if (theirs.getVersion() == 0 && !listed.equals(current.nodes())) {
+            throw NodeChangeRules.refusal(
+                    Status.FAILED_PRECONDITION,
+                    "FILES_DIFFER",
+                    "the file of node " + otherId + " lists other nodes or addresses than that of node " + self.nodeId()
+                            + "; make them equal first");
+        }
+    }
+
+    /** A follower may not have applied the level yet, so one replica of each shard is enough. */
+    private void requireLevel(List<NodeState> all) {
+        long raised = all.stream()
+                .flatMap(state -> state.getShardsList().stream())
+                .filter(shard -> shard.getFeatureLevel() >= FeatureLevel.NODE_DIRECTORY)
+                .map(AdminWire.ShardState::getShard)
+                .distinct()
+                .count();
+        if (raised < self.configured().shards()) {
+            throw NodeChangeRules.refusal(
+                    Status.FAILED_PRECONDITION,
+                    "FEATURE_LEVEL_TOO_LOW",
+                    "changing nodes needs feature level " + FeatureLevel.NODE_DIRECTORY
+                            + ": upgrade all nodes, then run 'muster cluster raise-level'");
+        }
+    }
+
+    private static Set<String> reachable(List<NodeState> all) {
+        return all.stream()
+                .filter(NodeState::getReachable)
+                .map(NodeState::getNodeId)
+                .collect(Collectors.toSet());
+    }
+
+    private static ChangeNodesResponse response(NodeDirectory directory) {
+        return ChangeNodesResponse.newBuilder()
+                .setVersion(directory.version())
+                .addAllRpcAddresses(directory.in(NodeDirectory.State.VOTING).stream()
+                        .map(Node::rpcAddress)
+                        .toList())
+                .build();
+    }
+
+    private CompletableFuture<ListNodesResponse> list() {
+        NodeDirectory directory = self.nodes().current();
+        return states.ofAllQuickly().thenApply(all -> {
+            ListNodesResponse.Builder response = ListNodesResponse.newBuilder()
+                    .setVersion(directory.version())
+                    .setShards(self.configured().shards());
+            for (Node listed : directory.nodes()) {
+                boolean callable = directory.callable().contains(listed);
+                response.addNodes(describe(
+                        listed,
+                        all.stream()
+                                .filter(state -> callable && state.getNodeId().equals(listed.id()))
+                                .findFirst()
+                                .orElse(NodeState.getDefaultInstance())));
+            }
+            return response.build();
+        });
+    }
+
+    private static ListedNode describe(Node listed, NodeState state) {
+        ListedNode.Builder described = ListedNode.newBuilder()
+                .setNodeId(listed.id())
+                .setRaftAddress(listed.raftAddress())
+                .setRpcAddress(listed.rpcAddress())
+                .setState(listed.state().name())
+                .setReachable(state.getReachable())
+                .setTimedOut(state.getTimedOut());
+        for (AdminWire.ShardState shard : state.getShardsList()) {
+            if (!shard.getRole().equals("LISTENER")) {
+                described.addVotingShards(shard.getShard());
+            }
+            if (shard.getRole().equals("LEADER")) {
+                described.addLedShards(shard.getShard());
+            }
+        }
+        return described.build();
+    }
+}

@@ -1,0 +1,174 @@
+package io.muster.admin.steering;
+
+import static io.muster.core.value.steering.PartitionOffsets.NONE;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.muster.admin.call.AdminErrors;
+import io.muster.admin.call.CallDeadlines;
+import io.muster.admin.call.LocalGroups;
+import io.muster.core.message.BrokerOperation;
+import io.muster.core.message.Command;
+import io.muster.core.message.CommitCommand.TopicPartition;
+import io.muster.core.message.Response;
+import io.muster.core.state.Group;
+import io.muster.core.value.steering.OffsetMove;
+import io.muster.core.value.steering.PartitionOffsets;
+import io.muster.core.value.steering.PartitionScope;
+import io.muster.rpc.proto.AdminWire.GroupResponse;
+import io.muster.rpc.proto.AdminWire.StartOffset;
+import io.muster.rpc.proto.AdminWire.UncommittedPartitions;
+import io.muster.support.Futures;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Keeps an operator's command from losing the records of partitions without a committed offset, whose next owner would apply its
+ * {@code auto.offset.reset} again (ADR 23). Commits an offset where all policies agree or the operator has chosen, and reports the rest.
+ */
+public record StartOffsets(LocalGroups groups, FirstCommits commits, Executor thread) {
+    /** The command must also work while the brokers do not. */
+    private static final long TIMEOUT_MILLIS = 5_000;
+
+    /** Runs {@link #before}, and then submits the command. */
+    public CompletableFuture<GroupResponse> around(Command command, StartOffset choice) {
+        return before(command, choice)
+                .thenCompose(report -> groups.submit(command)
+                        .thenApply(done -> GroupResponse.newBuilder()
+                                .setUncommitted(report)
+                                .build()));
+    }
+
+    /** Does nothing for a command that will be refused. A failure is part of the report. */
+    private CompletableFuture<UncommittedPartitions> before(Command command, StartOffset choice) {
+        if (choice == StartOffset.UNRECOGNIZED) {
+            throw AdminErrors.invalid("start_offset", "This release does not know that start offset.");
+        }
+        return groups.snapshotIfLeader(command.groupId())
+                .thenComposeAsync(
+                        found -> found.filter(
+                                        leader -> !(leader.snapshot().dryRun(command) instanceof Response.Refused))
+                                .map(leader -> protect(
+                                        new AffectedPartitions(leader.snapshot().group(), command), choice))
+                                .orElseGet(() -> completedFuture(UncommittedPartitions.getDefaultInstance())),
+                        thread)
+                .exceptionally(failure -> failed(messageOf(failure)))
+                .completeOnTimeout(
+                        failed("the brokers did not answer in time"),
+                        Math.min(TIMEOUT_MILLIS, CallDeadlines.partMillis() / 2),
+                        TimeUnit.MILLISECONDS);
+    }
+
+    private CompletableFuture<UncommittedPartitions> protect(AffectedPartitions affected, StartOffset choice) {
+        // The second try is for a gateway that has gone meanwhile.
+        return read(affected)
+                .exceptionallyComposeAsync(failure -> read(affected), thread)
+                .thenComposeAsync(
+                        all -> store(
+                                affected,
+                                choice,
+                                all.stream()
+                                        .filter(each -> each.lacksUsableCommit()
+                                                && affected.contains(each.topic(), each.partition()))
+                                        .toList()),
+                        thread);
+    }
+
+    /** An empty group's partitions are those that the operator has named, so they must be checked. */
+    private CompletableFuture<List<PartitionOffsets>> read(AffectedPartitions affected) {
+        Group group = affected.group();
+        PartitionScope scope = affected.toRead();
+        return scope.isEmpty()
+                ? completedFuture(List.of())
+                : commits.read(
+                        group.id(),
+                        BrokerOperation.ReadOffsets.current(
+                                scope, !group.typed().isEmpty()));
+    }
+
+    private CompletableFuture<UncommittedPartitions> store(
+            AffectedPartitions affected, StartOffset choice, List<PartitionOffsets> uncommitted) {
+        Map<TopicPartition, Long> wanted = new HashMap<>();
+        for (PartitionOffsets each : uncommitted) {
+            long offset = offsetFor(
+                    each,
+                    choice,
+                    affected.pausedSinceMillis(each.topic(), each.partition()).isPresent());
+            if (offset != NONE) {
+                wanted.put(keyOf(each), offset);
+            }
+        }
+        return commits.commit(affected.group().id(), wanted)
+                .handle((stored, failure) -> failure == null
+                        ? report(
+                                        affected,
+                                        stored,
+                                        uncommitted.stream()
+                                                .filter(each -> !wanted.containsKey(keyOf(each)))
+                                                .toList())
+                                .build()
+                        : report(affected, List.of(), uncommitted)
+                                .setFailure(messageOf(failure))
+                                .build());
+    }
+
+    /** The end of a partition that is paused already lies after the records that were written in the pause. */
+    private static long offsetFor(PartitionOffsets partition, StartOffset choice, boolean isPaused) {
+        if (partition.earliest() == partition.end() || choice == StartOffset.START_OFFSET_EARLIEST) {
+            return partition.earliest();
+        }
+        return choice == StartOffset.START_OFFSET_LATEST && !isPaused ? latest(partition) : NONE;
+    }
+
+    /** The records of open transactions are still to come. */
+    private static long latest(PartitionOffsets partition) {
+        return partition.lastStable() == NONE ? partition.end() : partition.lastStable();
+    }
+
+    private static UncommittedPartitions.Builder report(
+            AffectedPartitions affected, List<OffsetMove> stored, List<PartitionOffsets> atRisk) {
+        UncommittedPartitions.Builder report = UncommittedPartitions.newBuilder();
+        stored.forEach(move -> report.addStoredBuilder()
+                .setTopic(move.topic())
+                .setPartition(move.partition())
+                .setOffset(move.to()));
+        for (PartitionOffsets each : atRisk) {
+            UncommittedPartitions.Partition.Builder partition = atRisk(each);
+            if (each.committed() == NONE) {
+                affected.pausedSinceMillis(each.topic(), each.partition()).ifPresent(partition::setPausedSinceMillis);
+            }
+            report.addAtRisk(partition);
+        }
+        return report;
+    }
+
+    static List<UncommittedPartitions.Partition> uncommittedAmong(List<PartitionOffsets> partitions) {
+        return partitions.stream()
+                .filter(PartitionOffsets::lacksUsableCommit)
+                .map(each -> atRisk(each).build())
+                .toList();
+    }
+
+    /** After an expired commit, all records that are left are new to the group. */
+    private static UncommittedPartitions.Partition.Builder atRisk(PartitionOffsets offsets) {
+        return UncommittedPartitions.Partition.newBuilder()
+                .setTopic(offsets.topic())
+                .setPartition(offsets.partition())
+                .setOffset(offsets.committed() == NONE ? latest(offsets) : NONE);
+    }
+
+    private static TopicPartition keyOf(PartitionOffsets offsets) {
+        return new TopicPartition(offsets.topic(), offsets.partition());
+    }
+
+    private static UncommittedPartitions failed(String why) {
+        return UncommittedPartitions.newBuilder().setFailure(why).build();
+    }
+
+    private static String messageOf(Throwable failure) {
+        return String.valueOf(Futures.unwrap(failure).getMessage());
+    }
+}

@@ -1,0 +1,227 @@
+package io.muster.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
+
+import com.google.rpc.BadRequest;
+import com.google.rpc.ResourceInfo;
+import com.google.rpc.RetryInfo;
+import io.grpc.Context;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import io.muster.admin.call.CallDeadlines;
+import io.muster.admin.call.LeaderCalls;
+import io.muster.rpc.RpcServer;
+import io.muster.rpc.client.AdminPeers.Peer;
+import io.muster.rpc.proto.AdminServiceGrpc;
+import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.GroupRequest;
+import io.muster.rpc.proto.AdminWire.ListGroupsRequest;
+import io.muster.rpc.proto.Wire;
+import io.muster.rpc.transport.ErrorDetails;
+import io.muster.runtime.log.TenantLimit;
+import io.muster.runtime.query.TenantUsage;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Pages, error details, deadlines and older nodes, as a client of node a sees them. */
+class AdminServiceTest {
+    private static final GroupRequest GROUP =
+            GroupRequest.newBuilder().setGroupId("g").build();
+
+    private final CompletableFuture<Context> oldNodeCall = new CompletableFuture<>();
+    private volatile byte[] oldNodeRequest;
+    private RpcServer old;
+    private AdminNode a;
+    private AdminNode b;
+
+    @BeforeEach
+    void start() throws IOException {
+        old = new RpcServer(0, List.of(new SilentOldNode()));
+        b = new AdminNode("b", "b");
+        a = new AdminNode("a", "b", b.peer(), new Peer("old", "127.0.0.1", old.port()));
+    }
+
+    @AfterEach
+    void stop() {
+        a.close();
+        b.close();
+        old.close();
+    }
+
+    @Test
+    void tenants_areLimitedInEveryShard_andTheLargestBusiestAndLimitedAreListed() {
+        b.tenants.get(0).add(new TenantUsage(TenantLimit.unlimited("small"), 1, 1, 10, 1, "", ""));
+        b.tenants.get(0).add(new TenantUsage(TenantLimit.unlimited("busy"), 1, 1, 20, 9, "", ""));
+        b.tenants.get(0).add(new TenantUsage(TenantLimit.unlimited("large"), 1, 1, 30, 1, "", ""));
+        AdminWire.LimitTenantRequest.Builder limit =
+                AdminWire.LimitTenantRequest.newBuilder().setMaxMembers(0);
+
+        var unused = a.stub().limitTenant(limit.setTenant("User:job").build());
+
+        assertThat(a.stub()
+                        .listTenants(AdminWire.ListTenantsRequest.newBuilder()
+                                .setTop(1)
+                                .build())
+                        .getTenantsList())
+                .extracting(tenant -> tenant.getShard() + " " + tenant.getName()
+                        + (tenant.hasMaxGroups() ? " groups" : "") + (tenant.hasMaxMembers() ? " members" : ""))
+                .containsExactly("0 large", "0 busy", "0 User:job members", "1 User:job members");
+        assertThatThrownBy(() -> a.stub().limitTenant(limit.setTenant("job").build()))
+                .hasMessageContaining("User:alice");
+        assertThatThrownBy(() -> a.stub()
+                        .limitTenant(
+                                limit.setTenant("User:job").setMaxGroups(-1).build()))
+                .hasMessageContaining("0 or more");
+    }
+
+    @Test
+    void pages_mergeTheShards_andTheirTokensWorkAtAnyNode() {
+        IntStream.range(10, 40).forEach(number -> b.change("grüppe-" + number, 1));
+        ListGroupsRequest.Builder request = ListGroupsRequest.newBuilder().setPageSize(10);
+        List<AdminWire.GroupListing> listed = new ArrayList<>();
+
+        for (AdminNode node : List.of(a, b, a)) {
+            AdminWire.ListGroupsResponse page = node.stub().listGroups(request.build());
+            listed.addAll(page.getGroupsList());
+            request.setPageToken(page.getNextPageToken());
+        }
+
+        assertThat(request.getPageToken()).isEmpty();
+        assertThat(listed).map(AdminWire.GroupListing::getGroupId).containsExactlyElementsOf(b.epochs.keySet());
+        assertThat(listed).map(AdminWire.GroupListing::getShard).containsOnly(0, 1);
+        assertThat(a.stub()
+                        .listGroups(request.clear().setIdContains("7").build())
+                        .getGroupsCount())
+                .isEqualTo(3);
+    }
+
+    @Test
+    void invalidRequests_nameTheirField() {
+        Map.of(
+                        "page_size",
+                        ListGroupsRequest.newBuilder().setPageSize(-1),
+                        "page_token",
+                        ListGroupsRequest.newBuilder().setPageToken("v1.?"),
+                        "states",
+                        ListGroupsRequest.newBuilder().addStates("SLEEPY"),
+                        "types",
+                        ListGroupsRequest.newBuilder().addTypesValue(9))
+                .forEach((field, request) ->
+                        assertInvalid(field, catchThrowable(() -> a.stub().listGroups(request.build()))));
+        assertInvalid(
+                "group_id",
+                catchThrowable(() ->
+                        a.stub().watchGroup(GroupRequest.getDefaultInstance()).next()));
+    }
+
+    @Test
+    void refusal_keepsItsDetails_whenItIsForwarded_evenForAHugeId() {
+        Throwable refusal = catchThrowable(() -> a.stub()
+                .describeGroup(
+                        GroupRequest.newBuilder().setGroupId("€".repeat(10_000)).build()));
+
+        assertThat(Status.fromThrowable(refusal).getCode()).isEqualTo(Status.Code.NOT_FOUND);
+        assertThat(ErrorDetails.reasonOf(refusal)).isEqualTo("GROUP_ID_NOT_FOUND");
+        assertThat(ErrorDetails.find(refusal, ResourceInfo.class).orElseThrow().getResourceName())
+                .startsWith("€€");
+    }
+
+    @Test
+    void forwardedRead_carriesTheDeadlineAndTheOldMark_andEndsWithItsLeader() throws Exception {
+        a.leaderId = "old";
+        CompletableFuture<Throwable> refusal = CompletableFuture.supplyAsync(
+                () -> catchThrowable(() -> a.stub().groupHistory(GROUP)));
+        Context call = oldNodeCall.get(60, TimeUnit.SECONDS);
+        assertThat(call.getDeadline().timeRemaining(TimeUnit.MILLISECONDS))
+                .isBetween(LeaderCalls.TIMEOUT_MILLIS, 120_000L);
+        assertThat(oldNodeRequest).asHexString().isEqualTo("0A01671001");
+
+        a.leaderId = "b";
+
+        assertThat(ErrorDetails.reasonOf(refusal.get())).isEqualTo(ErrorDetails.NO_LEADER);
+        assertThat(ErrorDetails.find(refusal.get(), RetryInfo.class)).isPresent();
+        await().atMost(Duration.ofSeconds(60)).until(call::isCancelled);
+    }
+
+    @Test
+    void queuedWork_ofACallerThatGaveUp_doesNotStart() {
+        List<Runnable> queue = new ArrayList<>();
+        AtomicInteger started = new AtomicInteger();
+        try (Context.CancellableContext call = Context.current().withCancellation()) {
+            call.run(() -> assertThat(CallDeadlines.supply(started::incrementAndGet, queue::add))
+                    .isNotDone());
+        }
+
+        queue.get(0).run();
+
+        assertThat(started).hasValue(0);
+    }
+
+    @Test
+    void callOfAnOldNode_isForItsShardOnly_andIsNotPassedOn() throws IOException {
+        AdminWire.RaiseFeatureLevelRequest forwarded =
+                AdminWire.RaiseFeatureLevelRequest.parseFrom(HexFormat.of().parseHex("080410011801"));
+
+        assertThatThrownBy(() -> a.stub().raiseFeatureLevel(forwarded)).hasMessageContaining("shard 1 has no leader");
+        assertThat(b.stub().raiseFeatureLevel(forwarded).getLevel()).isEqualTo(4);
+        assertThat(b.submitted).containsExactly("shard 1 to 4");
+    }
+
+    @Test
+    void describe_atAnOldLeader_saysSo() {
+        a.leaderId = "old";
+
+        assertThatThrownBy(() -> a.stub().describeGroup(GROUP))
+                .hasMessageContainingAll("node old leads", "finish the upgrade");
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void inspectGroup_isAnsweredByTheLeader_andPassedOnOnlyOnce() {
+        b.change("g", 7);
+        AdminWire.InspectGroupRequest.Builder request =
+                AdminWire.InspectGroupRequest.newBuilder().setGroupId("g");
+
+        Wire.Inspection group = a.stub().inspectGroup(request.build());
+
+        assertThat(group.getConsumer().getGroupEpoch()).isEqualTo(7);
+        assertThat(group.getClaim()).isEqualTo("none");
+        assertThatThrownBy(
+                        () -> a.stub().inspectGroup(request.setForwarded(true).build()))
+                .hasMessageContaining("has no leader");
+        assertThatThrownBy(
+                        () -> b.stub().inspectGroup(request.setGroupId("other").build()))
+                .hasMessageContaining("NOT_FOUND");
+    }
+
+    private static void assertInvalid(String field, Throwable refusal) {
+        assertThat(Status.fromThrowable(refusal).getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
+        assertThat(ErrorDetails.find(refusal, BadRequest.class)
+                        .orElseThrow()
+                        .getFieldViolations(0)
+                        .getField())
+                .isEqualTo(field);
+    }
+
+    private final class SilentOldNode extends AdminServiceGrpc.AdminServiceImplBase {
+        @Override
+        public void groupHistory(GroupRequest request, StreamObserver<AdminWire.GroupHistoryResponse> out) {
+            oldNodeRequest = request.toByteArray();
+            oldNodeCall.complete(Context.current());
+        }
+    }
+}
