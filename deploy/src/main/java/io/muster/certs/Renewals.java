@@ -3,13 +3,10 @@ package io.muster.certs;
 import io.muster.security.ClusterRole;
 import io.muster.server.config.TlsDirectory;
 import io.muster.server.config.yaml.InvalidConfigException;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
@@ -73,18 +70,6 @@ public record Renewals(Path authority) {
     }
 
     private static List<X509Certificate> read(Path file) throws InvalidConfigException {
-        String message = file + " cannot be read as a certificate in PEM format";
-        try (InputStream in = Files.newInputStream(file)) {
-            List<X509Certificate> certificates =
-                    CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
-                            .map(X509Certificate.class::cast)
-                            .toList();
-            if (certificates.isEmpty()) {
-                throw new InvalidConfigException(message);
-            }
-            return certificates;
-        } catch (IOException | CertificateException e) {
-            throw new InvalidConfigException(message);
-        }
+        return TlsDirectory.readCertificates(file, file + " cannot be read as a certificate in PEM format");
     }
 }

@@ -72,7 +72,11 @@ public final class TlsDirectory {
 
     private static List<X509Certificate> certificates(String setting, Path file) throws InvalidConfigException {
         requireReadable(setting, file);
-        String message = setting + ": " + file + " must hold certificates in PEM format";
+        return readCertificates(file, setting + ": " + file + " must hold certificates in PEM format");
+    }
+
+    /** @throws InvalidConfigException with this message, unless the file holds at least one certificate */
+    public static List<X509Certificate> readCertificates(Path file, String message) throws InvalidConfigException {
         try (InputStream in = Files.newInputStream(file)) {
             List<X509Certificate> certificates = List.of(CertificateUtils.getX509Certificates(in));
             if (certificates.isEmpty()) {
