@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** A child process of this JVM that ends with its parent. */
-final class ChildJvm implements AutoCloseable {
+record ChildJvm(String name, Path log, Process process, boolean stopsCleanly) implements AutoCloseable {
     /** Options for a short-lived JVM: they favour start-up time over peak speed. */
     static final List<String> QUICK_START = List.of(
             "-XX:+UseSerialGC",
@@ -20,18 +20,6 @@ final class ChildJvm implements AutoCloseable {
             "-XX:ArchiveRelocationMode=0");
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
-
-    private final String name;
-    private final Path log;
-    private final Process process;
-    private final boolean stopsCleanly;
-
-    private ChildJvm(String name, Path log, Process process, boolean stopsCleanly) {
-        this.name = name;
-        this.log = log;
-        this.process = process;
-        this.stopsCleanly = stopsCleanly;
-    }
 
     /**
      * Starts a child.
@@ -104,7 +92,7 @@ final class ChildJvm implements AutoCloseable {
         terminate();
         try {
             if (!process.waitFor(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-                process.destroyForcibly().waitFor();
+                kill();
             }
         } catch (InterruptedException e) {
             process.destroyForcibly();

@@ -16,20 +16,12 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 /**
  * A broker of Apache Kafka (KRaft) as a child process ({@link KafkaMain}).
  */
-final class QuickstartKafka implements AutoCloseable {
+record QuickstartKafka(ChildJvm process, int port) implements AutoCloseable {
     /** The id of the first broker, which is also the controller; gateways show it at their base port plus this. */
     static final int BROKER_ID = 0;
 
     /** The broker that only {@link DirectRecordsDemo} has. */
     static final int SECOND_BROKER_ID = 1;
-
-    private final ChildJvm process;
-    private final int port;
-
-    private QuickstartKafka(ChildJvm process, int port) {
-        this.process = process;
-        this.port = port;
-    }
 
     /** Starts the first broker; returns before it is ready. */
     static QuickstartKafka start(QuickstartLayout layout, QuickstartOptions options)
@@ -136,10 +128,6 @@ final class QuickstartKafka implements AutoCloseable {
 
     String bootstrap() {
         return "127.0.0.1:" + port;
-    }
-
-    ChildJvm process() {
-        return process;
     }
 
     @Override

@@ -23,15 +23,7 @@ import java.util.stream.Stream;
  * Turns the latest samples of the groups into series at each scrape. It keeps nothing in between, so a group's series end with the group,
  * and with this node's leadership of its shard.
  */
-final class GroupMetrics implements MultiCollector {
-    private final GroupSelector selector;
-    private final Supplier<List<GroupListing>> samples;
-
-    GroupMetrics(GroupSelector selector, Supplier<List<GroupListing>> samples) {
-        this.selector = selector;
-        this.samples = samples;
-    }
-
+record GroupMetrics(GroupSelector selector, Supplier<List<GroupListing>> samples) implements MultiCollector {
     @Override
     public MetricSnapshots collect() {
         List<GroupListing> sampled = samples.get();

@@ -12,14 +12,8 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /** Publishes the few tenants of each shard that hold or send the most. It keeps nothing between scrapes, so clients cannot add series. */
-final class TenantMetrics implements MultiCollector {
+record TenantMetrics(Supplier<List<List<TenantUsage>>> byShard) implements MultiCollector {
     private static final int TOP = 5;
-
-    private final Supplier<List<List<TenantUsage>>> byShard;
-
-    TenantMetrics(Supplier<List<List<TenantUsage>>> byShard) {
-        this.byShard = byShard;
-    }
 
     @Override
     public MetricSnapshots collect() {
