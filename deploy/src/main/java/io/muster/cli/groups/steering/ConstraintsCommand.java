@@ -1,10 +1,14 @@
 package io.muster.cli.groups.steering;
 
 import io.muster.cli.client.AdminOptions;
+import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.AdminSteps;
 import io.muster.cli.client.WatchOption;
 import io.muster.cli.groups.output.ConstraintOutput;
+import io.muster.cli.groups.output.UncommittedOutput;
+import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
+import io.muster.rpc.proto.AdminWire.GroupResponse;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,5 +37,11 @@ final class ConstraintsCommand implements Callable<Integer> {
                 watch,
                 stub -> stub.watchGroup(group),
                 stub -> ConstraintOutput.of(groupId, stub.listConstraints(group)));
+    }
+
+    /** The answer of a command that has ended some pauses or drains: those that are left. */
+    static Output remaining(AdminServiceBlockingStub stub, String groupId, GroupResponse ended) {
+        Output left = ConstraintOutput.of(groupId, stub.listConstraints(AdminSteps.request(groupId)));
+        return UncommittedOutput.addTo(left, groupId, ended.getUncommitted());
     }
 }

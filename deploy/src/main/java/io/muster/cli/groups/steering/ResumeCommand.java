@@ -1,9 +1,6 @@
 package io.muster.cli.groups.steering;
 
 import io.muster.cli.client.AdminOptions;
-import io.muster.cli.client.AdminSteps;
-import io.muster.cli.groups.output.ConstraintOutput;
-import io.muster.cli.groups.output.UncommittedOutput;
 import io.muster.rpc.proto.AdminWire;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -41,12 +38,6 @@ final class ResumeCommand implements Callable<Integer> {
                 .setSetBy(Operator.name())
                 .build();
         // Resuming twice does no harm, so it is retried like a read.
-        return options.read(stub -> {
-            AdminWire.GroupResponse done = stub.resumeGroup(request);
-            return UncommittedOutput.addTo(
-                    ConstraintOutput.of(groupId, stub.listConstraints(AdminSteps.request(groupId))),
-                    groupId,
-                    done.getUncommitted());
-        });
+        return options.read(stub -> ConstraintsCommand.remaining(stub, groupId, stub.resumeGroup(request)));
     }
 }

@@ -1,9 +1,6 @@
 package io.muster.cli.groups.steering;
 
 import io.muster.cli.client.AdminOptions;
-import io.muster.cli.client.AdminSteps;
-import io.muster.cli.groups.output.ConstraintOutput;
-import io.muster.cli.groups.output.UncommittedOutput;
 import io.muster.rpc.proto.AdminWire;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -39,12 +36,6 @@ final class UndrainCommand implements Callable<Integer> {
                 .setSetBy(Operator.name())
                 .build();
         // Ending a drain twice does no harm, so it is retried like a read.
-        return options.read(stub -> {
-            AdminWire.GroupResponse done = stub.undrainMembers(request);
-            return UncommittedOutput.addTo(
-                    ConstraintOutput.of(groupId, stub.listConstraints(AdminSteps.request(groupId))),
-                    groupId,
-                    done.getUncommitted());
-        });
+        return options.read(stub -> ConstraintsCommand.remaining(stub, groupId, stub.undrainMembers(request)));
     }
 }
