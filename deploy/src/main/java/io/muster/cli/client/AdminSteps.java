@@ -1,11 +1,16 @@
 package io.muster.cli.client;
 
 import io.grpc.Deadline;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /** What the commands that make several admin calls have in common. */
 public final class AdminSteps {
@@ -25,5 +30,17 @@ public final class AdminSteps {
         }
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
         return true;
+    }
+
+    /** The call's answer, or empty if it fails with one of the expected codes. Any other failure is thrown. */
+    public static <T> Optional<T> tryCall(Supplier<T> call, Status.Code... expected) {
+        try {
+            return Optional.of(call.get());
+        } catch (StatusRuntimeException e) {
+            if (!List.of(expected).contains(e.getStatus().getCode())) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 }

@@ -1,11 +1,11 @@
 package io.muster.cli.cluster;
 
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.muster.admin.doctor.ClusterReport;
 import io.muster.admin.doctor.Diagnosis;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
+import io.muster.cli.client.AdminSteps;
 import io.muster.cli.client.EnumNames;
 import io.muster.cli.client.Table;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
@@ -88,15 +88,10 @@ public final class DoctorCommand implements Callable<Integer> {
 
     /** Before an upgrade, the nodes may be older than this call. Their status serves most checks. */
     static DiagnoseResponse diagnose(AdminServiceBlockingStub stub) {
-        try {
-            return OlderPeers.revise(stub.diagnose(DiagnoseRequest.getDefaultInstance()));
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-                throw e;
-            }
-            return Diagnosis.of(
-                    new ClusterReport(stub.clusterStatus(ClusterStatusRequest.getDefaultInstance()), Map.of()));
-        }
+        return AdminSteps.tryCall(() -> stub.diagnose(DiagnoseRequest.getDefaultInstance()), Status.Code.UNIMPLEMENTED)
+                .map(OlderPeers::revise)
+                .orElseGet(() -> Diagnosis.of(
+                        new ClusterReport(stub.clusterStatus(ClusterStatusRequest.getDefaultInstance()), Map.of())));
     }
 
     public static Output show(DiagnoseResponse diagnosis) {

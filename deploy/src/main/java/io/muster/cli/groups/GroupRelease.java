@@ -144,31 +144,19 @@ final class GroupRelease {
 
     /** A node that lacks the call is too old to have pauses. A group that is gone keeps those that it had last. */
     private List<Constraint> readPauses(AdminServiceBlockingStub stub) {
-        try {
-            return stub.listConstraints(request).getConstraintsList().stream()
-                    .map(AdminWire.ConstraintProgress::getConstraint)
-                    .filter(constraint -> constraint.getKind() == Constraint.Kind.KIND_PAUSE)
-                    .toList();
-        } catch (StatusRuntimeException e) {
-            Status.Code code = e.getStatus().getCode();
-            if (code != Status.Code.UNIMPLEMENTED && code != Status.Code.NOT_FOUND) {
-                throw e;
-            }
-            return pauses;
-        }
+        return AdminSteps.tryCall(() -> stub.listConstraints(request), Status.Code.UNIMPLEMENTED, Status.Code.NOT_FOUND)
+                .map(list -> list.getConstraintsList().stream()
+                        .map(AdminWire.ConstraintProgress::getConstraint)
+                        .filter(constraint -> constraint.getKind() == Constraint.Kind.KIND_PAUSE)
+                        .toList())
+                .orElse(pauses);
     }
 
     /** A group of classic members is gone once each has asked to rejoin. */
     private Optional<String> awaitedDowngrade(AdminServiceBlockingStub stub) {
-        try {
-            GroupDetails group = stub.describeGroup(request);
-            return isDowngrading(group) ? Optional.of(group.getWaiting(0)) : Optional.empty();
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.NOT_FOUND) {
-                throw e;
-            }
-            return Optional.empty();
-        }
+        return AdminSteps.tryCall(() -> stub.describeGroup(request), Status.Code.NOT_FOUND)
+                .filter(GroupRelease::isDowngrading)
+                .map(group -> group.getWaiting(0));
     }
 
     /** A consumer group waits for nothing but a migration. */

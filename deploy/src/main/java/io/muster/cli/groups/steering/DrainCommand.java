@@ -1,7 +1,6 @@
 package io.muster.cli.groups.steering;
 
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.AdminSteps;
@@ -131,14 +130,9 @@ final class DrainCommand implements Callable<Integer> {
 
     /** A member has left, and its process may have a new one by now, as when Kafka Streams replaces a thread. */
     private static List<String> drainAgain(AdminServiceBlockingStub stub, AdminWire.DrainMembersRequest request) {
-        try {
-            return stub.drainMembers(request).getMemberIdsList();
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.NOT_FOUND) {
-                throw e;
-            }
-            return List.of();
-        }
+        return AdminSteps.tryCall(() -> stub.drainMembers(request), Status.Code.NOT_FOUND)
+                .orElse(AdminWire.DrainMembersResponse.getDefaultInstance())
+                .getMemberIdsList();
     }
 
     private boolean hasAnyOf(AdminServiceBlockingStub stub, Set<String> memberIds) {
