@@ -38,21 +38,14 @@ public final class UpstreamSettings {
         YamlDocument file = configFile == null
                 ? new YamlDocument(NO_FILE, JsonNodeFactory.instance.objectNode(), Map.of())
                 : YamlDocument.read(configFile);
-        ObjectNode root = JsonNodeFactory.instance.objectNode();
-        ObjectNode section = root.putObject("upstream");
-        if (file.tree().path("upstream") instanceof ObjectNode written) {
-            section.setAll(written);
-        }
+        ObjectNode section = sectionOf(file, "upstream");
         if (!bootstrapServers.isEmpty()) {
             bootstrapServers.forEach(section.putArray("bootstrapServers")::add);
         }
         if (propertiesFile != null) {
             section.put("properties", propertiesFile.toAbsolutePath().toString());
         }
-        ConfigReading reading = new ConfigReading(new YamlDocument(file.name(), root, file.lines()));
-        Upstream upstream = ConfigFile.upstream(reading.root().section("upstream"), EnumSet.of(Role.GATEWAY));
-        reading.requireNoFault();
-        return upstream;
+        return readAlone(file, "upstream", section, keys -> ConfigFile.upstream(keys, EnumSet.of(Role.GATEWAY)));
     }
 
     /** @throws InvalidConfigException if the file has no valid {@code cluster.name} */
@@ -78,14 +71,18 @@ public final class UpstreamSettings {
     private static <T> T readKey(Path configFile, String sectionName, String key, Function<ConfigSection, T> read)
             throws InvalidConfigException {
         YamlDocument file = YamlDocument.read(configFile);
-        ObjectNode root = JsonNodeFactory.instance.objectNode();
-        ObjectNode section = root.putObject(sectionName);
-        if (file.tree().path(sectionName) instanceof ObjectNode written) {
-            section.setAll(written);
-        }
-        section.retain(key);
+        return readAlone(file, sectionName, sectionOf(file, sectionName).retain(key), read);
+    }
+
+    private static ObjectNode sectionOf(YamlDocument file, String name) {
+        return file.tree().path(name) instanceof ObjectNode written ? written : JsonNodeFactory.instance.objectNode();
+    }
+
+    private static <T> T readAlone(YamlDocument file, String name, ObjectNode section, Function<ConfigSection, T> read)
+            throws InvalidConfigException {
+        JsonNode root = JsonNodeFactory.instance.objectNode().set(name, section);
         ConfigReading reading = new ConfigReading(new YamlDocument(file.name(), root, file.lines()));
-        T value = read.apply(reading.root().section(sectionName));
+        T value = read.apply(reading.root().section(name));
         reading.requireNoFault();
         return value;
     }
