@@ -84,7 +84,10 @@ final class GatewayNode implements AutoCloseable {
         } catch (IllegalArgumentException e) {
             throw new StartException(String.valueOf(e.getMessage()), e);
         }
-        meters.ifPresent(node::measure);
+        meters.ifPresent(each -> each.flag(
+                "muster.gateway.leaders.reachable",
+                "Whether the gateway reaches the leader of every shard",
+                node.coordinator::hasAllLeaders));
         try {
             node.gateway.start().get(FIRST_LISTEN_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
@@ -134,14 +137,6 @@ final class GatewayNode implements AutoCloseable {
         return Duration.ofMillis(Math.max(
                 MIN_RESPONSE_TIMEOUT_MILLIS,
                 config.gateway().timeouts().request().toMillis()));
-    }
-
-    private void measure(Meters meters) {
-
-        meters.flag(
-                "muster.gateway.leaders.reachable",
-                "Whether the gateway reaches the leader of every shard",
-                coordinator::hasAllLeaders);
     }
 
     /** A gateway is ready while it takes clients, and reaches a broker and the leader of every shard. */

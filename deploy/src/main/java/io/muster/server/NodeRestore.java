@@ -25,16 +25,12 @@ public final class NodeRestore {
             throw new BackupException("node " + config.node().id() + " is only a gateway: restore on a coordinator");
         }
         requireOwner(directory);
-        requireNoOtherFormat(config);
+        if (new DataFormat(config.membership()).needsMigration()) {
+            throw new BackupException(
+                    directory + " holds a node's data in format 1: move it away, and restore into an empty directory");
+        }
         try (PidFile lock = PidFile.lock(directory)) {
             return Restore.run(file, config.membership());
-        }
-    }
-
-    private static void requireNoOtherFormat(MusterConfig config) throws BackupException, StartException {
-        if (new DataFormat(config.membership()).needsMigration()) {
-            throw new BackupException(config.node().dataDirectory()
-                    + " holds a node's data in format 1: move it away, and restore into an empty directory");
         }
     }
 

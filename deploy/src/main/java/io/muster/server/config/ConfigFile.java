@@ -241,7 +241,7 @@ public final class ConfigFile {
     }
 
     private static boolean isLocalOnly(String advertisedHost, ConfiguredCluster cluster) {
-        return Loopback.is(advertisedHost)
+        return GatewayLocation.isLoopback(advertisedHost)
                 && Loopback.firstOther(cluster.nodes(), "").isPresent();
     }
 

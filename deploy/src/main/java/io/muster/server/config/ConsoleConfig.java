@@ -1,5 +1,6 @@
 package io.muster.server.config;
 
+import io.muster.gateway.config.GatewayLocation;
 import io.muster.security.ClusterTls;
 import io.muster.server.config.MusterConfig.ConfiguredCluster;
 import io.muster.server.config.MusterConfig.OwnNode;
@@ -42,7 +43,8 @@ public record ConsoleConfig(String listenHost, int port, List<String> hostNames,
                     "useTls",
                     "is false, so the console would ask for no certificate. Confirm that with console.allowPlaintext");
         }
-        boolean open = !(cluster.credentials() instanceof ClusterTls) && !Loopback.is(config.listenHost());
+        boolean open =
+                !(cluster.credentials() instanceof ClusterTls) && !GatewayLocation.isLoopback(config.listenHost());
         if (config.isOn() && open && !allowPlaintext && root.isValid("cluster.tlsDirectory")) {
             section.refuse(
                     "listenHost",

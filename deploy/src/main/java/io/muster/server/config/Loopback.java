@@ -11,16 +11,12 @@ final class Loopback {
 
     private Loopback() {}
 
-    static boolean is(String host) {
-        return GatewayLocation.isLoopback(host);
-    }
-
     /** The first host that is not a loopback address. */
     static Optional<String> firstOther(List<ConfiguredNode> nodes, String listenHost) {
         Stream<String> hosts = nodes.stream()
                 .flatMap(node -> Stream.of(node.raft().host(), node.rpc().host()));
         return Stream.concat(Stream.of(listenHost).filter(host -> !host.isEmpty()), hosts)
-                .filter(host -> !is(host))
+                .filter(host -> !GatewayLocation.isLoopback(host))
                 .findFirst();
     }
 }

@@ -30,7 +30,11 @@ public final class ConstraintOutput {
         String text = list.getConstraintsCount() == 0
                 ? Printable.line("Group " + groupId + " has no pauses and no drains.")
                 : text(list);
-        return new Output(text, json(groupId, list));
+        Json json = new Json()
+                .put("groupId", groupId)
+                .putEach("constraints", list.getConstraintsList(), ConstraintOutput::withProgress)
+                .put("paused", GroupJson.assignment(list.getPaused(), list.getType()));
+        return new Output(text, json);
     }
 
     static String text(ListConstraintsResponse list) {
@@ -54,13 +58,6 @@ public final class ConstraintOutput {
             remarks.add(0, Printable.line("Paused now: " + String.join(" ", GroupText.assignment(list.getPaused()))));
         }
         return remarks.isEmpty() ? table.toString() : table + NL + NL + String.join(NL, remarks);
-    }
-
-    static Json json(String groupId, ListConstraintsResponse list) {
-        return new Json()
-                .put("groupId", groupId)
-                .putEach("constraints", list.getConstraintsList(), ConstraintOutput::withProgress)
-                .put("paused", GroupJson.assignment(list.getPaused(), list.getType()));
     }
 
     public static Json withProgress(ConstraintProgress progress) {

@@ -179,7 +179,7 @@ public final class ExplainOutput {
                 .putEach("waits", explanation.getWaitsList(), ExplainOutput::json)
                 .putEach("findings", explanation.getFindingsList(), ExplainOutput::json)
                 .putEach("rebalances", explanation.getRebalancesList(), ExplainOutput::json)
-                .put("refusals", RefusalOutput.json(explanation.getRefusalsList()))
+                .putEach("refusals", explanation.getRefusalsList(), RefusalOutput::json)
                 .put("freeze", explanation.hasFreeze() ? json(explanation.getFreeze()) : null)
                 .putEach("constraints", explanation.getConstraintsList(), ConstraintOutput::json)
                 .put("load", explanation.hasLoad() ? LoadOutput.json(new Json(), explanation.getLoad()) : null)

@@ -21,7 +21,7 @@ public final class RefusalOutput {
         String text = refusals.isEmpty()
                 ? "No client of group " + groupId + " was refused during the last day."
                 : refusals.stream().map(RefusalOutput::text).collect(Collectors.joining(NL + NL));
-        return new Output(text, json(refusals));
+        return new Output(text, refusals.stream().map(RefusalOutput::json).toList());
     }
 
     private static String text(Refusal refusal) {
@@ -52,11 +52,7 @@ public final class RefusalOutput {
         return table.toString();
     }
 
-    static List<Json> json(List<Refusal> refusals) {
-        return refusals.stream().map(RefusalOutput::json).toList();
-    }
-
-    private static Json json(Refusal refusal) {
+    static Json json(Refusal refusal) {
         return new Json()
                 .put("request", refusal.getRequest())
                 .put("error", refusal.getError())

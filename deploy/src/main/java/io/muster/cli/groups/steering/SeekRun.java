@@ -80,7 +80,7 @@ final class SeekRun {
     /** Returns the last report, which is still under way if {@code --timeout} has run out. */
     private SeekReport await(AdminServiceBlockingStub stub, String seekId) {
         while (true) {
-            SeekReport report = latest(stub);
+            SeekReport report = stub.getSeek(AdminSteps.request(groupId));
             if (!report.getSeekId().equals(seekId)) {
                 throw new CommandFailure("another seek has followed it");
             }
@@ -92,9 +92,5 @@ final class SeekRun {
                 return report;
             }
         }
-    }
-
-    private SeekReport latest(AdminServiceBlockingStub stub) {
-        return stub.getSeek(AdminSteps.request(groupId));
     }
 }
