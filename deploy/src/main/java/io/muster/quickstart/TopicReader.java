@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Deserializer;
@@ -34,8 +33,7 @@ final class TopicReader<V> implements AutoCloseable {
 
     /** Delivers the records that arrived since the last call, waiting at most this long. */
     void poll(Duration timeout, BiConsumer<String, V> visitor) {
-        ConsumerRecords<String, V> records = consumer.poll(timeout);
-        records.forEach(record -> visitor.accept(record.key(), record.value()));
+        consumer.poll(timeout).forEach(record -> visitor.accept(record.key(), record.value()));
     }
 
     /** Whether everything that is committed in the topic now was handed over. */

@@ -209,12 +209,10 @@ public final class AdminOptions {
 
     private List<Address> addresses() {
         if (admin == null || admin.isEmpty()) {
-            return List.of(
-                    address(
-                            SingleNodeFiles.lastStarted()
-                                    .orElseThrow(
-                                            () -> usageError(
-                                                    "say which node to ask: --admin HOST:PORT or MUSTER_ADMIN. A node of muster server --bootstrap-server needs neither, once it has started"))));
+            String local = SingleNodeFiles.lastStarted()
+                    .orElseThrow(() -> usageError("say which node to ask: --admin HOST:PORT or MUSTER_ADMIN."
+                            + " A node of muster server --bootstrap-server needs neither, once it has started"));
+            return List.of(address(local));
         }
         return admin.stream().map(this::address).distinct().toList();
     }

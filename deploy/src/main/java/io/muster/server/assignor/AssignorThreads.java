@@ -33,15 +33,13 @@ final class AssignorThreads {
 
     private final Duration timeout;
     private final ThreadFactory runs;
-    private final Executor usualQueue;
-    private final Executor slowQueue;
+    private final Executor usualQueue = queue(CONCURRENT_RUNS);
+    private final Executor slowQueue = queue(1);
     private final Map<Thread, String> groupsLeftBehind = new ConcurrentHashMap<>();
 
     AssignorThreads(String name, Duration timeout) {
         this.timeout = timeout;
         this.runs = DaemonThreads.named("assignor-" + name);
-        this.usualQueue = queue(CONCURRENT_RUNS);
-        this.slowQueue = queue(1);
     }
 
     /** It has no thread while it is idle, so it needs no closing. A leader queues one run per group at most. */

@@ -106,8 +106,7 @@ public final class GroupText {
         GroupHistoryEntry cause = oldestFirst.get(oldestFirst.size() - 1);
         for (int at = oldestFirst.size() - 2; at >= 0; at--) {
             GroupHistoryEntry earlier = oldestFirst.get(at);
-            boolean isSame = earlier.getGroupEpoch() == cause.getGroupEpoch() && !isDeletion(earlier);
-            if (!isSame) {
+            if (earlier.getGroupEpoch() != cause.getGroupEpoch() || isDeletion(earlier)) {
                 return cause;
             }
             cause = earlier;
