@@ -14,6 +14,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -254,6 +255,12 @@ public final class AdminOptions {
 
         public Output(String text, Object value) {
             this(text, value, 0);
+        }
+
+        /** Says on a line of its own which shards are left out; empty if none is. */
+        public static String missingShards(String subject, Collection<Integer> shards) {
+            String line = subject + " of shard(s) " + shards + ", whose leaders could not be asked.";
+            return shards.isEmpty() ? "" : System.lineSeparator() + line;
         }
 
         public String json() {

@@ -128,15 +128,12 @@ public final class TenantsCommand {
                     Table.orDash(tenant.getLatestGroupId()),
                     Table.orDash(tenant.getLatestClientId()));
         }
-        boolean complete = list.getMissingShardsCount() == 0;
-        String missing = System.lineSeparator() + "Not shown: the tenants of shard(s) " + list.getMissingShardsList()
-                + ", whose leaders could not be asked.";
         return new Output(
-                table + (complete ? "" : missing),
+                table + Output.missingShards("Not shown: the tenants", list.getMissingShardsList()),
                 new Json()
                         .putEach("tenants", list.getTenantsList(), TenantsCommand::json)
                         .put("missingShards", list.getMissingShardsList()),
-                complete ? 0 : Output.INCOMPLETE_EXIT);
+                list.getMissingShardsCount() == 0 ? 0 : Output.INCOMPLETE_EXIT);
     }
 
     private static Json json(Tenant tenant) {

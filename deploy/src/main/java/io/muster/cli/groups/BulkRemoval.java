@@ -148,15 +148,13 @@ final class BulkRemoval {
             reasons.forEach(table::row);
             lines.add(table.toString());
         }
-        if (!missingShards.isEmpty()) {
-            lines.add("Not tried: the groups of shard(s) " + missingShards + ", whose leaders could not be asked.");
-        }
         Json json = new Json()
                 .put(verb.done().toLowerCase(Locale.ROOT), removed)
                 .putEach("not" + verb.done(), reasons.entrySet(), kept -> new KeptJson(kept.getKey(), kept.getValue()))
                 .put("missingShards", missingShards);
         return new Output(
-                String.join(System.lineSeparator(), lines),
+                String.join(System.lineSeparator(), lines)
+                        + Output.missingShards("Not tried: the groups", missingShards),
                 json,
                 reasons.isEmpty() && missingShards.isEmpty() ? 0 : Output.INCOMPLETE_EXIT);
     }

@@ -47,12 +47,8 @@ record EmptyGroupsDeletion(Pattern pattern, boolean execute, Consumer<String> pr
                 "With --execute, these " + groups.size()
                         + " empty group(s) are deleted, with their pauses and topology versions.",
                 "Their offsets stay on the brokers until they expire there.");
-        if (!missingShards.isEmpty()) {
-            text += System.lineSeparator() + "Not shown: the groups of shard(s) " + missingShards
-                    + ", whose leaders could not be asked.";
-        }
         return new Output(
-                text,
+                text + Output.missingShards("Not shown: the groups", missingShards),
                 new Json()
                         .putEach("wouldDelete", groups, GroupListing::getGroupId)
                         .put("missingShards", missingShards),

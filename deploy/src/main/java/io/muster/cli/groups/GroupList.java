@@ -220,10 +220,7 @@ final class GroupList {
         if (listing.unsampled() > 0) {
             text += System.lineSeparator() + "Not shown: " + listing.unsampled() + " group(s) that have no sample yet.";
         }
-        if (!missing.isEmpty()) {
-            text += System.lineSeparator() + "Not shown: the groups of shard(s) " + missing
-                    + ", whose leaders could not be asked.";
-        }
+        text += Output.missingShards("Not shown: the groups", missing);
         for (String gap : listing.gaps()) {
             text += System.lineSeparator() + ExplainOutput.wrap("", gap);
         }
