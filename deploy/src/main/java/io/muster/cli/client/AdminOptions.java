@@ -184,6 +184,15 @@ public final class AdminOptions {
         return output.usageError(message);
     }
 
+    /** Reads the value of {@code --for}, which must be above 0 and within the limit. */
+    public long forMillis(String text, long maxMillis, String maxText) {
+        return ConfigDurations.parse(text)
+                .map(Duration::toMillis)
+                .filter(millis -> millis > 0 && millis <= maxMillis)
+                .orElseThrow(() -> usageError("--for must be a duration such as 90s, 15m or 2h, at most " + maxText
+                        + ", but is '" + text + "'"));
+    }
+
     private int run(ToIntFunction<FailoverClient> command) {
         GRPC_LOG.setLevel(Level.OFF);
         AdminConnection.Settings settings = new AdminConnection.Settings(

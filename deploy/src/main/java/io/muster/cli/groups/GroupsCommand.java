@@ -28,8 +28,6 @@ import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
-import io.muster.server.config.yaml.ConfigDurations;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -258,11 +256,7 @@ public final class GroupsCommand {
                     String note,
             @Mixin StartOffsetOption uncommitted) {
         AdminWire.StartOffset choice = uncommitted.choice(options);
-        int millis = ConfigDurations.parse(duration)
-                .filter(given -> !given.isZero() && given.compareTo(Duration.ofMillis(FreezeState.MAX_MILLIS)) <= 0)
-                .map(given -> (int) given.toMillis())
-                .orElseThrow(() -> options.usageError(
-                        "--for must be a duration such as 90s, 15m or 2h, at most 24h, but is '" + duration + "'"));
+        int millis = Math.toIntExact(options.forMillis(duration, FreezeState.MAX_MILLIS, "24h"));
         return options.change(stub -> {
             AdminWire.GroupResponse frozen = stub.freezeGroup(AdminWire.FreezeGroupRequest.newBuilder()
                     .setGroupId(groupId)

@@ -2,8 +2,6 @@ package io.muster.cli.groups.steering;
 
 import io.muster.cli.client.AdminOptions;
 import io.muster.core.value.steering.ConstraintRequest;
-import io.muster.server.config.yaml.ConfigDurations;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -23,15 +21,7 @@ final class ConstraintOptions {
 
     /** 0 without a limit. */
     long durationMillis(AdminOptions options) {
-        if (duration == null) {
-            return 0;
-        }
-        return ConfigDurations.parse(duration)
-                .filter(given ->
-                        !given.isZero() && given.compareTo(Duration.ofMillis(ConstraintRequest.MAX_MILLIS)) <= 0)
-                .orElseThrow(() -> options.usageError(
-                        "--for must be a duration such as 90s, 15m or 2h, at most 30d, but is '" + duration + "'"))
-                .toMillis();
+        return duration == null ? 0 : options.forMillis(duration, ConstraintRequest.MAX_MILLIS, "30d");
     }
 
     String note() {
