@@ -5,6 +5,7 @@ import io.muster.cli.client.AdminOptions.Output;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.cli.client.WatchOption;
+import io.muster.core.limit.ClientText;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.ClusterStatusResponse;
@@ -168,7 +169,7 @@ public final class ClusterCommand {
                         shard.getAppliedIndex(),
                         shard.getCommitIndex(),
                         shard.getSnapshotIndex() < 0 ? "-" : shard.getSnapshotIndex(),
-                        shortened(shard.getStoreDigest()));
+                        ClientText.truncate(shard.getStoreDigest(), DIGEST_LETTERS));
             }
         }
         ClusterHealth health = new ClusterHealth(status);
@@ -244,10 +245,6 @@ public final class ClusterCommand {
         return status.getNodesList().stream()
                 .flatMap(node -> node.getShardsList().stream())
                 .anyMatch(shard -> !shard.getStoreDigest().isEmpty());
-    }
-
-    private static String shortened(String digest) {
-        return digest.substring(0, Math.min(DIGEST_LETTERS, digest.length()));
     }
 
     private static Json json(NodeState node) {
