@@ -9,20 +9,15 @@ import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
 
-/** OffsetFetch in the versions that take one group per request. */
-final class FetchByGroup {
+/**
+ * OffsetFetch in the versions that take one group per request.
+ *
+ * @param version in which upstream is asked, less than 8
+ */
+record FetchByGroup(ClientUpstream upstream, short version) {
     static final short FIRST_WITH_GROUPS = 8;
 
     private static final short FIRST_WITH_STABLE = 7;
-
-    private final ClientUpstream upstream;
-    private final short version;
-
-    /** @param version in which upstream is asked, less than 8 */
-    FetchByGroup(ClientUpstream upstream, short version) {
-        this.upstream = upstream;
-        this.version = version;
-    }
 
     /** Sends a request about one group. Like Kafka's consumer, it does without stable offsets if upstream has none. */
     CompletableFuture<OffsetFetchResponseData> fetchOne(OffsetFetchRequestData request) {

@@ -19,19 +19,11 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** OffsetFetch by topic ids (version 10) for an upstream that knows names only. */
-final class FetchByName {
+record FetchByName(ClientUpstream upstream, TopicNames topics) {
     static final short FIRST_WITH_TOPIC_IDS = 10;
 
     private static final short LAST_BY_NAME = 9;
     private static final long NO_OFFSET = -1;
-
-    private final ClientUpstream upstream;
-    private final TopicNames topics;
-
-    FetchByName(ClientUpstream upstream, TopicNames topics) {
-        this.upstream = upstream;
-        this.topics = topics;
-    }
 
     /** @param upstreamMaxVersion the newest that upstream has, less than 10 */
     CompletableFuture<OffsetFetchResponseData> fetch(OffsetFetchRequestData request, short upstreamMaxVersion) {

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * claimed. The coordinator itself waits for these, so that an answer is late by no more than a pause. For commands that may be
  * decided twice. Any thread may ask; answers come on the connection's thread.
  */
-final class RetryingCoordinator {
+record RetryingCoordinator(CommitCoordinator coordinator, ConnectionThread thread) {
     private static final Set<GroupError> RETRIABLE = EnumSet.of(
             GroupError.NOT_COORDINATOR, GroupError.COORDINATOR_NOT_AVAILABLE, GroupError.COORDINATOR_LOAD_IN_PROGRESS);
     private static final Response UNAVAILABLE =
@@ -27,14 +27,6 @@ final class RetryingCoordinator {
 
     /** Time for a fail-over or a fence, which even a command past its deadline gets. */
     private static final long MIN_WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
-
-    private final CommitCoordinator coordinator;
-    private final ConnectionThread thread;
-
-    RetryingCoordinator(CommitCoordinator coordinator, ConnectionThread thread) {
-        this.coordinator = coordinator;
-        this.thread = thread;
-    }
 
     /** Whether the deadline has passed. */
     boolean isPast(long deadlineNanos) {

@@ -38,7 +38,7 @@ import org.apache.kafka.common.protocol.Errors;
  *
  * <p>Only a result that follows the authorization counts as allowed. A probe fails if the broker neither allows nor denies.
  */
-final class PermissionProbes {
+record PermissionProbes(ClientUpstream upstream) {
     /** The last version that names topics by name. */
     private static final short FETCH = 12;
 
@@ -54,12 +54,6 @@ final class PermissionProbes {
 
     /** With ZooKeeper, only the controller authorizes a creation. */
     private static final Set<Errors> CREATION_DENIED = Set.of(Errors.TOPIC_AUTHORIZATION_FAILED, Errors.NOT_CONTROLLER);
-
-    private final ClientUpstream upstream;
-
-    PermissionProbes(ClientUpstream upstream) {
-        this.upstream = upstream;
-    }
 
     /** The topics that the client may not create. Validates topics of no partitions, which cost the controller nothing. */
     CompletableFuture<SortedSet<String>> uncreatable(Collection<String> topics) {

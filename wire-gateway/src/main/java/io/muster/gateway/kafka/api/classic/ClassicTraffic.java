@@ -41,14 +41,8 @@ import org.apache.kafka.common.protocol.Errors;
  * answer that arrives after Muster has begun to take the group over no longer holds, and the member must rejoin.
  * A JoinGroup gets NOT_COORDINATOR for that, because REBALANCE_IN_PROGRESS ends aiokafka and Java before 2.8.
  */
-final class ClassicTraffic {
+record ClassicTraffic(Coordinator coordinator) {
     private static final short FIRST_JOIN_WITH_NULL_PROTOCOL = 7;
-
-    private final Coordinator coordinator;
-
-    ClassicTraffic(Coordinator coordinator) {
-        this.coordinator = coordinator;
-    }
 
     /**
      * A request for the broker.

@@ -27,20 +27,11 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** LeaveGroup: removes members of an owned group. Requests for other groups are forwarded. */
-final class LeaveGroupApi implements Api {
+record LeaveGroupApi(Coordinator coordinator, AbandonedMembers abandoned) implements Api {
     private static final short FIRST_WITH_MEMBERS = 3;
 
     /** In the reason that the Java consumer gives from 3.2 on. */
     private static final String POLL_TIMEOUT = "poll timeout has expired";
-
-    private final Coordinator coordinator;
-
-    private final AbandonedMembers abandoned;
-
-    LeaveGroupApi(Coordinator coordinator, AbandonedMembers abandoned) {
-        this.abandoned = abandoned;
-        this.coordinator = coordinator;
-    }
 
     @Override
     public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {

@@ -51,8 +51,12 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the errors in a response, each with its group. */
-public final class GroupErrors {
+/**
+ * Finds the errors in a response, each with its group.
+ *
+ * @param sink gets each error once per response and group
+ */
+public record GroupErrors(Consumer<Found> sink) {
     /** These are steps of the classic protocol. */
     private static final Set<Errors> EXPECTED =
             EnumSet.of(Errors.NONE, Errors.MEMBER_ID_REQUIRED, Errors.REBALANCE_IN_PROGRESS);
@@ -62,15 +66,8 @@ public final class GroupErrors {
     /** A larger answer of the broker passes unread. */
     private static final int MAX_SEARCHED_BYTES = 1024 * 1024;
 
-    private final Consumer<Found> sink;
-
     /** An error. The member id and the message may be empty. */
     public record Found(String groupId, String memberId, Errors error, String message) {}
-
-    /** @param sink gets each error once per response and group */
-    public GroupErrors(Consumer<Found> sink) {
-        this.sink = sink;
-    }
 
     /** Does nothing for APIs that are not about groups. A heartbeat without an error costs a few comparisons. */
     public void find(ApiMessage request, ApiMessage response) {

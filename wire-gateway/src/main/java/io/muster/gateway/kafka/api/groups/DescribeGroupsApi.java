@@ -42,16 +42,8 @@ import org.apache.kafka.common.protocol.Errors;
  * DescribeGroups: the broker authorizes the client and describes its own groups. Muster's groups appear as classic ones, unless both the
  * client and the broker are of Kafka 4, which answers that they are of another type (ADR 16). Adopted groups always appear.
  */
-final class DescribeGroupsApi implements Api {
+record DescribeGroupsApi(Coordinator coordinator, HiddenMembers hidden) implements Api {
     private static final short FIRST_WITH_NOT_FOUND = BrokerRelease.DESCRIBE_GROUPS_OF_KAFKA_4;
-
-    private final Coordinator coordinator;
-    private final HiddenMembers hidden;
-
-    DescribeGroupsApi(Coordinator coordinator, HiddenMembers hidden) {
-        this.coordinator = coordinator;
-        this.hidden = hidden;
-    }
 
     @Override
     public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {

@@ -28,18 +28,12 @@ import org.apache.kafka.common.protocol.Errors;
  * INVALID_TXN_STATE, which ends a Streams application. The client gets PRODUCER_FENCED, as from a broker without that bug (ADR 11).
  * The epochs that the responses hand out are noted, so that a producer can be told from its successor (ADR 29).
  */
-final class EndTxnApi implements Api {
+record EndTxnApi(Coordinator coordinator) implements Api {
     /** Transactions version 2 (KIP-890). */
     private static final short FIRST_WITH_EPOCH_BUMP = 5;
 
     private static final Set<String> ABORTED_STATES = Set.of("PrepareAbort", "CompleteAbort");
     private static final Duration DESCRIBE_TIMEOUT = Duration.ofSeconds(10);
-
-    private final Coordinator coordinator;
-
-    EndTxnApi(Coordinator coordinator) {
-        this.coordinator = coordinator;
-    }
 
     @Override
     public OrderingKey orderingKey(KafkaRequest request) {
