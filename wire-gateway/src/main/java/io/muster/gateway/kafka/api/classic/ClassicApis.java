@@ -11,14 +11,15 @@ public final class ClassicApis {
     private ClassicApis() {}
 
     public static void register(ApiDispatcher apis, Coordinator coordinator, CoordinatorConfig defaults) {
+        ClassicTraffic traffic = new ClassicTraffic(coordinator);
         HiddenMembers ours = new HiddenMembers(defaults.clusterName());
         AbandonedMembers abandoned = new AbandonedMembers();
         apis.register(
                 ApiKeys.JOIN_GROUP,
                 new JoinGroupApi(
-                        coordinator, ours, abandoned, defaults.onlyConsumer().adoptsClassic()));
-        apis.register(ApiKeys.SYNC_GROUP, new SyncGroupApi(coordinator, ours));
-        apis.register(ApiKeys.HEARTBEAT, new HeartbeatApi(coordinator, ours));
+                        traffic, ours, abandoned, defaults.onlyConsumer().adoptsClassic()));
+        apis.register(ApiKeys.SYNC_GROUP, new SyncGroupApi(traffic, ours));
+        apis.register(ApiKeys.HEARTBEAT, new HeartbeatApi(traffic, ours));
         apis.register(ApiKeys.LEAVE_GROUP, new LeaveGroupApi(coordinator, abandoned));
     }
 }

@@ -2,7 +2,6 @@ package io.muster.gateway.kafka.api.classic;
 
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Response;
-import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
@@ -18,15 +17,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Heartbeat of the classic protocol: answered for the classic members of an owned group, and passed for any other group. */
-final class HeartbeatApi implements Api {
-    private final ClassicTraffic traffic;
-    private final HiddenMembers ours;
-
-    HeartbeatApi(Coordinator coordinator, HiddenMembers ours) {
-        this.traffic = new ClassicTraffic(coordinator);
-        this.ours = ours;
-    }
-
+record HeartbeatApi(ClassicTraffic traffic, HiddenMembers ours) implements Api {
     @Override
     public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
         String groupId = request.body(HeartbeatRequestData.class).groupId();

@@ -5,7 +5,6 @@ import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
 import io.muster.core.migration.Adoption;
-import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
@@ -34,28 +33,17 @@ import org.apache.kafka.common.protocol.Errors;
  * JoinGroup (classic protocol). An owned consumer group with members takes the classic member in (ADR 15). An empty
  * group is released to the brokers, just as Kafka converts it to a classic group. Joins of any other group are passed,
  * at any size.
+ *
+ * @param adoptsByDefault whether a new consumer's join should first let the leader adopt its group
  */
-final class JoinGroupApi implements Api {
+record JoinGroupApi(ClassicTraffic traffic, HiddenMembers ours, AbandonedMembers abandoned, boolean adoptsByDefault)
+        implements Api {
     private static final short FIRST_THAT_LEARNS_ID = 4;
     private static final int MAX_ID_PREFIX = 200;
 
     /** Errors about the group rather than the request or the client. */
     private static final Set<Errors> ABOUT_THE_GROUP = Set.of(
             Errors.NONE, Errors.INCONSISTENT_GROUP_PROTOCOL, Errors.UNKNOWN_MEMBER_ID, Errors.GROUP_MAX_SIZE_REACHED);
-
-    private final ClassicTraffic traffic;
-    private final HiddenMembers ours;
-
-    private final AbandonedMembers abandoned;
-    private final boolean adoptsByDefault;
-
-    /** @param adoptsByDefault whether a new consumer's join should first let the leader adopt its group */
-    JoinGroupApi(Coordinator coordinator, HiddenMembers ours, AbandonedMembers abandoned, boolean adoptsByDefault) {
-        this.abandoned = abandoned;
-        this.adoptsByDefault = adoptsByDefault;
-        this.traffic = new ClassicTraffic(coordinator);
-        this.ours = ours;
-    }
 
     @Override
     public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {

@@ -2,7 +2,6 @@ package io.muster.gateway.kafka.api.classic;
 
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Response;
-import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
@@ -19,16 +18,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** SyncGroup: gives a classic member of an owned group its assignment, and is passed for any other group. */
-final class SyncGroupApi implements Api {
+record SyncGroupApi(ClassicTraffic traffic, HiddenMembers ours) implements Api {
     private static final short FIRST_WITH_PROTOCOL = 5;
-
-    private final ClassicTraffic traffic;
-    private final HiddenMembers ours;
-
-    SyncGroupApi(Coordinator coordinator, HiddenMembers ours) {
-        this.traffic = new ClassicTraffic(coordinator);
-        this.ours = ours;
-    }
 
     @Override
     public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {

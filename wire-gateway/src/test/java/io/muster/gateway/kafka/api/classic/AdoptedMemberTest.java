@@ -49,7 +49,8 @@ final class AdoptedMemberTest {
 
     private final Leader leader = new Leader();
     private final Session session = new Session(leader);
-    private final JoinGroupApi api = new JoinGroupApi(leader, new HiddenMembers("blue"), new AbandonedMembers(), false);
+    private final JoinGroupApi api =
+            new JoinGroupApi(new ClassicTraffic(leader), new HiddenMembers("blue"), new AbandonedMembers(), false);
 
     @Test
     void leader_getsItselfAsTheOnlyMember_andAFollowerNone() throws MalformedRequestException {
@@ -72,7 +73,7 @@ final class AdoptedMemberTest {
         SyncGroupRequestData sync = new SyncGroupRequestData().setGroupId("g").setMemberId("a");
         sync.assignments().add(new SyncGroupRequestData.SyncGroupRequestAssignment().setMemberId("a"));
 
-        new SyncGroupApi(leader, new HiddenMembers("blue"))
+        new SyncGroupApi(new ClassicTraffic(leader), new HiddenMembers("blue"))
                 .route(OpenSession.request(ApiKeys.SYNC_GROUP, 3, sync), session);
 
         assertThat(session.member().classic().unsyncedLeader(0)).contains(new GroupCommand.ConnectionClosed("g", "a"));

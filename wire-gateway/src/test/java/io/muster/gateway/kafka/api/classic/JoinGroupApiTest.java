@@ -34,7 +34,7 @@ class JoinGroupApiTest {
     private final OneGroup coordinator = new OneGroup();
     private final Session session = new Session(coordinator);
     private final JoinGroupApi api =
-            new JoinGroupApi(coordinator, new HiddenMembers("blue"), new AbandonedMembers(), false);
+            new JoinGroupApi(new ClassicTraffic(coordinator), new HiddenMembers("blue"), new AbandonedMembers(), false);
 
     @Test
     void join_thatTheCoordinatorRefuses_letsNobodyInUpstream() throws MalformedRequestException {
