@@ -8,14 +8,12 @@ import io.muster.core.message.MemberHeartbeat.Sender;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.member.ClientInfo;
-import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.common.Answers;
 import io.muster.gateway.kafka.api.common.KafkaTypes;
 import io.muster.gateway.kafka.order.OrderingKey;
-import io.muster.gateway.kafka.permissions.RememberedMembers;
 import io.muster.gateway.message.ClientTrait;
 import io.muster.gateway.message.ErrorMapper;
 import io.muster.gateway.message.KafkaRequest;
@@ -33,13 +31,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** ConsumerGroupHeartbeat (KIP-848), decided by the shard's leader. */
-final class ConsumerGroupHeartbeatApi implements Api {
-    private final HeartbeatPipeline pipeline;
-
-    ConsumerGroupHeartbeatApi(Coordinator coordinator, RememberedMembers remembered, QuestionRunner questions) {
-        this.pipeline = new HeartbeatPipeline(coordinator, remembered, questions);
-    }
-
+record ConsumerGroupHeartbeatApi(HeartbeatPipeline pipeline) implements Api {
     @Override
     public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
         ConsumerGroupHeartbeatRequestData asked = request.body(ConsumerGroupHeartbeatRequestData.class);

@@ -34,11 +34,10 @@ public final class HeartbeatApis {
                 endOffsets,
                 new InternalTopicCreation(coordinator, controller),
                 new TopicReporter(coordinator, backlogs));
-        apis.register(
-                ApiKeys.CONSUMER_GROUP_HEARTBEAT,
-                new MovedCoordinators(new ConsumerGroupHeartbeatApi(coordinator, remembered, questions), live));
-        apis.register(
-                ApiKeys.STREAMS_GROUP_HEARTBEAT, new StreamsGroupHeartbeatApi(coordinator, remembered, questions));
+        var consumers = new ConsumerGroupHeartbeatApi(new HeartbeatPipeline(coordinator, remembered, questions));
+        var streams = new StreamsGroupHeartbeatApi(new HeartbeatPipeline(coordinator, remembered, questions));
+        apis.register(ApiKeys.CONSUMER_GROUP_HEARTBEAT, new MovedCoordinators(consumers, live));
+        apis.register(ApiKeys.STREAMS_GROUP_HEARTBEAT, streams);
         apis.register(
                 ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE,
                 new StreamsGroupTopologyDescriptionUpdateApi(coordinator));

@@ -6,12 +6,10 @@ import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.message.StreamsLimits;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.topology.Topology;
-import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.order.OrderingKey;
-import io.muster.gateway.kafka.permissions.RememberedMembers;
 import io.muster.gateway.message.ClientTrait;
 import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.message.MalformedRequestException;
@@ -24,13 +22,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** StreamsGroupHeartbeat (KIP-1071), decided by the shard's leader. */
-final class StreamsGroupHeartbeatApi implements Api {
-    private final HeartbeatPipeline pipeline;
-
-    StreamsGroupHeartbeatApi(Coordinator coordinator, RememberedMembers remembered, QuestionRunner questions) {
-        this.pipeline = new HeartbeatPipeline(coordinator, remembered, questions);
-    }
-
+record StreamsGroupHeartbeatApi(HeartbeatPipeline pipeline) implements Api {
     @Override
     public OrderingKey orderingKey(KafkaRequest request) throws MalformedRequestException {
         StreamsGroupHeartbeatRequestData asked = request.body(StreamsGroupHeartbeatRequestData.class);

@@ -6,7 +6,6 @@ import io.muster.core.message.Response;
 import io.muster.core.message.Response.StreamsStatus;
 import io.muster.gateway.kafka.Route;
 import io.muster.gateway.kafka.api.OpenSession;
-import io.muster.gateway.kafka.permissions.RememberedMembers;
 import io.muster.gateway.message.ClientSoftware;
 import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.message.MalformedRequestException;
@@ -39,10 +38,7 @@ class RepeatedNoticesTest {
                 .withStatus(List.of(new StreamsStatus(code, "the detail")));
         FixedAnswer coordinator = new FixedAnswer(answer);
         OpenSession session = coordinator.sessionOf(client);
-        StreamsGroupHeartbeatApi api = new StreamsGroupHeartbeatApi(
-                coordinator,
-                new RememberedMembers(10_000, Long.MAX_VALUE, () -> 0L),
-                UnansweredQuestions.runner(coordinator));
+        StreamsGroupHeartbeatApi api = new StreamsGroupHeartbeatApi(UnansweredQuestions.pipeline(coordinator));
 
         // When
         int withStatus = 0;

@@ -9,7 +9,11 @@ final class UnansweredQuestions {
     private UnansweredQuestions() {}
 
     static ConsumerGroupHeartbeatApi consumerApi(Coordinator coordinator) {
-        return new ConsumerGroupHeartbeatApi(
+        return new ConsumerGroupHeartbeatApi(pipeline(coordinator));
+    }
+
+    static HeartbeatPipeline pipeline(Coordinator coordinator) {
+        return new HeartbeatPipeline(
                 coordinator, new RememberedMembers(10_000, Long.MAX_VALUE, () -> 0L), runner(coordinator));
     }
 
