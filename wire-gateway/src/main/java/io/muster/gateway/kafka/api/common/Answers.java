@@ -7,7 +7,9 @@ import io.muster.gateway.message.ErrorMapper;
 import io.muster.support.Futures;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -57,6 +59,18 @@ public final class Answers {
                 .exceptionally(unknown -> Errors.COORDINATOR_NOT_AVAILABLE)
                 .thenCompose(error ->
                         error == Errors.NONE ? answer.get() : CompletableFuture.completedFuture(refusal.apply(error)));
+    }
+
+    /** Asks about all groups at once. The answers are by group id, in the same order. */
+    public static <T> CompletableFuture<Map<String, T>> byGroup(
+            List<String> groupIds, Function<String, CompletableFuture<T>> ask) {
+        return Futures.all(groupIds.stream().map(ask).toList()).thenApply(answers -> {
+            Map<String, T> byId = new LinkedHashMap<>();
+            for (int i = 0; i < groupIds.size(); i++) {
+                byId.put(groupIds.get(i), answers.get(i));
+            }
+            return byId;
+        });
     }
 
     /**

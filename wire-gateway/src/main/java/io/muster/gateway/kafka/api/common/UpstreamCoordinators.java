@@ -1,7 +1,6 @@
 package io.muster.gateway.kafka.api.common;
 
 import io.muster.gateway.kafka.offsets.ClientUpstream;
-import io.muster.support.Futures;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +26,7 @@ public final class UpstreamCoordinators {
         }
         short version = upstream.maxVersion(ApiKeys.FIND_COORDINATOR);
         return version < FIRST_WITH_KEYS
-                ? oneByOne(groupIds, upstream, version)
+                ? Answers.byGroup(groupIds, id -> alone(id, upstream, version))
                 : together(groupIds, upstream, version);
     }
 
@@ -45,21 +44,9 @@ public final class UpstreamCoordinators {
         });
     }
 
-    private static CompletableFuture<Map<String, CoordinatorResult>> oneByOne(
-            List<String> groupIds, ClientUpstream upstream, short version) {
-        List<CompletableFuture<CoordinatorResult>> found = groupIds.stream()
-                .map(id -> upstream.call(ApiKeys.FIND_COORDINATOR, version, new FindCoordinatorRequestData().setKey(id))
-                        .thenApply(answer -> {
-                            FindCoordinatorResponseData one = (FindCoordinatorResponseData) answer;
-                            return new CoordinatorResult(one.nodeId(), Errors.forCode(one.errorCode()));
-                        }))
-                .toList();
-        return Futures.all(found).thenApply(all -> {
-            Map<String, CoordinatorResult> results = new HashMap<>();
-            for (int i = 0; i < groupIds.size(); i++) {
-                results.put(groupIds.get(i), all.get(i));
-            }
-            return results;
-        });
+    private static CompletableFuture<CoordinatorResult> alone(String groupId, ClientUpstream upstream, short version) {
+        return upstream.call(ApiKeys.FIND_COORDINATOR, version, new FindCoordinatorRequestData().setKey(groupId))
+                .thenApply(FindCoordinatorResponseData.class::cast)
+                .thenApply(one -> new CoordinatorResult(one.nodeId(), Errors.forCode(one.errorCode())));
     }
 }

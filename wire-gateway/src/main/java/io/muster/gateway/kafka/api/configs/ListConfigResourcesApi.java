@@ -6,12 +6,13 @@ import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
+import io.muster.gateway.kafka.api.common.Answers;
 import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.message.MalformedRequestException;
 import io.muster.runtime.query.GroupSummary;
-import io.muster.support.Futures;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -80,34 +81,27 @@ record ListConfigResourcesApi(Coordinator coordinator) implements Api {
             }
             List<String> ids =
                     listed.groups().stream().map(GroupSummary::groupId).toList();
-            return Futures.all(ids.stream()
-                            .map(id -> session.ask(new GroupCommand.DescribeConfigs(id), request))
-                            .toList())
-                    .thenApply(responses -> {
-                        if (responses.stream().anyMatch(Response.Refused.class::isInstance)) {
-                            return UNAVAILABLE.duplicate();
-                        }
-                        return merged(upstream, ids, responses);
-                    });
+            return Answers.byGroup(ids, id -> session.ask(new GroupCommand.DescribeConfigs(id), request))
+                    .thenApply(configs -> merged(upstream, configs));
         });
     }
 
-    private static ApiMessage merged(
-            ListConfigResourcesResponseData upstream, List<String> groupIds, List<Response> configs) {
+    private static ApiMessage merged(ListConfigResourcesResponseData upstream, Map<String, Response> configs) {
+        if (configs.values().stream().anyMatch(Response.Refused.class::isInstance)) {
+            return UNAVAILABLE.duplicate();
+        }
         Set<String> listed = upstream.configResources().stream()
                 .filter(one -> one.resourceType() == GroupConfigOwners.GROUP)
                 .map(one -> one.resourceName())
                 .collect(Collectors.toCollection(HashSet::new));
-        for (int i = 0; i < groupIds.size(); i++) {
-            if (configs.get(i) instanceof Response.Configs own
-                    && !own.configs().isEmpty()
-                    && listed.add(groupIds.get(i))) {
+        configs.forEach((groupId, response) -> {
+            if (response instanceof Response.Configs own && !own.configs().isEmpty() && listed.add(groupId)) {
                 upstream.configResources()
                         .add(new ListConfigResourcesResponseData.ConfigResource()
                                 .setResourceType(GroupConfigOwners.GROUP)
-                                .setResourceName(groupIds.get(i)));
+                                .setResourceName(groupId));
             }
-        }
+        });
         return upstream;
     }
 }

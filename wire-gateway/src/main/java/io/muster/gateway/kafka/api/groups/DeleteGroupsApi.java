@@ -13,7 +13,6 @@ import io.muster.gateway.kafka.order.OrderingKey;
 import io.muster.gateway.message.HashCollisions;
 import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.message.MalformedRequestException;
-import io.muster.support.Futures;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -66,14 +65,12 @@ record DeleteGroupsApi(Coordinator coordinator) implements Api {
             ClientSession session) {
         List<String> allowed =
                 owned.stream().filter(id -> !refused.containsKey(id)).toList();
-        List<CompletableFuture<Response>> deletions =
-                allowed.stream().map(id -> delete(id, session, request)).toList();
-        return Futures.all(deletions).thenCompose(responses -> {
-            for (int i = 0; i < allowed.size(); i++) {
-                if (!(responses.get(i) instanceof Response.Done)) {
-                    refused.put(allowed.get(i), Answers.errorOf(responses.get(i)));
+        return Answers.byGroup(allowed, id -> delete(id, session, request)).thenCompose(responses -> {
+            responses.forEach((id, response) -> {
+                if (!(response instanceof Response.Done)) {
+                    refused.put(id, Answers.errorOf(response));
                 }
-            }
+            });
             return upstream(asked, new HashSet<>(owned), refused, session.upstream());
         });
     }

@@ -19,7 +19,6 @@ import io.muster.gateway.message.ErrorMapper;
 import io.muster.gateway.message.ErrorResponses;
 import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.message.MalformedRequestException;
-import io.muster.support.Futures;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -162,7 +161,7 @@ abstract class TypedDescribeApi<Q extends ApiMessage, D extends GroupDescription
             List<String> rest = groupIds.stream()
                     .filter(id -> !Answers.isNotFound(early.getOrDefault(id, NO_LEADER)))
                     .toList();
-            return askCoordinator(rest)
+            return Answers.byGroup(rest, id -> coordinator.submit(new GroupCommand.Describe(id, type)))
                     .thenCompose(own -> unlessOnBrokers(own, upstream))
                     .thenApply(late -> {
                         Map<String, Response> all = new HashMap<>(early);
@@ -170,19 +169,6 @@ abstract class TypedDescribeApi<Q extends ApiMessage, D extends GroupDescription
                         return all;
                     });
         });
-    }
-
-    private CompletableFuture<Map<String, Response>> askCoordinator(List<String> groupIds) {
-        return Futures.all(groupIds.stream()
-                        .map(id -> coordinator.submit(new GroupCommand.Describe(id, type)))
-                        .toList())
-                .thenApply(responses -> {
-                    Map<String, Response> byId = new LinkedHashMap<>();
-                    for (int i = 0; i < groupIds.size(); i++) {
-                        byId.put(groupIds.get(i), responses.get(i));
-                    }
-                    return byId;
-                });
     }
 
     private CompletableFuture<Map<String, Response>> unlessOnBrokers(
