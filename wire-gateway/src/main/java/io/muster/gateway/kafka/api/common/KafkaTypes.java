@@ -16,27 +16,19 @@ public final class KafkaTypes {
 
     private KafkaTypes() {}
 
-    /** Reads a list of keys with partitions, merging entries with the same key. */
-    static <T, K extends Comparable<? super K>> Partitions<K> partitions(
-            Collection<T> entries, Function<T, K> key, Function<T, List<Integer>> numbers) {
-        Map<K, List<Integer>> byKey = new TreeMap<>();
-        entries.forEach(entry -> byKey.computeIfAbsent(key.apply(entry), none -> new ArrayList<>())
-                .addAll(numbers.apply(entry)));
-        return Partitions.copyOf(byKey);
-    }
-
     /**
-     * Reads the partitions that a heartbeat reports as owned. A join must list nothing, so in a join even a key without partitions
-     * counts as non-empty.
+     * Reads the partitions that a heartbeat reports as owned, merging entries with the same key. A join must list nothing, so in a join even
+     * a key without partitions counts as non-empty.
      */
     public static <T, K extends Comparable<? super K>> @Nullable Partitions<K> owned(
             @Nullable Collection<T> entries, boolean joins, Function<T, K> key, Function<T, List<Integer>> numbers) {
-        return entries == null
-                ? null
-                : partitions(
-                        entries,
-                        key,
-                        entry -> joins && numbers.apply(entry).isEmpty() ? ANY_PARTITION : numbers.apply(entry));
+        if (entries == null) {
+            return null;
+        }
+        Map<K, List<Integer>> byKey = new TreeMap<>();
+        entries.forEach(entry -> byKey.computeIfAbsent(key.apply(entry), none -> new ArrayList<>())
+                .addAll(joins && numbers.apply(entry).isEmpty() ? ANY_PARTITION : numbers.apply(entry)));
+        return Partitions.copyOf(byKey);
     }
 
     /** Writes one entry for each key. */
