@@ -297,10 +297,9 @@ public final class OffsetReader {
                                             < TimeUnit.MILLISECONDS.toNanos(backoffMillis)) {
                                 return last;
                             }
-                            CompletableFuture<Long> due = new CompletableFuture<>();
-                            network.schedule(
-                                    backoffMillis, () -> due.complete(Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS)));
-                            return due.thenCompose(next -> retryUntil(deadlineNanos, next, attempt));
+                            long nextMillis = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS);
+                            return network.after(backoffMillis)
+                                    .thenCompose(due -> retryUntil(deadlineNanos, nextMillis, attempt));
                         },
                         network);
     }

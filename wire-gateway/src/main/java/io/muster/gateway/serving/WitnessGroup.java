@@ -119,9 +119,7 @@ public final class WitnessGroup implements ServingCheck.Witness {
     }
 
     private CompletableFuture<Void> awaitAnswer(Node broker, String question, int pollsLeft) {
-        CompletableFuture<Void> paused = new CompletableFuture<>();
-        network.schedule(POLL_MILLIS, () -> paused.complete(null));
-        return paused.thenCompose(over -> members(broker)).thenCompose(members -> {
+        return network.after(POLL_MILLIS).thenCompose(over -> members(broker)).thenCompose(members -> {
             if (members.contains(ANSWER + question)) {
                 confirmedUntilNanos = network.nanoTime() + VALID_NANOS;
             } else if (pollsLeft > 1) {

@@ -1,7 +1,6 @@
 package io.muster.gateway.upstream;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.muster.session.AddressScheme;
 import io.muster.session.GatewayPresence;
 import java.time.Duration;
 import java.util.HashMap;
@@ -25,11 +24,7 @@ public final class LostGateways {
     private volatile OptionalLong latestLoss = OptionalLong.empty();
     private volatile OptionalLong start = OptionalLong.empty();
 
-    private record Port(BrokerAddress address, int brokerId) {
-        static Port of(AddressScheme gateway, int brokerId) {
-            return new Port(new BrokerAddress(gateway.hostOf(brokerId), gateway.portOf(brokerId)), brokerId);
-        }
-    }
+    private record Port(BrokerAddress address, int brokerId) {}
 
     /**
      * Notes the live gateways, after the brokers have been spread over them. A gateway also counts as lost if it drains, if it is cut off and
@@ -55,7 +50,8 @@ public final class LostGateways {
         boolean allCutOff = gateways.stream().allMatch(GatewayPresence::cutOff);
         return gateways.stream()
                 .filter(gateway -> allCutOff || !gateway.cutOff())
-                .flatMap(gateway -> gateway.brokerIds().stream().map(id -> Port.of(gateway.addresses(), id)))
+                .flatMap(gateway ->
+                        gateway.brokerIds().stream().map(id -> new Port(BrokerAddress.in(gateway.addresses(), id), id)))
                 .toList();
     }
 

@@ -48,7 +48,7 @@ public final class CoordinatedGroupReader implements CoordinatedGroups {
 
     // Confined to the client's thread.
     private final Map<Node, Queries> queries = new HashMap<>();
-    private CompletableFuture<Boolean> lingered = completedFuture(true);
+    private CompletableFuture<Void> lingered = completedFuture(null);
 
     /** The three requests that describe groups, at one broker. Each knows only the groups of its own type. */
     private record Queries(GroupInspector classic, BatchedQuery<Answer> consumer, BatchedQuery<Answer> streams) {}
@@ -154,11 +154,9 @@ public final class CoordinatedGroupReader implements CoordinatedGroups {
                 });
     }
 
-    private CompletableFuture<Boolean> linger() {
+    private CompletableFuture<Void> linger() {
         if (lingered.isDone()) {
-            CompletableFuture<Boolean> next = new CompletableFuture<>();
-            client.schedule(LINGER_MILLIS, () -> next.complete(true));
-            lingered = next;
+            lingered = client.after(LINGER_MILLIS);
         }
         return lingered;
     }

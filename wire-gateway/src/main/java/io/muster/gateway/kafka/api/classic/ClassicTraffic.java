@@ -16,7 +16,6 @@ import io.muster.gateway.kafka.api.common.MemberRequests;
 import io.muster.gateway.kafka.api.common.Ownership;
 import io.muster.gateway.kafka.offsets.OffsetRequests;
 import io.muster.gateway.message.EmbeddedProtocol;
-import io.muster.gateway.message.ErrorMapper;
 import io.muster.gateway.message.KafkaFrames;
 import io.muster.gateway.message.KafkaRequest;
 import java.nio.ByteBuffer;
@@ -195,9 +194,7 @@ record ClassicTraffic(Coordinator coordinator) {
 
     /** Of the retriable errors, only NOT_COORDINATOR makes every classic client try again without failing its application. */
     static Errors errorOf(Response refusal) {
-        return OffsetRequests.isRetriable(refusal)
-                ? Errors.NOT_COORDINATOR
-                : ErrorMapper.errorOf(Answers.refusal(refusal).error());
+        return OffsetRequests.isRetriable(refusal) ? Errors.NOT_COORDINATOR : Answers.errorOf(refusal);
     }
 
     static JoinGroupResponseData joinRefusal(Errors error, short version) {

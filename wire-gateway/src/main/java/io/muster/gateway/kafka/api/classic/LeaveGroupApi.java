@@ -75,8 +75,7 @@ record LeaveGroupApi(Coordinator coordinator, AbandonedMembers abandoned) implem
     private static ApiMessage answer(Response response, short version) {
         LeaveGroupResponseData data = new LeaveGroupResponseData();
         if (!(response instanceof Response.MembersRemoved removed)) {
-            return data.setErrorCode(
-                    ErrorMapper.codeOf(Answers.refusal(response).error()));
+            return data.setErrorCode(Answers.errorOf(response).code());
         }
         if (version < FIRST_WITH_MEMBERS) {
             return data.setErrorCode(codeOf(removed.results().get(0)));
