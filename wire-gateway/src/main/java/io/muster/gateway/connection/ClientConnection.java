@@ -141,7 +141,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                 services.timeouts().silence(),
                 upstream,
                 () -> closer.close(CloseReason.UPSTREAM_SILENT));
-        this.responses = new OwnResponses(channel, services.offsets().coordinator(), closer.host(), this);
+        this.responses = new OwnResponses(channel, services.offsets().coordinator(), this);
         this.forwarded = new ForwardedRequests(
                 brokerId, services.upstream().direct(), upstream, sasl, silence, closer, responses);
         this.answered = new AnsweredRequests(thread, closer, responses, this::software, this::finishIfDone);

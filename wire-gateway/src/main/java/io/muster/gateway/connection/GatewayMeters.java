@@ -3,7 +3,6 @@ package io.muster.gateway.connection;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Timer;
 import io.muster.gateway.channel.CloseReason;
-import io.muster.gateway.channel.EventLoopThread;
 import io.muster.gateway.connection.ConnectionMetrics.Outcome;
 import io.muster.gateway.message.KafkaRequest;
 import io.muster.gateway.metrics.Meters;
@@ -70,7 +69,7 @@ public final class GatewayMeters {
     /** Measures a newly accepted connection, before anything asks for its {@link ConnectionMetrics}. */
     public void watch(Channel client) {
         clients.watch(client);
-        client.attr(ConnectionMetrics.KEY).set(new Measured(new EventLoopThread(client.eventLoop())));
+        client.attr(ConnectionMetrics.KEY).set(new Measured());
         var unused = client.closeFuture()
                 .addListener(done -> closed.of(CloseReason.of(client).reason()).increment());
     }
@@ -101,18 +100,12 @@ public final class GatewayMeters {
     }
 
     private final class Measured implements ConnectionMetrics {
-        private final EventLoopThread thread;
-
-        Measured(EventLoopThread thread) {
-            this.thread = thread;
-        }
-
         @Override
         public void onFinished(KafkaRequest request, Outcome outcome) {
             long arrivedNanos = request.deadlineNanos() - timeoutNanos;
             Objects.requireNonNull(requests.get(outcome))
                     .of(request.api())
-                    .record(thread.nanoTime() - arrivedNanos, TimeUnit.NANOSECONDS);
+                    .record(System.nanoTime() - arrivedNanos, TimeUnit.NANOSECONDS);
         }
 
         @Override

@@ -1,6 +1,5 @@
 package io.muster.gateway.connection;
 
-import io.muster.core.value.member.ClientInfo;
 import io.muster.gateway.coordinator.ClientRefusal;
 import io.muster.gateway.coordinator.Coordinator;
 import io.muster.gateway.kafka.ClientSession;
@@ -16,7 +15,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
@@ -36,15 +34,13 @@ final class OwnResponses {
 
     private final Channel channel;
     private final Coordinator coordinator;
-    private final String host;
     private final ClientSession session;
     private final List<GroupErrors.Found> found = new ArrayList<>(0);
     private final GroupErrors errors = new GroupErrors(found::add);
 
-    OwnResponses(Channel channel, Coordinator coordinator, String host, ClientSession session) {
+    OwnResponses(Channel channel, Coordinator coordinator, ClientSession session) {
         this.channel = channel;
         this.coordinator = coordinator;
-        this.host = host;
         this.session = session;
     }
 
@@ -93,14 +89,13 @@ final class OwnResponses {
             // The client may leave this connection open, and its first commit on the next one would need a fence.
             session.offsets().endAdmissions(Set.of(refusal.groupId()));
         }
-        ClientInfo client = new ClientInfo(Objects.requireNonNullElse(request.clientId(), ""), host);
         coordinator.recordRefusal(new ClientRefusal(
                 refusal.groupId(),
                 request.api().name,
                 refusal.error().name(),
                 TRANSIENT.contains(refusal.error()),
                 new RefusalTally.RefusedClient(
-                        client,
+                        session.client(request),
                         refusal.memberId(),
                         request.causeOfRefusal(refusal.groupId()),
                         refusal.message(),
