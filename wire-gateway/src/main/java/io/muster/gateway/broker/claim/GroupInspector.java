@@ -99,13 +99,12 @@ public final class GroupInspector {
 
     /** Whether the broker lists a static member with this instance id. */
     static boolean lists(DescribedGroup group, String instanceId) {
-        return memberIdOf(group, instanceId).isPresent();
+        return staticMember(group, instanceId).isPresent();
     }
 
-    static Optional<String> memberIdOf(DescribedGroup group, String instanceId) {
+    public static Optional<DescribedGroupMember> staticMember(DescribedGroup group, String instanceId) {
         return group.members().stream()
                 .filter(member -> instanceId.equals(member.groupInstanceId()))
-                .map(DescribedGroupMember::memberId)
                 .findFirst();
     }
 

@@ -322,7 +322,7 @@ final class OperationsAtBroker {
     }
 
     Optional<String> ourMemberIn(DescribedGroup group) {
-        return GroupInspector.memberIdOf(group, shared.claimName());
+        return GroupInspector.staticMember(group, shared.claimName()).map(member -> member.memberId());
     }
 
     /** A broker describes a group that has only offsets as an empty classic group. */

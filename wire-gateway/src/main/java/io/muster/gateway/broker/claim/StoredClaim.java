@@ -15,9 +15,7 @@ import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup
 record StoredClaim(Optional<ClaimAssignment> assignment, ClaimSubscription subscription) {
     /** @param claimName the instance id of Muster's member */
     static StoredClaim in(DescribedGroup group, String claimName) {
-        return group.members().stream()
-                .filter(member -> claimName.equals(member.groupInstanceId()))
-                .findFirst()
+        return GroupInspector.staticMember(group, claimName)
                 .map(member -> new StoredClaim(
                         ClaimAssignment.parse(member.memberAssignment()),
                         ClaimMetadata.subscriptionIn(member.memberMetadata())))

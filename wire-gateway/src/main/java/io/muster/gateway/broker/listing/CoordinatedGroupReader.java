@@ -114,10 +114,8 @@ public final class CoordinatedGroupReader implements CoordinatedGroups {
 
     private static Optional<String> markIn(DescribedGroup group, String claimName) {
         return exists(group.errorCode())
-                ? group.members().stream()
-                        .filter(member -> claimName.equals(member.groupInstanceId()))
+                ? GroupInspector.staticMember(group, claimName)
                         .map(member -> ClaimMetadata.markIn(member.memberMetadata()))
-                        .findFirst()
                 : Optional.empty();
     }
 
