@@ -49,7 +49,8 @@ public final class CoordinatorLookup {
                         brokers.candidates(turn),
                         broker -> pools.computeIfAbsent(broker, added -> new ConnectionPool(network, added, 1))
                                 .call(new FindCoordinatorRequest.Builder(data), TIMEOUT_MILLIS))
-                .thenApply(response -> onAnswer(byGroup((FindCoordinatorResponse) response, groupIds)));
+                .thenApply(
+                        response -> onAnswer(byGroup(((FindCoordinatorResponse) response).coordinators(), groupIds)));
     }
 
     /** A broker that is starting or lags knows no coordinator, so the retry goes to another. */
@@ -61,10 +62,10 @@ public final class CoordinatorLookup {
     }
 
     /** Before version 4 the answer is about one group and does not name it. */
-    private static Map<String, Coordinator> byGroup(FindCoordinatorResponse response, List<String> groupIds) {
+    static Map<String, Coordinator> byGroup(List<Coordinator> found, List<String> groupIds) {
         return groupIds.size() == 1
-                ? Map.of(groupIds.get(0), response.coordinators().get(0))
-                : response.coordinators().stream().collect(Collectors.toMap(Coordinator::key, found -> found));
+                ? Map.of(groupIds.get(0), found.get(0))
+                : found.stream().collect(Collectors.toMap(Coordinator::key, one -> one));
     }
 
     private CompletableFuture<Node> remember(String groupId, Coordinator found) {

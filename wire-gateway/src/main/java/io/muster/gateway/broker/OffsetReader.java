@@ -327,16 +327,14 @@ public final class OffsetReader {
                         .thenApply(group -> resultOf(group, toValue)));
     }
 
-    /** A broker that lags knows no coordinator. Before version 4 the answer is about one group and does not name it. */
+    /** A broker that lags knows no coordinator. */
     private CompletableFuture<Map<String, Coordinator>> findCoordinators(List<String> groupIds) {
         return brokers.askUntil(
                         brokers.candidates(),
                         broker -> calls.findCoordinators(broker, groupIds),
                         found -> found.stream()
                                 .anyMatch(one -> one.errorCode() != Errors.COORDINATOR_NOT_AVAILABLE.code()))
-                .thenApply(found -> groupIds.size() == 1
-                        ? Map.of(groupIds.get(0), found.get(0))
-                        : found.stream().collect(Collectors.toMap(Coordinator::key, one -> one)));
+                .thenApply(found -> CoordinatorLookup.byGroup(found, groupIds));
     }
 
     private CompletableFuture<OffsetFetchResponseGroup> fetchAll(Node coordinator, String groupId) {
