@@ -76,8 +76,7 @@ record ApiVersionsApi(UpstreamVersions versions) implements Api {
                 && session.upstream().maxVersion(ApiKeys.API_VERSIONS) >= request.version()) {
             return withoutAlias(asked, request.version(), session);
         }
-        Route.Forward pass = Route.Forward.rewritten(
-                body -> rewrite(body, request.version(), session.brokerId()).map(ApiVersionsResponseData.class::cast));
+        Route.Forward pass = Route.Forward.rewritten(body -> rewrite(body, request.version(), session.brokerId()));
         if (versions.isEmpty()) {
             return pass;
         }
@@ -104,7 +103,7 @@ record ApiVersionsApi(UpstreamVersions versions) implements Api {
         return answer;
     }
 
-    private Optional<ApiVersionsResponseData> rewrite(ByteBuffer body, short version, int brokerId) {
+    private Optional<ApiMessage> rewrite(ByteBuffer body, short version, int brokerId) {
         if (body.getShort(body.position()) != Errors.NONE.code()) {
             return Optional.empty();
         }
