@@ -6,11 +6,11 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.muster.admin.nodes.NodeStatusCodec;
 import io.muster.capacity.DiskState;
 import io.muster.capacity.DiskWatch;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.transport.ErrorDetails;
-import io.muster.wire.DiskCodec;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -37,7 +37,7 @@ public record StoppedCoordinatorInterceptor(BooleanSupplier running, DiskWatch d
         StatusRuntimeException refusal = ErrorDetails.error(
                 Status.UNAVAILABLE.withDescription(description),
                 ErrorDetails.NODE_STARTING,
-                DiskCodec.encode(disk.reading()));
+                NodeStatusCodec.encode(disk.reading()));
         call.close(refusal.getStatus(), refusal.getTrailers());
         return new ServerCall.Listener<>() {};
     }

@@ -16,10 +16,6 @@ import io.muster.runtime.query.ClaimCounts;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.NodeIdentity;
 import io.muster.support.MusterVersion;
-import io.muster.wire.DiskCodec;
-import io.muster.wire.LimitsCodec;
-import io.muster.wire.ListenersCodec;
-import io.muster.wire.ShardHealthCodec;
 import io.muster.wire.WarningCodec;
 import java.io.IOException;
 import java.net.NoRouteToHostException;
@@ -80,7 +76,7 @@ public final class NodeStatusCalls {
     }
 
     AdminWire.ClusterStatusResponse clusterOf(List<NodeState> all) {
-        return ListenersCodec.merge(all)
+        return NodeStatusCodec.merge(all)
                 .setClusterName(self.clusterName())
                 .setShards(self.configured().shards())
                 .addAllNodes(all)
@@ -232,15 +228,15 @@ public final class NodeStatusCalls {
     private NodeState state() {
         NodeState.Builder state = NodeState.newBuilder();
         node.disk()
-                .map(DiskCodec::encode)
+                .map(NodeStatusCodec::encode)
                 .ifPresent(disk -> state.setDisk(disk.toBuilder().setHung(node.isDiskHung())));
-        gateways.limits().forEach((id, limits) -> state.putGatewayLimits(id, LimitsCodec.describe(limits)));
+        gateways.limits().forEach((id, limits) -> state.putGatewayLimits(id, NodeStatusCodec.encode(limits)));
         gateways.warnings().forEach(warning -> WarningCodec.describe(warning, state));
         return state.setNodeId(self.nodeId())
                 .setReachable(true)
                 .addAllLiveFollowers(node.liveFollowers())
                 .setGateways(gateways.count())
-                .addAllGatewayListeners(ListenersCodec.encode(gateways.presences()))
+                .addAllGatewayListeners(NodeStatusCodec.encode(gateways.presences()))
                 .putAllGatewayFeatureLevels(gateways.featureLevels())
                 .setVersion(MusterVersion.current())
                 .setCommit(MusterVersion.commit())
@@ -251,7 +247,7 @@ public final class NodeStatusCalls {
 
     private AdminWire.ShardState encode(ShardState state) {
         ShardSizes sizes = node.sizes(state.shard());
-        return ShardHealthCodec.encode(node.health(state.shard()))
+        return NodeStatusCodec.encode(node.health(state.shard()))
                 .setShard(state.shard())
                 .setRole(state.role())
                 .setLeaderId(state.leaderId())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.admin.doctor.ClusterReport.Sample;
 import io.muster.admin.health.HealthTotals;
+import io.muster.admin.nodes.NodeStatusCodec;
 import io.muster.core.limit.ServiceLimit;
 import io.muster.rpc.proto.AdminWire.CheckResult;
 import io.muster.rpc.proto.AdminWire.CheckResult.Severity;
@@ -25,9 +26,7 @@ import io.muster.runtime.query.ShardHealth.FailingGroup;
 import io.muster.runtime.query.ShardHealth.OverdueTopics;
 import io.muster.runtime.query.ShardHealth.StuckThread;
 import io.muster.session.GatewayWarning;
-import io.muster.wire.LimitsCodec;
 import io.muster.wire.OlderPeers;
-import io.muster.wire.ShardHealthCodec;
 import io.muster.wire.WarningCodec;
 import java.time.Duration;
 import java.util.List;
@@ -539,7 +538,7 @@ class DiagnosisTest {
 
     private void reportLimit(String gatewayId, Wire.Limits.Use.Builder use) {
         Wire.Limits report = Wire.Limits.newBuilder().addUses(use).build();
-        nodes.values().forEach(node -> node.putGatewayLimits(gatewayId, LimitsCodec.describe(report)));
+        nodes.values().forEach(node -> node.putGatewayLimits(gatewayId, NodeStatusCodec.encode(report)));
     }
 
     private static Wire.Limits.Use.Builder level(String limit, long used, long max) {
@@ -563,7 +562,7 @@ class DiagnosisTest {
     }
 
     private void report(String node, ShardHealth health) {
-        shard(node).mergeFrom(ShardHealthCodec.encode(health).build());
+        shard(node).mergeFrom(NodeStatusCodec.encode(health).build());
     }
 
     private ShardState.Builder shard(String node) {
