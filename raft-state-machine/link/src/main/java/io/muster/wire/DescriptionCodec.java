@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /** Translates descriptions and inspections of groups. */
-final class DescriptionCodec {
+public final class DescriptionCodec {
     private DescriptionCodec() {}
 
     static Wire.DescribedConsumerGroup encode(GroupDescription.Consumer description) {
@@ -157,8 +157,8 @@ final class DescriptionCodec {
                 ValueCodec.decode(message.getTargetAssignment()));
     }
 
-    /** The first step of {@link InspectionCodec}. */
-    static Wire.InspectedGroup encode(GroupInspection inspection) {
+    /** The first step of the answer to the admin call InspectGroup. */
+    public static Wire.InspectedGroup encode(GroupInspection inspection) {
         Wire.InspectedGroup.Builder message =
                 Wire.InspectedGroup.newBuilder().setClaim(inspection.claim()).addAllWaiting(inspection.waitingTexts());
         inspection

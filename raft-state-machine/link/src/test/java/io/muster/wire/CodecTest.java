@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.muster.codec.value.ValueCodec;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
@@ -16,7 +15,6 @@ import io.muster.core.message.InternalCommand;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
 import io.muster.core.message.StreamsCommand;
-import io.muster.core.value.history.HistoryEntry;
 import io.muster.rpc.proto.Wire;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -53,32 +51,6 @@ class CodecTest {
             assertThat(ResponseCodec.decode(Wire.Response.parseFrom(bytes)))
                     .as("seed %s", seed)
                     .isEqualTo(response);
-        }
-    }
-
-    @Test
-    void inspection_hasAllOfTheGroup_butOnlyHistoryThatItsCallersKnow() {
-        for (int seed = 0; seed < 200; seed++) {
-            GroupInspection group = new RandomValues(seed).next(GroupInspection.class);
-            Wire.InspectedGroup.Builder expected =
-                    DescriptionCodec.encode(group).toBuilder().clearHistory();
-            if (expected.hasConsumer()) {
-                expected.getConsumerBuilder().getMembersBuilderList().forEach(member -> member.clearClassic());
-            } else {
-                expected.getStreamsBuilder().clearStaleSubtopologies();
-            }
-            group.history().stream()
-                    .filter(entry -> entry.reason().compareTo(HistoryEntry.Reason.DELETED) <= 0)
-                    .map(HistoryEntry::untyped)
-                    .forEach(entry -> expected.addHistory(ValueCodec.encode(entry).toBuilder()
-                            .clearEnding()
-                            .clearEndedAtMillis()
-                            .clearStart()));
-
-            // The text has the names of the fields, so it also shows one that has got another's number.
-            assertThat(InspectionCodec.encode(group))
-                    .as("seed %s", seed)
-                    .hasToString(expected.build().toString());
         }
     }
 

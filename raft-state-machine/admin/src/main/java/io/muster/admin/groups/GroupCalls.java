@@ -26,7 +26,6 @@ import io.muster.rpc.proto.AdminWire.GroupResponse;
 import io.muster.rpc.proto.AdminWire.StartOffset;
 import io.muster.rpc.proto.Wire;
 import io.muster.wire.AdminGroupCodec;
-import io.muster.wire.InspectionCodec;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

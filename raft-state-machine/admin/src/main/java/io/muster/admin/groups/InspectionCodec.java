@@ -1,4 +1,4 @@
-package io.muster.wire;
+package io.muster.admin.groups;
 
 import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -7,12 +7,13 @@ import io.muster.core.message.GroupInspection;
 import io.muster.core.value.history.HistoryEntry;
 import io.muster.core.value.history.HistoryEntry.Reason;
 import io.muster.rpc.proto.Wire;
+import io.muster.wire.DescriptionCodec;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
 /** Encodes the answer of the deprecated InspectGroup, which holds only what its callers know. */
-public final class InspectionCodec {
+final class InspectionCodec {
     /** Callers fail on any other reason. */
     private static final Set<Reason> KNOWN_REASONS = EnumSet.of(
             Reason.JOINED,
@@ -35,7 +36,7 @@ public final class InspectionCodec {
     private InspectionCodec() {}
 
     /** Reuses the descriptions that gateways get: mixed releases keep their field numbers fixed. */
-    public static Wire.Inspection encode(GroupInspection group) {
+    static Wire.Inspection encode(GroupInspection group) {
         List<HistoryEntry> history = group.history().stream()
                 .filter(entry -> KNOWN_REASONS.contains(entry.reason()))
                 .map(HistoryEntry::untyped)
