@@ -1,12 +1,11 @@
 package io.muster.wire;
 
+import io.muster.codec.value.ValueCodec;
 import io.muster.core.limit.RefusalCause;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
 import io.muster.rpc.proto.Wire;
-import java.util.EnumSet;
-import java.util.Optional;
 
 /** Translates enum values. */
 final class NameCodec {
@@ -31,7 +30,7 @@ final class NameCodec {
 
     /** Decodes an error by name. An unknown error from a newer node becomes the retriable COORDINATOR_NOT_AVAILABLE. */
     static GroupError decodeError(String name) {
-        return constant(GroupError.class, name).orElse(GroupError.COORDINATOR_NOT_AVAILABLE);
+        return ValueCodec.constant(GroupError.class, name).orElse(GroupError.COORDINATOR_NOT_AVAILABLE);
     }
 
     /** @param name empty from an older peer, whose error and message then tell the cause */
@@ -40,13 +39,7 @@ final class NameCodec {
     }
 
     static GroupState decodeState(String name) {
-        return constant(GroupState.class, name)
+        return ValueCodec.constant(GroupState.class, name)
                 .orElseThrow(() -> new InvalidFrameException("unknown group state " + name));
-    }
-
-    static <E extends Enum<E>> Optional<E> constant(Class<E> type, String name) {
-        return EnumSet.allOf(type).stream()
-                .filter(each -> each.name().equals(name))
-                .findAny();
     }
 }

@@ -37,7 +37,7 @@ public final class RefusalCodec {
         return new RefusalTally(
                 new RefusalTally.Key(
                         message.getGroupId(), message.getRequest(), message.getError(), message.getGatewayId()),
-                NameCodec.constant(Pool.class, message.getPool()).orElse(Pool.UNKNOWN_GROUP),
+                ValueCodec.constant(Pool.class, message.getPool()).orElse(Pool.UNKNOWN_GROUP),
                 message.getCount(),
                 message.getFirstAtMillis(),
                 message.getLastAtMillis(),

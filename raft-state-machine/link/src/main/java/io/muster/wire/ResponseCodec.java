@@ -248,7 +248,7 @@ public final class ResponseCodec {
     }
 
     private static StreamsStatus decode(Wire.StreamsHeartbeatAnswer.StreamsStatus message) {
-        return NameCodec.constant(StreamsStatus.Code.class, message.getCode())
+        return ValueCodec.constant(StreamsStatus.Code.class, message.getCode())
                 .map(code -> new StreamsStatus(code, message.getDetail()))
                 .orElseThrow(() -> new InvalidFrameException("unknown status " + message.getCode()));
     }

@@ -1,5 +1,6 @@
 package io.muster.wire;
 
+import io.muster.codec.value.ValueCodec;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.rpc.proto.Wire;
 import io.muster.session.GatewayWarning;
@@ -69,6 +70,6 @@ public final class WarningCodec {
     }
 
     private static GatewayWarning warning(String kind, String text) {
-        return new GatewayWarning(NameCodec.constant(Kind.class, kind).orElse(Kind.OTHER), text);
+        return new GatewayWarning(ValueCodec.constant(Kind.class, kind).orElse(Kind.OTHER), text);
     }
 }

@@ -1,11 +1,11 @@
 package io.muster.admin.doctor;
 
+import io.muster.codec.value.ValueCodec;
 import io.muster.core.limit.ServiceLimit;
 import io.muster.rpc.proto.AdminWire.CheckResult.Severity;
 import io.muster.rpc.proto.AdminWire.GatewayLimits;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -110,9 +110,7 @@ final class LimitChecks {
 
     /** Any other name is that of a size of a client's input, or comes from a later release. */
     private static Rule ruleOf(String name) {
-        return Arrays.stream(ServiceLimit.values())
-                .filter(limit -> limit.name().equals(name))
-                .findFirst()
+        return ValueCodec.constant(ServiceLimit.class, name)
                 .map(LimitChecks::ruleOf)
                 .orElseGet(() -> note(name, "Change that client, so that it stays within the limit (docs/limits.md)."));
     }

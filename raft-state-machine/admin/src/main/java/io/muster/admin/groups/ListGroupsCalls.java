@@ -12,6 +12,7 @@ import io.muster.admin.health.GroupOrder;
 import io.muster.admin.health.HealthTotals;
 import io.muster.admin.health.SampledGroups;
 import io.muster.cluster.ShardRouter;
+import io.muster.codec.value.ValueCodec;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
 import io.muster.rpc.Callers;
@@ -272,9 +273,7 @@ public record ListGroupsCalls(
     }
 
     private static GroupState state(String wanted) {
-        return Stream.of(GroupState.values())
-                .filter(state -> state.name().equals(wanted))
-                .findAny()
+        return ValueCodec.constant(GroupState.class, wanted)
                 .orElseThrow(() -> AdminErrors.invalid("states", "there is no group state " + wanted));
     }
 }

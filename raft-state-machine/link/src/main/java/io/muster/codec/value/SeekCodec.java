@@ -8,7 +8,6 @@ import io.muster.core.value.steering.SeekGuard;
 import io.muster.core.value.steering.SeekPosition;
 import io.muster.core.value.steering.SeekRequest;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Translates a seek and its parts. */
 public final class SeekCodec {
@@ -60,9 +59,7 @@ public final class SeekCodec {
 
     /** Throws {@link UnknownRecordException} for an unknown kind of position. */
     private static SeekRequest decode(Values.SeekRequest message) {
-        SeekPosition.Kind kind = Stream.of(SeekPosition.Kind.values())
-                .filter(known -> known.name().equals(message.getPositionKind()))
-                .findFirst()
+        SeekPosition.Kind kind = ValueCodec.constant(SeekPosition.Kind.class, message.getPositionKind())
                 .orElseThrow(() -> new UnknownRecordException("a seek to a kind of position that is not known here"));
         return new SeekRequest(
                 message.getId(),

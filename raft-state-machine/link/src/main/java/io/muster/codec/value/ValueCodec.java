@@ -43,6 +43,13 @@ public final class ValueCodec {
         }
     }
 
+    /** Empty for a name that this release does not know. */
+    public static <E extends Enum<E>> Optional<E> constant(Class<E> type, String name) {
+        return Stream.of(type.getEnumConstants())
+                .filter(each -> each.name().equals(name))
+                .findAny();
+    }
+
     public static Values.IdPartitions encodeIds(Partitions<UUID> partitions) {
         Values.IdPartitions.Builder message = Values.IdPartitions.newBuilder();
         partitions
@@ -317,10 +324,7 @@ public final class ValueCodec {
                 new HistoryDetail.Who(
                         message.getInstanceId(),
                         message.hasClient() ? Optional.of(decode(message.getClient())) : Optional.empty()),
-                Stream.of(HistoryDetail.Kind.values())
-                        .filter(kind -> kind.name().equals(message.getKind()))
-                        .findAny()
-                        .orElse(HistoryDetail.Kind.OTHER),
+                constant(HistoryDetail.Kind.class, message.getKind()).orElse(HistoryDetail.Kind.OTHER),
                 message.getLimitMillis(),
                 message.getDetail(),
                 new HistoryDetail.Held(message.getHeldMillis(), message.getKept()),
@@ -334,19 +338,12 @@ public final class ValueCodec {
 
     /** An ending decides nothing, so an unknown one is as good as none. */
     private static HistoryEntry.Ending.Kind ending(String name) {
-        return Stream.of(HistoryEntry.Ending.Kind.values())
-                .filter(kind -> kind.name().equals(name))
-                .findAny()
-                .orElse(HistoryEntry.Ending.Kind.NOT_RECORDED);
+        return constant(HistoryEntry.Ending.Kind.class, name).orElse(HistoryEntry.Ending.Kind.NOT_RECORDED);
     }
 
     private static HistoryEntry.Reason reason(String name) {
-        for (HistoryEntry.Reason reason : HistoryEntry.Reason.values()) {
-            if (reason.name().equals(name)) {
-                return reason;
-            }
-        }
-        throw new UnknownRecordException("a reason that is not known here: " + name);
+        return constant(HistoryEntry.Reason.class, name)
+                .orElseThrow(() -> new UnknownRecordException("a reason that is not known here: " + name));
     }
 
     public static Values.ClusterIdentity encode(ClusterIdentity identity) {
