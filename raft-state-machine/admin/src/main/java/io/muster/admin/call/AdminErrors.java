@@ -60,6 +60,11 @@ public final class AdminErrors {
         return ErrorDetails.error(Status.INVALID_ARGUMENT.withDescription(message), "INVALID_ARGUMENT", detail.build());
     }
 
+    /** FAILED_PRECONDITION with one of the reasons in docs/admin-api.md. */
+    public static StatusRuntimeException refusal(String reason, String message) {
+        return ErrorDetails.error(Status.FAILED_PRECONDITION.withDescription(message), reason);
+    }
+
     /** The error to send for a failure. It keeps the details that it has; otherwise its code is its reason. */
     public static StatusRuntimeException errorOf(Throwable failure) {
         if (!ErrorDetails.reasonOf(failure).isEmpty()) {

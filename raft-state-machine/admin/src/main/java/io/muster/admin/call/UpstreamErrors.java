@@ -1,6 +1,5 @@
 package io.muster.admin.call;
 
-import io.grpc.Status;
 import io.muster.rpc.transport.ErrorDetails;
 import io.muster.support.Futures;
 import java.util.List;
@@ -18,19 +17,16 @@ public final class UpstreamErrors {
     }
 
     public static RuntimeException upstreamFailure(String what, Throwable cause) {
-        return failure(
-                UPSTREAM_FAILED,
-                what + ": "
-                        + Objects.requireNonNullElse(
-                                Futures.unwrap(cause).getMessage(), "the brokers did not answer in time"));
+        return AdminErrors.refusal(UPSTREAM_FAILED, what + ": " + messageOf(cause));
     }
 
     public static RuntimeException noUpstream() {
-        return failure(
+        return AdminErrors.refusal(
                 NO_UPSTREAM, "this node knows no brokers; set its upstream.bootstrapServers, or ask another node");
     }
 
-    public static RuntimeException failure(String reason, String message) {
-        return ErrorDetails.error(Status.FAILED_PRECONDITION.withDescription(message), reason);
+    /** Why a request to the brokers failed. A timeout has no message of its own. */
+    public static String messageOf(Throwable failure) {
+        return Objects.requireNonNullElse(Futures.unwrap(failure).getMessage(), "the brokers did not answer in time");
     }
 }

@@ -3,20 +3,18 @@ package io.muster.admin.groups;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.muster.admin.call.CallDeadlines;
+import io.muster.admin.call.UpstreamErrors;
 import io.muster.admin.report.TopicDrift;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.value.topology.Topology;
 import io.muster.session.BrokerTopicSettings;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Compares a group's internal topics with its topology. The brokers are asked only when an operator asks, and then until the difference is gone.
@@ -81,13 +79,7 @@ public record TopicDriftCalls(Optional<BrokerTopicSettings> brokers, Executor th
                 .handleAsync(
                         (existing, failure) -> existing != null
                                 ? TopicDrift.of(topology, existing)
-                                : TopicDrift.unknown(reason(failure)),
+                                : TopicDrift.unknown(UpstreamErrors.messageOf(failure)),
                         thread);
-    }
-
-    static String reason(@Nullable Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        return Objects.requireNonNullElse(
-                cause == null ? null : cause.getMessage(), "the brokers did not answer in time");
     }
 }

@@ -9,6 +9,7 @@ import io.muster.admin.call.CallDeadlines;
 import io.muster.admin.call.LocalGroups;
 import io.muster.admin.call.MethodTable;
 import io.muster.admin.call.NodeEnvironment;
+import io.muster.admin.call.UpstreamErrors;
 import io.muster.admin.check.DescriptionParser;
 import io.muster.admin.check.GroupDeployCheck;
 import io.muster.admin.check.ProcessorGraph;
@@ -116,7 +117,7 @@ public record TopologyCheckCalls(LocalGroups groups, NodeEnvironment environment
     private static <T> CompletableFuture<T> orUnavailable(CompletableFuture<T> answer) {
         return answer.exceptionally(failure -> {
             throw Status.UNAVAILABLE
-                    .withDescription("The version cannot be checked: " + TopicDriftCalls.reason(failure))
+                    .withDescription("The version cannot be checked: " + UpstreamErrors.messageOf(failure))
                     .asRuntimeException();
         });
     }

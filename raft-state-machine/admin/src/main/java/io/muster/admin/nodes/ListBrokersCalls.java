@@ -1,5 +1,6 @@
 package io.muster.admin.nodes;
 
+import io.muster.admin.call.AdminErrors;
 import io.muster.admin.call.MethodTable;
 import io.muster.admin.call.UpstreamErrors;
 import io.muster.rpc.proto.AdminServiceGrpc;
@@ -23,7 +24,7 @@ public record ListBrokersCalls(Optional<BrokerListing> listing) {
         return listing.orElseThrow(UpstreamErrors::noUpstream)
                 .read()
                 .exceptionally(cause -> {
-                    throw UpstreamErrors.failure(
+                    throw AdminErrors.refusal(
                             UpstreamErrors.UPSTREAM_FAILED,
                             "no broker answers: " + Futures.unwrap(cause).getMessage());
                 })

@@ -3,6 +3,7 @@ package io.muster.admin.nodes;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.muster.admin.call.AdminErrors;
 import io.muster.admin.call.CallDeadlines;
 import io.muster.admin.call.LeaderCalls;
 import io.muster.admin.call.LocalNode;
@@ -17,6 +18,7 @@ import io.muster.rpc.proto.AdminWire.ChangeNodesResponse;
 import io.muster.rpc.proto.AdminWire.ListNodesResponse;
 import io.muster.rpc.proto.AdminWire.ListedNode;
 import io.muster.rpc.proto.AdminWire.NodeState;
+import io.muster.rpc.transport.ErrorDetails;
 import io.muster.session.NodeIdentity;
 import java.util.List;
 import java.util.Set;
@@ -71,10 +73,10 @@ public record NodeCalls(
                 .thenCompose(equal -> node.proposeNodes(next))
                 .thenApply(stored -> {
                     if (!stored) {
-                        throw NodeChangeRules.refusal(
-                                Status.UNAVAILABLE,
-                                "CHANGE_NOT_CONFIRMED",
-                                "another change or a new leader came in between; see 'muster nodes list', and repeat the command");
+                        throw ErrorDetails.error(
+                                Status.UNAVAILABLE.withDescription(
+                                        "another change or a new leader came in between; see 'muster nodes list', and repeat the command"),
+                                "CHANGE_NOT_CONFIRMED");
                     }
                     return response(next);
                 });
@@ -100,8 +102,7 @@ public record NodeCalls(
                         each.getNodeId(), 0, each.getRaftAddress(), each.getRpcAddress(), NodeDirectory.State.VOTING))
                 .toList();
         if (theirs.getVersion() == 0 && !listed.equals(current.nodes())) {
-            throw NodeChangeRules.refusal(
-                    Status.FAILED_PRECONDITION,
+            throw AdminErrors.refusal(
                     "FILES_DIFFER",
                     "the file of node " + otherId + " lists other nodes or addresses than that of node " + self.nodeId()
                             + "; make them equal first");
@@ -117,8 +118,7 @@ public record NodeCalls(
                 .distinct()
                 .count();
         if (raised < self.configured().shards()) {
-            throw NodeChangeRules.refusal(
-                    Status.FAILED_PRECONDITION,
+            throw AdminErrors.refusal(
                     "FEATURE_LEVEL_TOO_LOW",
                     "changing nodes needs feature level " + FeatureLevel.NODE_DIRECTORY
                             + ": upgrade all nodes, then run 'muster cluster raise-level'");

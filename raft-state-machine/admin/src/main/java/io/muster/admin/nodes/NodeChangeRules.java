@@ -1,7 +1,6 @@
 package io.muster.admin.nodes;
 
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.muster.admin.call.AdminErrors;
 import io.muster.cluster.NodeDirectory;
 import io.muster.cluster.NodeDirectory.Node;
@@ -32,10 +31,10 @@ record NodeChangeRules(NodeDirectory directory, Set<String> up) {
             return directory;
         }
         if (directory.staying(id).isPresent()) {
-            throw refusal(
-                    Status.ALREADY_EXISTS,
-                    "NODE_EXISTS",
-                    "the cluster has a node " + id + " already; see 'muster nodes replace'");
+            throw ErrorDetails.error(
+                    Status.ALREADY_EXISTS.withDescription(
+                            "the cluster has a node " + id + " already; see 'muster nodes replace'"),
+                    "NODE_EXISTS");
         }
         requireNoOtherChange("");
         return joining(id, raftAddress, rpcAddress);
@@ -73,8 +72,7 @@ record NodeChangeRules(NodeDirectory directory, Set<String> up) {
         }
         List<String> down = down(votersWithout(id));
         if (!down.isEmpty()) {
-            throw refusal(
-                    Status.FAILED_PRECONDITION,
+            throw AdminErrors.refusal(
                     "NODE_DOWN",
                     "a node can join only while all others answer; start or remove " + String.join(", ", down)
                             + " first, or give a slow node a longer timeout");
@@ -94,7 +92,8 @@ record NodeChangeRules(NodeDirectory directory, Set<String> up) {
     private Node existing(String id) {
         return directory
                 .staying(id)
-                .orElseThrow(() -> refusal(Status.NOT_FOUND, "NODE_NOT_FOUND", "there is no node " + id));
+                .orElseThrow(() -> ErrorDetails.error(
+                        Status.NOT_FOUND.withDescription("there is no node " + id), "NODE_NOT_FOUND"));
     }
 
     private void requireNoOtherChange(String id) {
@@ -103,10 +102,7 @@ record NodeChangeRules(NodeDirectory directory, Set<String> up) {
                 String advice = node.state() == State.JOINING
                         ? " is still joining: start it, or undo that with 'muster nodes remove " + node.id() + "'"
                         : " is still leaving";
-                throw refusal(
-                        Status.FAILED_PRECONDITION,
-                        "CHANGE_IN_PROGRESS",
-                        "one change at a time: node " + node.id() + advice);
+                throw AdminErrors.refusal("CHANGE_IN_PROGRESS", "one change at a time: node " + node.id() + advice);
             }
         }
     }
@@ -115,14 +111,10 @@ record NodeChangeRules(NodeDirectory directory, Set<String> up) {
         List<String> rest = votersWithout(id);
         List<String> down = down(rest);
         if (rest.isEmpty()) {
-            throw refusal(
-                    Status.FAILED_PRECONDITION,
-                    "QUORUM_AT_RISK",
-                    "node " + id + " is the only voting node; add another first");
+            throw AdminErrors.refusal("QUORUM_AT_RISK", "node " + id + " is the only voting node; add another first");
         }
         if (2 * down.size() >= rest.size()) {
-            throw refusal(
-                    Status.FAILED_PRECONDITION,
+            throw AdminErrors.refusal(
                     "QUORUM_AT_RISK",
                     "without node %s the cluster would lose its quorum: only %d of the other %d nodes answer (down: %s)"
                             .formatted(id, rest.size() - down.size(), rest.size(), String.join(", ", down)));
@@ -152,9 +144,5 @@ record NodeChangeRules(NodeDirectory directory, Set<String> up) {
 
     private List<String> down(List<String> ids) {
         return ids.stream().filter(id -> !up.contains(id)).toList();
-    }
-
-    static StatusRuntimeException refusal(Status status, String reason, String message) {
-        return ErrorDetails.error(status.withDescription(message), reason);
     }
 }

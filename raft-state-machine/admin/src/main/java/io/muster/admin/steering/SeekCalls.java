@@ -206,6 +206,6 @@ public record SeekCalls(LocalGroups groups, StartOffsets startOffsets, BrokerOpe
     }
 
     private static RuntimeException refused(String sentence) {
-        return ErrorDetails.error(Status.FAILED_PRECONDITION.withDescription(sentence), "SEEK_REFUSED");
+        return AdminErrors.refusal("SEEK_REFUSED", sentence);
     }
 }
