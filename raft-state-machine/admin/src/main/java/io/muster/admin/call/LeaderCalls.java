@@ -42,6 +42,13 @@ public record LeaderCalls(NodeIdentity self, LocalShards shards, AdminPeers peer
                 .map(leader -> peers.channel(leader, ForwardingHeader.of(leadership.shard())));
     }
 
+    /** As {@link #ask}, at the leader of the group that the request names in its field {@code group_id}. */
+    public <Q extends Message, A> CompletableFuture<A> askForGroup(
+            MethodDescriptor<Q, A> method, Q request, Function<Q, CompletableFuture<A>> here) {
+        Object groupId = request.getField(request.getDescriptorForType().findFieldByName("group_id"));
+        return ask(method, shardOf((String) groupId), request, here);
+    }
+
     /** Answers one request at the leader of a shard; UNAVAILABLE if it has none. Needs the call's gRPC context. */
     public <Q extends Message, A> CompletableFuture<A> ask(
             MethodDescriptor<Q, A> method, int shard, Q request, Function<Q, CompletableFuture<A>> here) {

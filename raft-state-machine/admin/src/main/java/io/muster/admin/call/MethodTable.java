@@ -40,7 +40,7 @@ public final class MethodTable {
     /** Adds a method that the leader of a group answers. Its request must have the field {@code group_id}. */
     public <Q extends Message, A> MethodTable addForGroup(
             MethodDescriptor<Q, A> method, Function<Q, CompletableFuture<A>> here) {
-        return add(method, request -> askLeader(method, request, here));
+        return add(method, request -> leaders.askForGroup(method, request, here));
     }
 
     /** As {@link #addForGroup}, for a request with the field {@code set_by}. The node that the caller has reached completes that name. */
@@ -50,15 +50,9 @@ public final class MethodTable {
         return add(method, request -> {
             FieldDescriptor setBy = request.getDescriptorForType().findFieldByName("set_by");
             String name = Callers.nameOf((String) request.getField(setBy));
-            return askLeader(
+            return leaders.askForGroup(
                     method, (Q) request.toBuilder().setField(setBy, name).build(), here);
         });
-    }
-
-    private <Q extends Message, A> CompletableFuture<A> askLeader(
-            MethodDescriptor<Q, A> method, Q request, Function<Q, CompletableFuture<A>> here) {
-        Object groupId = request.getField(request.getDescriptorForType().findFieldByName("group_id"));
-        return leaders.ask(method, leaders.shardOf((String) groupId), request, here);
     }
 
     /** Adds a method that answers its one request with a stream. {@code start} may throw a status instead. */

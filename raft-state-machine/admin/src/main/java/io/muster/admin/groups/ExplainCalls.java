@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 
 /**
  * Answers ExplainGroup, ListRefusals and WhatIf. A shard's thread only hands out a snapshot; the work is done on a thread of these calls.
@@ -54,11 +53,13 @@ public record ExplainCalls(
     }
 
     private CompletableFuture<GroupExplanation> explain(GroupRequest request) {
-        CompletableFuture<GroupExplanation> ofLeader = leaders.ask(
+        CompletableFuture<GroupExplanation> ofLeader = leaders.askForGroup(
                 AdminServiceGrpc.getExplainGroupMethod(),
-                leaders.shardOf(request.getGroupId()),
                 request,
-                led -> withSnapshot(led.getGroupId(), this::begin, explainThread)
+                led -> groups.snapshot(led.getGroupId())
+                        .thenComposeAsync(
+                                leader -> CallDeadlines.supply(() -> begin(leader), explainThread),
+                                CallDeadlines.sameCall())
                         .thenCompose(Begun::completed)
                         .thenComposeAsync(
                                 found -> foreignClaims.explain(found, CallDeadlines.brokersMillis()),
@@ -178,12 +179,6 @@ public record ExplainCalls(
         } catch (WhatIf.InvalidWhatIfException e) {
             throw AdminErrors.invalid(e.field(), String.valueOf(e.getMessage()));
         }
-    }
-
-    private <A> CompletableFuture<A> withSnapshot(String groupId, Function<LeaderSnapshot, A> work, Executor thread) {
-        return groups.snapshot(groupId)
-                .thenComposeAsync(
-                        leader -> CallDeadlines.supply(() -> work.apply(leader), thread), CallDeadlines.sameCall());
     }
 
     private static RuntimeException notFound(String groupId) {

@@ -50,16 +50,6 @@ public record GroupCalls(
                 .addForGroup(AdminServiceGrpc.getThawGroupMethod(), change(OperatorCommand.Thaw::new));
     }
 
-    /** Reads a group at its leader. */
-    CompletableFuture<GroupDetails> describe(GroupRequest request) {
-        int shard = leaders.shardOf(request.getGroupId());
-        return leaders.ask(
-                AdminServiceGrpc.getDescribeGroupMethod(),
-                shard,
-                request,
-                led -> describeHere(led.getGroupId(), encoder));
-    }
-
     /** Reads a group whose shard this node leads, and encodes it on the given thread. */
     public CompletableFuture<GroupDetails> describeHere(String groupId, Executor thread) {
         return groups.observe(groupId)

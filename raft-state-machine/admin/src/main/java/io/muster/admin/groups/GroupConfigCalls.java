@@ -55,9 +55,8 @@ public record GroupConfigCalls(LocalGroups groups, LeaderCalls leaders, Executor
         if (Callers.isLimited()) {
             request.getChangesList().forEach(GroupConfigCalls::requireNoEffectOnOthers);
         }
-        return leaders.ask(
+        return leaders.askForGroup(
                 AdminServiceGrpc.getAlterGroupConfigsMethod(),
-                leaders.shardOf(request.getGroupId()),
                 Callers.isLimited() ? withPrefix(request) : request,
                 led -> withKnownAssignor(decode(led))
                         .thenCompose(alter -> submit(alter, led.getLimitedPrefix()))

@@ -93,12 +93,11 @@ public record HealthCalls(
     }
 
     CompletableFuture<GroupDetails> describe(GroupRequest request) {
-        return leaders.ask(
+        return leaders.askForGroup(
                 AdminServiceGrpc.getDescribeGroupMethod(),
-                leaders.shardOf(request.getGroupId()),
                 request,
                 led -> descriptions
-                        .describe(led)
+                        .describeHere(led.getGroupId(), descriptions.encoder())
                         .thenComposeAsync(
                                 own -> led.getIncludeClassic() && brokerGroups.hasReturned(own)
                                         ? describeAtBrokers(led.getGroupId(), () -> own)

@@ -42,9 +42,8 @@ public record TopologyCalls(LocalGroups groups, LeaderCalls leaders, TopicDriftC
             throw AdminErrors.invalid(
                     request.hasFromVersion() ? "to_version" : "from_version", "name two versions, or none");
         }
-        return leaders.ask(
+        return leaders.askForGroup(
                 AdminServiceGrpc.getDescribeTopologyMethod(),
-                leaders.shardOf(request.getGroupId()),
                 request,
                 led -> groups.snapshot(led.getGroupId())
                         .thenComposeAsync(
