@@ -5,6 +5,7 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.muster.cluster.NodeDirectory;
+import io.muster.codec.value.NodeDirectoryCodec;
 import io.muster.codec.value.ValueCodec;
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.limit.MessageSizeLimits;
@@ -381,7 +382,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
 
     private void onNodesChanged(NodeDirectory nodes) {
         if (nodes.isStored()) {
-            send(Wire.NodeFrame.newBuilder().setNodes(NodeFrames.encode(nodes)));
+            send(Wire.NodeFrame.newBuilder().setNodes(NodeDirectoryCodec.encode(nodes)));
         }
     }
 

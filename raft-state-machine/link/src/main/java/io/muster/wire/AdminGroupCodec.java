@@ -170,14 +170,18 @@ public final class AdminGroupCodec {
     private static GroupDetails.Member.Builder member(GroupDescription.DescribedMember member) {
         GroupDetails.Member.Builder message = GroupDetails.Member.newBuilder()
                 .setMemberId(member.memberId())
-                .setName(MemberNames.of(new MemberOrigin(
-                        member.memberId(), Objects.requireNonNullElse(member.instanceId(), ""), "", member.client())))
+                .setName(nameOf(member))
                 .setClientId(member.client().clientId())
                 .setClientHost(member.client().clientHost())
                 .setMemberEpoch(member.memberEpoch());
         Optional.ofNullable(member.instanceId()).ifPresent(message::setInstanceId);
         Optional.ofNullable(member.rackId()).ifPresent(message::setRackId);
         return message;
+    }
+
+    static String nameOf(GroupDescription.DescribedMember member) {
+        String instanceId = Objects.requireNonNullElse(member.instanceId(), "");
+        return MemberNames.of(new MemberOrigin(member.memberId(), instanceId, "", member.client()));
     }
 
     private static GroupDetails.Assignment assignment(Partitions<UUID> partitions, Map<UUID, String> names) {

@@ -216,9 +216,8 @@ record CommandEncoder(Wire.Command.Builder message)
         Wire.AlterConfigs.Builder message = Wire.AlterConfigs.newBuilder().setValidateOnly(alter.validateOnly());
         alter.changes().forEach((name, value) -> {
             Wire.AlterConfigs.Change.Builder change =
-                    Wire.AlterConfigs.Change.newBuilder().setName(name);
+                    message.addChangesBuilder().setName(name);
             value.ifPresent(change::setValue);
-            message.addChanges(change);
         });
         return message.build();
     }

@@ -5,8 +5,6 @@ import io.muster.core.message.GroupDescription;
 import io.muster.core.message.GroupDescription.DescribedMember;
 import io.muster.core.message.GroupInspection;
 import io.muster.core.state.HistoryMessages;
-import io.muster.core.value.member.MemberNames;
-import io.muster.core.value.member.MemberOrigin;
 import io.muster.core.value.steering.Constraint;
 import io.muster.core.value.steering.PartitionScope;
 import io.muster.rpc.proto.AdminWire;
@@ -16,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
@@ -119,12 +116,7 @@ public final class ConstraintCodec {
         List<? extends DescribedMember> members = group.<List<? extends DescribedMember>>match(
                 GroupDescription.Consumer::members, GroupDescription.Streams::members);
         Map<String, String> names = new HashMap<>();
-        for (DescribedMember member : members) {
-            String instanceId = Objects.requireNonNullElse(member.instanceId(), "");
-            names.put(
-                    member.memberId(),
-                    MemberNames.of(new MemberOrigin(member.memberId(), instanceId, "", member.client())));
-        }
+        members.forEach(member -> names.put(member.memberId(), AdminGroupCodec.nameOf(member)));
         return names;
     }
 }

@@ -80,31 +80,23 @@ final class HeartbeatCodec {
                 .setPrincipal(heartbeat.sender().principal());
         Optional.ofNullable(heartbeat.instanceId()).ifPresent(message::setInstanceId);
         Optional.ofNullable(heartbeat.rackId()).ifPresent(message::setRackId);
-        Optional.ofNullable(heartbeat.process().processId()).ifPresent(message::setProcessId);
-        Optional.ofNullable(heartbeat.process().userEndpoint())
-                .map(ValueCodec::encode)
-                .ifPresent(message::setUserEndpoint);
-        if (heartbeat.process().clientTags() != null) {
-            message.setClientTags(Values.StringEntries.newBuilder()
-                    .addAllEntries(ValueCodec.encodeEntries(heartbeat.process().clientTags())));
+        StreamsHeartbeat.ProcessDetails process = heartbeat.process();
+        Optional.ofNullable(process.processId()).ifPresent(message::setProcessId);
+        Optional.ofNullable(process.userEndpoint()).map(ValueCodec::encode).ifPresent(message::setUserEndpoint);
+        if (process.clientTags() != null) {
+            message.getClientTagsBuilder().addAllEntries(ValueCodec.encodeEntries(process.clientTags()));
         }
-        Optional.ofNullable(heartbeat.tasks().active())
-                .map(ValueCodec::encodeNames)
-                .ifPresent(message::setActiveTasks);
-        Optional.ofNullable(heartbeat.tasks().standby())
-                .map(ValueCodec::encodeNames)
-                .ifPresent(message::setStandbyTasks);
-        Optional.ofNullable(heartbeat.tasks().warmup())
-                .map(ValueCodec::encodeNames)
-                .ifPresent(message::setWarmupTasks);
+        OwnedTasks tasks = heartbeat.tasks();
+        Optional.ofNullable(tasks.active()).map(ValueCodec::encodeNames).ifPresent(message::setActiveTasks);
+        Optional.ofNullable(tasks.standby()).map(ValueCodec::encodeNames).ifPresent(message::setStandbyTasks);
+        Optional.ofNullable(tasks.warmup()).map(ValueCodec::encodeNames).ifPresent(message::setWarmupTasks);
         Optional.ofNullable(heartbeat.topology()).map(TopologyCodec::encode).ifPresent(message::setTopology);
-        if (heartbeat.offsets().offsets() != null) {
-            message.setTaskOffsets(Values.TaskOffsets.newBuilder()
-                    .addAllValues(ValueCodec.encodeOffsets(heartbeat.offsets().offsets())));
+        StreamsHeartbeat.OffsetReport report = heartbeat.offsets();
+        if (report.offsets() != null) {
+            message.getTaskOffsetsBuilder().addAllValues(ValueCodec.encodeOffsets(report.offsets()));
         }
-        if (heartbeat.offsets().endOffsets() != null) {
-            message.setTaskEndOffsets(Values.TaskOffsets.newBuilder()
-                    .addAllValues(ValueCodec.encodeOffsets(heartbeat.offsets().endOffsets())));
+        if (report.endOffsets() != null) {
+            message.getTaskEndOffsetsBuilder().addAllValues(ValueCodec.encodeOffsets(report.endOffsets()));
         }
         return message.build();
     }

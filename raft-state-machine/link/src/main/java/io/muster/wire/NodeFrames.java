@@ -17,10 +17,6 @@ import java.util.List;
 public final class NodeFrames {
     private NodeFrames() {}
 
-    public static Values.NodeDirectory encode(NodeDirectory nodes) {
-        return NodeDirectoryCodec.encode(nodes);
-    }
-
     /** The cluster's nodes. */
     public static NodeDirectory decode(Values.NodeDirectory message) {
         try {

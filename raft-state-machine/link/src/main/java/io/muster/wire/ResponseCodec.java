@@ -272,12 +272,10 @@ public final class ResponseCodec {
     private static Wire.MembersRemoved encode(Response.MembersRemoved removed) {
         Wire.MembersRemoved.Builder message = Wire.MembersRemoved.newBuilder();
         removed.results().forEach(result -> {
-            Wire.MembersRemoved.Result.Builder one =
-                    Wire.MembersRemoved.Result.newBuilder().setMember(encode(result.member()));
+            Wire.MembersRemoved.Result.Builder one = message.addResultsBuilder().setMember(encode(result.member()));
             if (result.error() != null) {
                 one.setError(result.error().name());
             }
-            message.addResults(one);
         });
         return message.build();
     }
