@@ -20,7 +20,6 @@ public record NodeIdentity(
         this(nodeId, configured, incarnation, empty, KnownNodes.of(NodeDirectory.NONE));
     }
 
-    /** The name of the cluster. */
     public String clusterName() {
         return configured.clusterName();
     }

@@ -66,7 +66,6 @@ public final class AdminGroupCodec {
                 .build();
     }
 
-    /** Encodes a group's type. */
     public static AdminWire.GroupType encode(GroupType type) {
         return switch (type) {
             case CONSUMER -> AdminWire.GroupType.GROUP_TYPE_CONSUMER;

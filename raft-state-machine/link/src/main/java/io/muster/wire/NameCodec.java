@@ -11,7 +11,6 @@ import io.muster.rpc.proto.Wire;
 final class NameCodec {
     private NameCodec() {}
 
-    /** Encodes a group type. */
     static Wire.GroupType encode(GroupType type) {
         return switch (type) {
             case CONSUMER -> Wire.GroupType.GROUP_TYPE_CONSUMER;

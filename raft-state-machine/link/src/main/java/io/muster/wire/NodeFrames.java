@@ -17,7 +17,6 @@ import java.util.List;
 public final class NodeFrames {
     private NodeFrames() {}
 
-    /** The cluster's nodes. */
     public static NodeDirectory decode(Values.NodeDirectory message) {
         try {
             return NodeDirectoryCodec.decode(message);
@@ -36,7 +35,6 @@ public final class NodeFrames {
                 .build();
     }
 
-    /** Who leads a shard. */
     public static ShardLeadership decode(Wire.Leadership message) {
         return new ShardLeadership(
                 message.getShard(),
@@ -59,7 +57,6 @@ public final class NodeFrames {
                 .build();
     }
 
-    /** A broker operation to be executed. */
     public static RequestedOperation decode(Wire.ClaimRequest message) {
         return new RequestedOperation(
                 message.getOperationId(),
@@ -80,7 +77,6 @@ public final class NodeFrames {
                 .build();
     }
 
-    /** Encodes a list of groups. */
     public static Wire.GroupListings encode(List<GroupSummary> groups) {
         Wire.GroupListings.Builder message = Wire.GroupListings.newBuilder();
         groups.forEach(group -> message.addGroups(Wire.GroupListing.newBuilder()

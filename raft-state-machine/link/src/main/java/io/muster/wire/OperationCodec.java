@@ -18,7 +18,6 @@ public final class OperationCodec {
 
     private OperationCodec() {}
 
-    /** The message of an operation. */
     public static Wire.ClaimOperation encode(BrokerOperation operation) {
         return operation
                 .accept(new OperationEncoder(Wire.ClaimOperation.newBuilder()))
@@ -197,7 +196,6 @@ public final class OperationCodec {
                 message.hasTransactionEpoch() ? message.getTransactionEpoch() : TransactionalProducer.NO_EPOCH);
     }
 
-    /** The message of marks. */
     public static Wire.ClaimMarks encode(ClaimMarks marks) {
         return Wire.ClaimMarks.newBuilder()
                 .setCurrent(marks.current())
@@ -207,13 +205,11 @@ public final class OperationCodec {
                 .build();
     }
 
-    /** The marks of a message. */
     public static ClaimMarks decode(Wire.ClaimMarks message) {
         return new ClaimMarks(
                 message.getCurrent(), message.getKnownList(), message.getTakesOver(), message.getNamesTopics());
     }
 
-    /** The message of an outcome. */
     public static Wire.ClaimOutcome encode(BrokerOutcome outcome) {
         Wire.ClaimOutcome.Builder message = Wire.ClaimOutcome.newBuilder();
         outcome.accept(new OutcomeEncoder(message));

@@ -186,7 +186,6 @@ public final class NodeStatusCalls {
                 || SILENT_CONNECTION.matcher(failureReason(status)).find();
     }
 
-    /** The status of this node. */
     public CompletableFuture<NodeState> ofThisNode(boolean digests) {
         CompletableFuture<NodeState> state = digests
                 ? CallDeadlines.supply(this::stateWithDigests, digestThread)
