@@ -154,7 +154,7 @@ public final class AdminService implements BindableService, AutoCloseable {
                 .add(
                         AdminServiceGrpc.getListGroupsMethod(),
                         new ListGroupsCalls(
-                                shards.count(),
+                                shards,
                                 node,
                                 leaders,
                                 samples,

@@ -1,6 +1,5 @@
 package io.muster.session;
 
-import io.muster.cluster.ShardRouter;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
@@ -27,13 +26,11 @@ public final class CoordinatorSession implements GatewayReports, AutoCloseable {
     private final ConnectedGateway gateway;
     private final ConnectedGateways gateways;
     private final LocalShards shards;
-    private final ShardRouter router;
 
     public CoordinatorSession(ConnectedGateway gateway, ConnectedGateways gateways, LocalShards shards) {
         this.gateway = gateway;
         this.gateways = gateways;
         this.shards = shards;
-        this.router = new ShardRouter(shards.count());
     }
 
     /** Connects the gateway, and sends it the current state before returning. */
@@ -47,7 +44,7 @@ public final class CoordinatorSession implements GatewayReports, AutoCloseable {
      * @param timeoutMillis for how long the gateway waits for it
      */
     public void submit(Command command, long timeoutMillis, Consumer<CoordinatorAnswer> answer) {
-        ShardLeadership leadership = shards.leadership(router.shardOf(command.groupId()));
+        ShardLeadership leadership = shards.leadership(shards.shardOf(command.groupId()));
         if (!leadership.here()) {
             answer.accept(new CoordinatorAnswer.NotLeader(leadership));
             return;

@@ -1,6 +1,7 @@
 package io.muster.session;
 
 import io.muster.capacity.MemoryPlan;
+import io.muster.cluster.ShardRouter;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
 import io.muster.core.value.claim.ClaimMarks;
@@ -17,6 +18,10 @@ import java.util.function.Predicate;
 public interface LocalShards {
     /** Number of shards of the cluster, 1 or more. */
     int count();
+
+    default int shardOf(String groupId) {
+        return new ShardRouter(count()).shardOf(groupId);
+    }
 
     /** @param shard 0 to {@code count() - 1} */
     ShardLeadership leadership(int shard);

@@ -1,7 +1,6 @@
 package io.muster.session;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.muster.cluster.ShardRouter;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.value.claim.ClaimMarks;
@@ -151,7 +150,7 @@ final class PendingOperations {
     }
 
     ClaimMarks claimMarks(String groupId) {
-        return shards.claimMarks(shardOf(groupId));
+        return shards.claimMarks(shards.shardOf(groupId));
     }
 
     private static long timeoutMillis(BrokerOperation operation) {
@@ -164,12 +163,8 @@ final class PendingOperations {
         return operation.isFirstJoin() ? JOIN_TIMEOUT_MILLIS : TIMEOUT_MILLIS;
     }
 
-    private int shardOf(String groupId) {
-        return new ShardRouter(shards.count()).shardOf(groupId);
-    }
-
     private long termOf(String groupId) {
-        return shards.lastTermLed(shardOf(groupId));
+        return shards.lastTermLed(shards.shardOf(groupId));
     }
 
     private synchronized Operations operationsOf(ConnectedGateway gateway) {

@@ -6,7 +6,6 @@ import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.muster.cluster.ShardRouter;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.transport.ErrorDetails;
 import io.muster.session.LocalShards;
@@ -32,7 +31,7 @@ public record LeaderCalls(NodeIdentity self, LocalShards shards, AdminPeers peer
         if (groupId.isEmpty() || groupId.length() > Short.MAX_VALUE) {
             throw AdminErrors.invalid("group_id", "a group id has 1 to " + Short.MAX_VALUE + " characters");
         }
-        return new ShardRouter(shards.count()).shardOf(groupId);
+        return shards.shardOf(groupId);
     }
 
     /** For forwarding a stream; empty unless another known node leads. */

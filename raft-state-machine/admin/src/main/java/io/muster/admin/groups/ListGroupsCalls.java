@@ -11,7 +11,6 @@ import io.muster.admin.health.ForeignClaimSearch;
 import io.muster.admin.health.GroupOrder;
 import io.muster.admin.health.HealthTotals;
 import io.muster.admin.health.SampledGroups;
-import io.muster.cluster.ShardRouter;
 import io.muster.codec.value.ValueCodec;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
@@ -25,6 +24,7 @@ import io.muster.rpc.proto.AdminWire.ListGroupsResponse;
 import io.muster.runtime.query.GroupSelection;
 import io.muster.runtime.query.GroupSummary;
 import io.muster.security.GroupScope;
+import io.muster.session.LocalShards;
 import io.muster.wire.AdminGroupCodec;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 
 /** Lists the groups of all shards in pages. Each shard's leader joins its groups with their last samples. */
 public record ListGroupsCalls(
-        int shards,
+        LocalShards shards,
         LocalNode node,
         LeaderCalls leaders,
         SampledGroups samples,
@@ -64,7 +64,7 @@ public record ListGroupsCalls(
             return part.apply(forwarded.getAsInt());
         }
         Stream<CompletableFuture<ListGroupsResponse>> parts =
-                IntStream.range(0, shards).mapToObj(shard -> orMissing(shard, part.apply(shard)));
+                IntStream.range(0, shards.count()).mapToObj(shard -> orMissing(shard, part.apply(shard)));
         return CallDeadlines.all(parts).thenApply(all -> merge(all, request));
     }
 
@@ -129,9 +129,8 @@ public record ListGroupsCalls(
 
     /** Each prefix costs the leader a pass over its samples, so many of them give way to one list of all groups. */
     private List<String> prefixesToAsk(GroupScope scope, int shard) {
-        ShardRouter router = new ShardRouter(shards);
         List<String> prefixes = Stream.concat(
-                        scope.prefixes().stream(), scope.names().stream().filter(id -> router.shardOf(id) == shard))
+                        scope.prefixes().stream(), scope.names().stream().filter(id -> shards.shardOf(id) == shard))
                 .toList();
         return prefixes.size() > MAX_PREFIXES_TO_ASK ? List.of("") : prefixes;
     }
@@ -212,12 +211,11 @@ public record ListGroupsCalls(
     private ListGroupsResponse merge(List<ListGroupsResponse> parts, ListGroupsRequest request) {
         List<GroupListing> groups = next(parts.stream().flatMap(part -> part.getGroupsList().stream()), request);
         int size = Math.min(pageSize(request), groups.size());
-        ShardRouter router = new ShardRouter(shards);
         ListGroupsResponse.Builder page =
                 ListGroupsResponse.newBuilder().setTopic(request.getTopic()).setAllGroups(allGroups);
         parts.stream().flatMap(part -> part.getGapsList().stream()).distinct().forEach(page::addGaps);
         groups.subList(0, size)
-                .forEach(group -> page.addGroups(group.toBuilder().setShard(router.shardOf(group.getGroupId()))));
+                .forEach(group -> page.addGroups(group.toBuilder().setShard(shards.shardOf(group.getGroupId()))));
         parts.forEach(part -> page.addAllMissingShards(part.getMissingShardsList()));
         if (size < groups.size()) {
             page.setNextPageToken(PageTokens.after(groups.get(size - 1), request.getOrder()));

@@ -4,7 +4,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.muster.admin.finding.ForeignClaimFindings;
-import io.muster.cluster.ShardRouter;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.claim.ClaimLineage;
 import io.muster.core.value.claim.ClaimMarks;
@@ -66,7 +65,6 @@ public final class ForeignClaimSearch {
     private final RefusalTable refusals;
     private final InstantSource clock;
     private final Executor thread;
-    private final ShardRouter router;
     private final Map<String, Kind> found = new ConcurrentSkipListMap<>();
 
     /** When each live group without a claim was described. */
@@ -104,7 +102,6 @@ public final class ForeignClaimSearch {
         this.refusals = refusals;
         this.clock = clock;
         this.thread = thread;
-        this.router = new ShardRouter(shards.count());
     }
 
     /** Returns the fields of this node's facts that concern foreign claims. The future never fails. */
@@ -116,7 +113,7 @@ public final class ForeignClaimSearch {
         Map<Kind, ForeignClaims.Builder> byKind = new EnumMap<>(Kind.class);
         List<Integer> led = ledShards();
         found.forEach((groupId, kind) -> {
-            if (led.contains(router.shardOf(groupId))) {
+            if (led.contains(shards.shardOf(groupId))) {
                 ForeignClaims.Builder claims = byKind.computeIfAbsent(
                         kind, first -> ForeignClaims.newBuilder().setKind(first));
                 claims.setCount(claims.getCount() + 1);
@@ -145,7 +142,7 @@ public final class ForeignClaimSearch {
         return refresh(timeoutMillis)
                 .thenApplyAsync(
                         complete -> found.entrySet().stream()
-                                .filter(claim -> router.shardOf(claim.getKey()) == shard)
+                                .filter(claim -> shards.shardOf(claim.getKey()) == shard)
                                 .map(claim -> listing(claim.getKey(), claim.getValue()))
                                 .toList(),
                         thread);
@@ -210,7 +207,7 @@ public final class ForeignClaimSearch {
 
     private CompletableFuture<Boolean> describe(List<String> live, List<Integer> led) {
         Set<String> others = new HashSet<>(live);
-        others.removeIf(groupId -> !led.contains(router.shardOf(groupId)));
+        others.removeIf(groupId -> !led.contains(shards.shardOf(groupId)));
         led.forEach(shard -> knownGroupIds.apply(shard).forEach(others::remove));
         found.keySet().retainAll(others);
         unclaimedAtMillis.keySet().retainAll(others);
@@ -239,7 +236,7 @@ public final class ForeignClaimSearch {
 
     /** Classifies a claim by its mark, or returns empty if it may be this cluster's own. A restored cluster knows the marks of the one that it replaces. */
     private Optional<Kind> kindOf(String groupId, String mark) {
-        ClaimMarks own = shards.claimMarks(router.shardOf(groupId));
+        ClaimMarks own = shards.claimMarks(shards.shardOf(groupId));
         if (own.isForeign(mark)) {
             return Optional.of(ClaimLineage.supersedes(mark, own.current()) ? Kind.KIND_SUCCESSOR : Kind.KIND_BLOCKING);
         }

@@ -1,7 +1,6 @@
 package io.muster.admin.health;
 
 import io.muster.admin.report.TopicDrift;
-import io.muster.cluster.ShardRouter;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.LeaderSnapshot;
 import io.muster.runtime.port.BrokerOperations;
@@ -173,7 +172,7 @@ public final class HealthSampler {
                 .boxed()
                 .collect(Collectors.toSet());
         balancing.takeDue(ticks, ready::contains, maxGroups, maxPartitions).stream()
-                .collect(Collectors.groupingBy(new ShardRouter(shards.count())::shardOf))
+                .collect(Collectors.groupingBy(shards::shardOf))
                 .forEach((shard, groupIds) -> {
                     for (Step step : stepsOf(shard, groupIds)) {
                         if (!batch.silentShards.contains(shard)) {
@@ -207,9 +206,8 @@ public final class HealthSampler {
         if (!config.enabled()) {
             steps.clear();
         } else if (leadsAny) {
-            ShardRouter router = new ShardRouter(shards.count());
             discovery.list(
-                    groupId -> !inRound.contains(groupId) && leads(router.shardOf(groupId)), this::enqueueByShard);
+                    groupId -> !inRound.contains(groupId) && leads(shards.shardOf(groupId)), this::enqueueByShard);
         }
     }
 
@@ -218,8 +216,7 @@ public final class HealthSampler {
     }
 
     private void enqueueByShard(List<String> groupIds) {
-        ShardRouter router = new ShardRouter(shards.count());
-        groupIds.stream().collect(Collectors.groupingBy(router::shardOf)).forEach((shard, some) -> {
+        groupIds.stream().collect(Collectors.groupingBy(shards::shardOf)).forEach((shard, some) -> {
             if (leads(shard)) {
                 enqueue(shard, some);
             }
@@ -350,7 +347,7 @@ public final class HealthSampler {
 
     private void onFailure(String groupId, Throwable failure) {
         // A stopping node closes its stores while the sampler runs, so only a leader warns.
-        boolean leads = leads(new ShardRouter(shards.count()).shardOf(groupId));
+        boolean leads = leads(shards.shardOf(groupId));
         (leads ? failures.at(LOG, Level.WARN) : LOG.atDebug())
                 .addKeyValue("groupId", groupId)
                 .setCause(failure)

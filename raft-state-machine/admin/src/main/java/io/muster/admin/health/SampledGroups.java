@@ -1,6 +1,5 @@
 package io.muster.admin.health;
 
-import io.muster.cluster.ShardRouter;
 import io.muster.core.value.GroupState;
 import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.rpc.proto.AdminWire.HealthCounts;
@@ -75,11 +74,10 @@ public final class SampledGroups {
     /** Returns how many of the shard's groups have no sample, or 0 if this node does not lead the shard. */
     public int unsampled(int shard) {
         ShardLeadership leadership = shards.leadership(shard);
-        ShardRouter router = new ShardRouter(shards.count());
         return leadership.here()
                 ? (int) Stream.concat(
                                 leaders.apply(shard).groupIds().stream(),
-                                unseen.expected().filter(groupId -> router.shardOf(groupId) == shard))
+                                unseen.expected().filter(groupId -> shards.shardOf(groupId) == shard))
                         .filter(groupId -> find(groupId, leadership.term()).isEmpty())
                         .distinct()
                         .count()
