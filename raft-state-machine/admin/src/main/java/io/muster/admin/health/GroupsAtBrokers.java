@@ -49,12 +49,9 @@ public record GroupsAtBrokers(SamplerSetup setup, BrokerOperations gateways, Sam
             return completedFuture(Optional.empty());
         }
         String groupId = absent.group().id();
-        CompletableFuture<ObservedGroup> answer = new CompletableFuture<>();
-        gateways.start(
-                groupId,
-                QUESTION,
-                outcome -> answer.complete(
-                        outcome instanceof BrokerOutcome.Observed answered ? answered.group() : ObservedGroup.UNKNOWN));
+        CompletableFuture<ObservedGroup> answer = gateways.ask(groupId, QUESTION)
+                .thenApply(outcome ->
+                        outcome instanceof BrokerOutcome.Observed answered ? answered.group() : ObservedGroup.UNKNOWN);
         return (findsAll()
                         ? answer.completeOnTimeout(ObservedGroup.UNKNOWN, GATEWAYS_MILLIS, TimeUnit.MILLISECONDS)
                         : answer)

@@ -81,7 +81,7 @@ public record FirstCommits(LocalShards shards, BrokerOperations brokers) {
     private CompletableFuture<List<OffsetMove>> send(
             CommitCommand.Admit admit, ClaimIdentity identity, List<OffsetMove> moves) {
         BrokerOperation commit = new BrokerOperation.SetOffsets(identity, moves, true);
-        return ask(admit.groupId(), commit).thenApply(outcome -> {
+        return brokers.ask(admit.groupId(), commit).thenApply(outcome -> {
             if (!OwnOffsets.mayStillBeStored(commit, outcome)) {
                 settle(admit);
             }
@@ -95,16 +95,10 @@ public record FirstCommits(LocalShards shards, BrokerOperations brokers) {
     }
 
     CompletableFuture<List<PartitionOffsets>> read(String groupId, BrokerOperation.ReadOffsets read) {
-        return ask(groupId, read).thenApply(outcome -> {
+        return brokers.ask(groupId, read).thenApply(outcome -> {
             throwIfFailed(outcome);
             return ((BrokerOutcome.OffsetsRead) outcome).partitions();
         });
-    }
-
-    private CompletableFuture<BrokerOutcome> ask(String groupId, BrokerOperation operation) {
-        CompletableFuture<BrokerOutcome> answer = new CompletableFuture<>();
-        brokers.start(groupId, operation, answer::complete);
-        return answer;
     }
 
     private static void throwIfFailed(BrokerOutcome outcome) {

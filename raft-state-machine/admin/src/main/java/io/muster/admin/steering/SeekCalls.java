@@ -93,7 +93,8 @@ public record SeekCalls(LocalGroups groups, StartOffsets startOffsets, BrokerOpe
                     hasLevel ? position.skippedOffset() : PartitionOffsets.NONE,
                     searchMillis(position, timeoutMillis, left.getAsLong(), FIRST_COUNT_PERCENT),
                     false);
-            return read(group.id(), read)
+            return brokers.ask(group.id(), read)
+                    .thenApply(SeekCalls::offsetsOf)
                     .thenComposeAsync(
                             offsets -> {
                                 int searchMillis =
@@ -134,12 +135,6 @@ public record SeekCalls(LocalGroups groups, StartOffsets startOffsets, BrokerOpe
                 .thenApply(status -> SeekReports.withExpectedWarnings(status, preview).toBuilder()
                         .addAllAtRiskOnFailure(StartOffsets.uncommittedAmong(offsets.partitions()))
                         .build());
-    }
-
-    private CompletableFuture<BrokerOutcome.OffsetsRead> read(String groupId, BrokerOperation read) {
-        CompletableFuture<BrokerOutcome> outcome = new CompletableFuture<>();
-        brokers.start(groupId, read, outcome::complete);
-        return outcome.thenApply(SeekCalls::offsetsOf);
     }
 
     private static BrokerOutcome.OffsetsRead offsetsOf(BrokerOutcome outcome) {

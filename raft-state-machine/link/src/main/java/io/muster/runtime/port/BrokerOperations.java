@@ -2,6 +2,7 @@ package io.muster.runtime.port;
 
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Carries broker operations to the upstream cluster by way of a connected gateway. */
@@ -16,5 +17,12 @@ public interface BrokerOperations {
     /** The same for an operation that may come in thousands. */
     default void start(String groupId, BrokerOperation operation, Requester requester, Consumer<BrokerOutcome> report) {
         start(groupId, operation, report);
+    }
+
+    /** Starts an operation that has only one outcome, and completes with it on any thread. */
+    default CompletableFuture<BrokerOutcome> ask(String groupId, BrokerOperation operation) {
+        CompletableFuture<BrokerOutcome> outcome = new CompletableFuture<>();
+        start(groupId, operation, outcome::complete);
+        return outcome;
     }
 }
