@@ -193,10 +193,7 @@ final class ClusterChecks {
             }
         }
         LayoutChecks.addTo(results, warnings);
-        int gateways = report.reachable().stream()
-                .mapToInt(NodeState::getGateways)
-                .max()
-                .orElse(0);
+        int gateways = report.gateways();
         if (gateways == 0) {
             results.problem("no gateway is connected", "Start a process with the role gateway, or see its log.");
         }

@@ -37,6 +37,11 @@ public record ClusterReport(ClusterStatusResponse status, Map<String, Sample> fa
         return status.getNodesList().stream().filter(NodeState::getReachable).toList();
     }
 
+    /** The most gateways that are connected to one node. */
+    int gateways() {
+        return reachable().stream().mapToInt(NodeState::getGateways).max().orElse(0);
+    }
+
     /** Scripts wait for exit code 0 after each restart. Neither an unhealthy application nor the next node's old certificate may hold them up. */
     boolean hasRecentStart() {
         return facts.values().stream()

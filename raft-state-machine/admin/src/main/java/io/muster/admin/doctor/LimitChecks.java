@@ -4,7 +4,6 @@ import io.muster.codec.value.ValueCodec;
 import io.muster.core.limit.ServiceLimit;
 import io.muster.rpc.proto.AdminWire.CheckResult.Severity;
 import io.muster.rpc.proto.AdminWire.GatewayLimits;
-import io.muster.rpc.proto.AdminWire.NodeState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -39,11 +38,7 @@ final class LimitChecks {
                 .forEach(use -> byLimit.computeIfAbsent(use.getLimit(), unused -> new ArrayList<>())
                         .add(new Found(id, use, severity(use)))));
         byLimit.forEach((limit, found) -> add(ruleOf(limit), found, results));
-        int silent = report.reachable().stream()
-                        .mapToInt(NodeState::getGateways)
-                        .max()
-                        .orElse(0)
-                - gateways.size();
+        int silent = report.gateways() - gateways.size();
         results.okIfEmpty("no gateway reports a refusal in the last ten minutes"
                 + (silent > 0
                         ? "; " + silent + " gateway(s) run an older release or have just started, and report none"
