@@ -38,6 +38,12 @@ public final class CallDeadlines {
         return remainingMillis(LeaderCalls.TIMEOUT_MILLIS) / 5 * 4;
     }
 
+    /** A shard's part of a list, or {@code missing} if that part fails or leaves too little time for the answer. */
+    public static <T> CompletableFuture<T> partOr(CompletableFuture<T> part, T missing) {
+        return part.orTimeout(partMillis(remainingMillis(LeaderCalls.TIMEOUT_MILLIS)), TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> missing);
+    }
+
     /** How long to wait for the brokers, where their silence must not make this node look slow. */
     public static long brokersMillis() {
         return partMillis() / 2;

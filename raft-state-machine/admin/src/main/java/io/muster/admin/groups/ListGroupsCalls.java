@@ -33,7 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -63,8 +62,10 @@ public record ListGroupsCalls(
         if (forwarded.isPresent()) {
             return part.apply(forwarded.getAsInt());
         }
-        Stream<CompletableFuture<ListGroupsResponse>> parts =
-                IntStream.range(0, shards.count()).mapToObj(shard -> orMissing(shard, part.apply(shard)));
+        Stream<CompletableFuture<ListGroupsResponse>> parts = IntStream.range(0, shards.count())
+                .mapToObj(shard -> CallDeadlines.partOr(
+                        part.apply(shard),
+                        ListGroupsResponse.newBuilder().addMissingShards(shard).build()));
         return CallDeadlines.all(parts).thenApply(all -> merge(all, request));
     }
 
@@ -197,15 +198,6 @@ public record ListGroupsCalls(
                 .sorted(order)
                 .limit(pageSize(request) + 1L)
                 .toList();
-    }
-
-    private static CompletableFuture<ListGroupsResponse> orMissing(
-            int shard, CompletableFuture<ListGroupsResponse> part) {
-        return part.orTimeout(
-                        CallDeadlines.partMillis(CallDeadlines.remainingMillis(LeaderCalls.TIMEOUT_MILLIS)),
-                        TimeUnit.MILLISECONDS)
-                .exceptionally(failure ->
-                        ListGroupsResponse.newBuilder().addMissingShards(shard).build());
     }
 
     private ListGroupsResponse merge(List<ListGroupsResponse> parts, ListGroupsRequest request) {

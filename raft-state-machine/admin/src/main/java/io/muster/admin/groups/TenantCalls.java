@@ -18,7 +18,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,14 +42,11 @@ public record TenantCalls(LocalNode node, LeaderCalls leaders) {
         if (forwarded.isPresent()) {
             return listShard(forwarded.getAsInt(), request);
         }
-        long millis = CallDeadlines.partMillis(CallDeadlines.remainingMillis(LeaderCalls.TIMEOUT_MILLIS));
-        return CallDeadlines.all(allShards()
-                        .mapToObj(shard -> listShard(shard, request)
-                                .orTimeout(millis, TimeUnit.MILLISECONDS)
-                                .exceptionally(failure -> ListTenantsResponse.newBuilder()
-                                        .addMissingShards(shard)
-                                        .build())))
-                .thenApply(TenantCalls::merge);
+        Stream<CompletableFuture<ListTenantsResponse>> parts = allShards()
+                .mapToObj(shard -> CallDeadlines.partOr(
+                        listShard(shard, request),
+                        ListTenantsResponse.newBuilder().addMissingShards(shard).build()));
+        return CallDeadlines.all(parts).thenApply(TenantCalls::merge);
     }
 
     private CompletableFuture<ListTenantsResponse> listShard(int shard, ListTenantsRequest request) {

@@ -83,17 +83,16 @@ public record NodeCalls(
     }
 
     /** The first change stores this node's list for all. A node whose own entry differs could not start again. */
-    private CompletableFuture<Void> requireEqualFiles(NodeDirectory current, Set<String> up) {
+    private CompletableFuture<?> requireEqualFiles(NodeDirectory current, Set<String> up) {
         Set<String> others = current.isStored() ? Set.of() : up;
-        return CompletableFuture.allOf(others.stream()
+        return CallDeadlines.all(others.stream()
                 .filter(id -> !id.equals(self.nodeId()))
                 .map(id -> peers.ask(
                                 id,
                                 AdminServiceGrpc.getListNodesMethod(),
                                 AdminWire.ListNodesRequest.getDefaultInstance(),
                                 CallDeadlines.remainingMillis(LeaderCalls.TIMEOUT_MILLIS))
-                        .thenAccept(theirs -> requireEqualFile(current, id, theirs)))
-                .toArray(CompletableFuture<?>[]::new));
+                        .thenAccept(theirs -> requireEqualFile(current, id, theirs))));
     }
 
     private void requireEqualFile(NodeDirectory current, String otherId, ListNodesResponse theirs) {
