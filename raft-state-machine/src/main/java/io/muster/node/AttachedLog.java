@@ -9,16 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** A shard's log in the Raft server that runs at the moment, if one does. */
-final class AttachedLog implements ReplicatedLog {
+record AttachedLog(int shard, Supplier<Optional<RatisNode>> server) implements ReplicatedLog {
     private static final ProposalOutcome STOPPED = new ProposalOutcome.Unknown("the coordinator is stopped");
-
-    private final int shard;
-    private final Supplier<Optional<RatisNode>> server;
-
-    AttachedLog(int shard, Supplier<Optional<RatisNode>> server) {
-        this.shard = shard;
-        this.server = server;
-    }
 
     @Override
     public CompletableFuture<ProposalOutcome> propose(LogEntry entry) {

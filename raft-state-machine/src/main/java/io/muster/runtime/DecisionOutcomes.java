@@ -26,34 +26,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Updates a group and answers its commands once a decision is applied, is too large, or fails. Confined to the shard's thread. */
-final class DecisionOutcomes {
+record DecisionOutcomes(
+        TermExecutor term,
+        GroupMailboxes mailboxes,
+        LoadedGroups groups,
+        GroupTimers timers,
+        EffectRunner effects,
+        FailingGroups failing,
+        ShardCounters counters) {
     static final String FAILED = "The coordinator failed to decide on the request; its log says why.";
     private static final Logger LOG = LoggerFactory.getLogger(DecisionOutcomes.class);
-
-    private final TermExecutor term;
-    private final GroupMailboxes mailboxes;
-    private final LoadedGroups groups;
-    private final GroupTimers timers;
-    private final EffectRunner effects;
-    private final FailingGroups failing;
-    private final ShardCounters counters;
-
-    DecisionOutcomes(
-            TermExecutor term,
-            GroupMailboxes mailboxes,
-            LoadedGroups groups,
-            GroupTimers timers,
-            EffectRunner effects,
-            FailingGroups failing,
-            ShardCounters counters) {
-        this.term = term;
-        this.mailboxes = mailboxes;
-        this.groups = groups;
-        this.timers = timers;
-        this.effects = effects;
-        this.failing = failing;
-        this.counters = counters;
-    }
 
     /** @param position of the decision in the entry with this token */
     void conclude(Proposed proposed, ProposalOutcome outcome, Token entry, int position) {

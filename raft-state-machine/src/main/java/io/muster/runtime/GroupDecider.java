@@ -21,29 +21,13 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Builds the decision context and calls the engine. Confined to the shard's thread. */
-final class GroupDecider {
-    private final GroupEngine engine;
-    private final CoordinatorConfig config;
-    private final ShardPorts ports;
-    private final ShardTopics topics;
-    private final ShardChanges changes;
-    private final LogicalClock logicalClock;
-
-    GroupDecider(
-            GroupEngine engine,
-            CoordinatorConfig config,
-            ShardPorts ports,
-            ShardTopics topics,
-            ShardChanges changes,
-            LogicalClock logicalClock) {
-        this.engine = engine;
-        this.config = config;
-        this.ports = ports;
-        this.topics = topics;
-        this.changes = changes;
-        this.logicalClock = logicalClock;
-    }
-
+record GroupDecider(
+        GroupEngine engine,
+        CoordinatorConfig config,
+        ShardPorts ports,
+        ShardTopics topics,
+        ShardChanges changes,
+        LogicalClock logicalClock) {
     /** @throws RuntimeException if there is a defect, or the store cannot be read; nothing is changed then */
     Decision decide(GroupMailbox mailbox, List<PendingCommand> commands) {
         int featureLevel = changes.featureLevel();

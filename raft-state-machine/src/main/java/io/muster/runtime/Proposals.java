@@ -20,28 +20,14 @@ import java.util.concurrent.CompletableFuture;
  * Proposes a leader's entries, and tracks each decision until it is applied, rejected by the guard, or of unknown outcome. Confined to
  * the shard's thread.
  */
-final class Proposals {
+record Proposals(
+        TermExecutor term,
+        ReplicatedLog log,
+        LogicalClock logicalClock,
+        DecisionOutcomes outcomes,
+        ShardCounters counters) {
     /** A decision whose records are in flight. */
     record Proposed(GroupMailbox mailbox, PendingReplies replies, GroupBatch batch) {}
-
-    private final TermExecutor term;
-    private final ReplicatedLog log;
-    private final LogicalClock logicalClock;
-    private final DecisionOutcomes outcomes;
-    private final ShardCounters counters;
-
-    Proposals(
-            TermExecutor term,
-            ReplicatedLog log,
-            LogicalClock logicalClock,
-            DecisionOutcomes outcomes,
-            ShardCounters counters) {
-        this.term = term;
-        this.log = log;
-        this.logicalClock = logicalClock;
-        this.outcomes = outcomes;
-        this.counters = counters;
-    }
 
     /**
      * Proposes one entry for all decisions. An oversized entry is split immediately, so decisions that fit do not wait for those that

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Background passes over a shard that handle what no request would: groups whose clients died, claims without a group, and expired
  * histories. Confined to the shard's thread.
  */
-final class ShardSweeper {
+record ShardSweeper(TermExecutor term, CoordinatorConfig config, ShardPorts ports, GroupMailboxes mailboxes) {
     private static final Logger LOG = LoggerFactory.getLogger(ShardSweeper.class);
     private static final long MAX_SWEEP_INTERVAL_MILLIS = 3_600_000;
 
@@ -32,20 +32,8 @@ final class ShardSweeper {
 
     private static final int MAX_HISTORIES_PER_SWEEP = 500;
 
-    private final TermExecutor term;
-    private final CoordinatorConfig config;
-    private final ShardPorts ports;
-    private final GroupMailboxes mailboxes;
-
     /** The groups that do not exist, but have a claim or an expired history. */
     private record Remnants(List<String> claimed, List<String> expired) {}
-
-    ShardSweeper(TermExecutor term, CoordinatorConfig config, ShardPorts ports, GroupMailboxes mailboxes) {
-        this.term = term;
-        this.config = config;
-        this.ports = ports;
-        this.mailboxes = mailboxes;
-    }
 
     /** Scans the store in the background until that succeeds, and passes the result to {@code then} on the shard's thread. */
     <T> void scan(Supplier<T> scan, Consumer<T> then) {

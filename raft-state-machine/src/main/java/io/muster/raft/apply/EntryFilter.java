@@ -17,21 +17,16 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 /**
  * Controls which entries enter a shard's log and which are skipped. A committed entry that cannot be applied would stop every node at
  * every start. So only this process's own proposals are appended, and only after they have been parsed.
+ *
+ * @param self the client id of this process's own proposals
  */
-public final class EntryFilter {
+public record EntryFilter(int shard, ClientId self, Set<SkippedEntry> skipped) {
     /** Changes nothing, whoever appends it: a node that waits for an entry in order to catch up proposes this one. */
     public static final ByteString EMPTY_ENTRY =
             UnsafeByteOperations.unsafeWrap(LogEntryCodec.encode(new LogEntry(0, 0, List.of())));
 
-    private final int shard;
-    private final ClientId self;
-    private final Set<SkippedEntry> skipped;
-
-    /** @param self the client id of this process's own proposals */
-    public EntryFilter(int shard, ClientId self, Set<SkippedEntry> skipped) {
-        this.shard = shard;
-        this.self = self;
-        this.skipped = SafeCopies.setOf(skipped);
+    public EntryFilter {
+        skipped = SafeCopies.setOf(skipped);
     }
 
     /** The filter has kept an entry out of the log. */
@@ -39,10 +34,6 @@ public final class EntryFilter {
         RefusedException(String reason) {
             super(reason);
         }
-    }
-
-    int shard() {
-        return shard;
     }
 
     /** Why a request is not appended; empty if it is. */

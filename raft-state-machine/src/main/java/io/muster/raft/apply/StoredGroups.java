@@ -16,15 +16,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The groups of a shard as its store has them. */
-public final class StoredGroups implements AppliedGroups {
-    private final Supplier<ShardStore> store;
-
-    /** @param store the shard's store of the moment: an installed snapshot brings another one */
-    public StoredGroups(Supplier<ShardStore> store) {
-        this.store = store;
-    }
-
+/**
+ * The groups of a shard as its store has them.
+ *
+ * @param store the shard's store of the moment: an installed snapshot brings another one
+ */
+public record StoredGroups(Supplier<ShardStore> store) implements AppliedGroups {
     @Override
     public StoredGroup load(String groupId) {
         return StoredRecords.load(store.get(), groupId);

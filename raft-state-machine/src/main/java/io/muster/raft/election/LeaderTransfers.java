@@ -22,7 +22,7 @@ import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the node that should lead one shard, and hands the leadership over to it. Any thread. */
-public final class LeaderTransfers {
+public record LeaderTransfers(int shard, RaftServer.Division division, RaftPeers peers) {
     private static final long TRANSFER_TIMEOUT_MILLIS = 5_000;
 
     /** Entries that a healthy follower may lack under load. */
@@ -30,16 +30,6 @@ public final class LeaderTransfers {
 
     /** Many heartbeats, so that a slow follower counts as live too. */
     private static final long LIVE_MILLIS = 3_000;
-
-    private final int shard;
-    private final RaftServer.Division division;
-    private final RaftPeers peers;
-
-    public LeaderTransfers(int shard, RaftServer.Division division, RaftPeers peers) {
-        this.shard = shard;
-        this.division = division;
-        this.peers = peers;
-    }
 
     /** Whether no other node could lead. */
     public boolean isAlone() {

@@ -17,7 +17,7 @@ import org.apache.ratis.server.protocol.TermIndex;
  * Checks a shard's files for consistency before Ratis opens them. The log must contain the store's applied index in the same term; this
  * detects a foreign store or a restored log.
  */
-public final class StoreCheck {
+public record StoreCheck(ShardDirectories directories, StoreFactory stores) {
     /**
      * What was found, and why if something is wrong.
      *
@@ -47,14 +47,6 @@ public final class StoreCheck {
 
     private static final Finding NOTHING = new Finding(Condition.NOTHING, "");
     private static final Finding COMPLETE = new Finding(Condition.COMPLETE, "");
-
-    private final ShardDirectories directories;
-    private final StoreFactory stores;
-
-    public StoreCheck(ShardDirectories directories, StoreFactory stores) {
-        this.directories = directories;
-        this.stores = stores;
-    }
 
     /**
      * Changes nothing but the names of a half-replaced store.

@@ -26,20 +26,13 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 
-/** The voters of one shard, which follow the directory in that shard's own log. */
-public final class ShardVoters {
+/**
+ * The voters of one shard, which follow the directory in that shard's own log.
+ *
+ * @param clientId the one whose entries {@code EntryFilter} accepts
+ */
+public record ShardVoters(RaftServer.Division division, ShardStateMachine machine, ClientId clientId) {
     private static final long STORE_SECONDS = 10;
-
-    private final RaftServer.Division division;
-    private final ShardStateMachine machine;
-    private final ClientId clientId;
-
-    /** @param clientId the one whose entries {@code EntryFilter} accepts */
-    public ShardVoters(RaftServer.Division division, ShardStateMachine machine, ClientId clientId) {
-        this.division = division;
-        this.machine = machine;
-        this.clientId = clientId;
-    }
 
     /** The member ids in a shard's latest configuration, committed or not. During a change these are the new voters. */
     public static Set<String> of(RaftServer.Division division) {

@@ -28,24 +28,12 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  *       a follower for the sender, and its own start then fails.
  *   <li>Pre-votes while the disk hangs. This node could not store the vote that it promises.
  * </ul>
+ *
+ * @param selfId this node's member id
+ * @param isOpen whether a shard's start is complete
  */
-public final class MemberGuard implements ServerInterceptor {
-    private final String selfId;
-    private final KnownNodes nodes;
-    private final Predicate<RaftGroupId> isOpen;
-    private final BooleanSupplier diskHung;
-
-    /**
-     * @param selfId this node's member id
-     * @param isOpen whether a shard's start is complete
-     */
-    public MemberGuard(String selfId, KnownNodes nodes, Predicate<RaftGroupId> isOpen, BooleanSupplier diskHung) {
-        this.selfId = selfId;
-        this.nodes = nodes;
-        this.isOpen = isOpen;
-        this.diskHung = diskHung;
-    }
-
+public record MemberGuard(String selfId, KnownNodes nodes, Predicate<RaftGroupId> isOpen, BooleanSupplier diskHung)
+        implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
