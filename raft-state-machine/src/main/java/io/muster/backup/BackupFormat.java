@@ -1,8 +1,6 @@
 package io.muster.backup;
 
 import io.muster.core.limit.MessageSizeLimits;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /** The file's layout: the magic, the format's version, frames that each follow their length, and the SHA-256 of all that. */
 final class BackupFormat {
@@ -25,12 +23,4 @@ final class BackupFormat {
     static final int MAX_FRAME_BYTES = 2 * FRAME_BYTES + MessageSizeLimits.DEFAULT.entryBytes();
 
     private BackupFormat() {}
-
-    static MessageDigest newDigest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
-    }
 }

@@ -5,6 +5,7 @@ import io.muster.backup.proto.BackupWire;
 import io.muster.codec.RestoredRecords;
 import io.muster.core.message.FeatureLevel;
 import io.muster.storage.AppliedIndex;
+import io.muster.storage.StoreDigest;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -22,7 +23,7 @@ import java.util.List;
 /** Reads and checks a backup file. Holds one frame in memory. */
 public final class BackupReader {
     private final Path file;
-    private final MessageDigest digest = BackupFormat.newDigest();
+    private final MessageDigest digest = StoreDigest.sha256();
     private final DataInputStream in;
     private long groups;
 

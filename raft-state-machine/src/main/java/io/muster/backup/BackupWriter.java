@@ -4,6 +4,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.muster.backup.proto.BackupWire;
 import io.muster.codec.StoredRecords;
 import io.muster.storage.ShardStore;
+import io.muster.storage.StoreDigest;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,7 +15,7 @@ import java.util.List;
 
 /** Writes a backup file. Holds one frame in memory. */
 public final class BackupWriter {
-    private final MessageDigest digest = BackupFormat.newDigest();
+    private final MessageDigest digest = StoreDigest.sha256();
     private final DataOutputStream out;
     private BackupWire.Entries.Builder pending = BackupWire.Entries.newBuilder();
     private int pendingBytes;

@@ -5,7 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /** Computes {@link ShardStore#digest()}: SHA-256 over all keys and values with their lengths, in key order. */
-final class StoreDigest {
+public final class StoreDigest {
     private StoreDigest() {}
 
     static byte[] of(ShardStore store) {
@@ -22,7 +22,8 @@ final class StoreDigest {
         digest.update(bytes);
     }
 
-    private static MessageDigest sha256() {
+    /** A new digest. The checksum of a backup file is one too. */
+    public static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
