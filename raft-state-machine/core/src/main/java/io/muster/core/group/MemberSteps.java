@@ -3,7 +3,6 @@ package io.muster.core.group;
 import io.muster.core.message.CurrentAssignment;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.MemberHeartbeat;
-import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
 import io.muster.core.value.TimerKey;
@@ -15,11 +14,7 @@ public final class MemberSteps {
     /** Whether its response may wait for a hand-over. If that takes longer than the interval, librdkafka gives up and the Java client spins. */
     public static boolean mayHold(GroupDraft draft, MemberHeartbeat heartbeat) {
         return heartbeat.delivery().minIntervalMillis() <= MemberHeartbeat.Delivery.SHORTEST
-                && !GroupConfigs.allowsShortInterval(
-                        draft.group(),
-                        heartbeat,
-                        draft.context().config(),
-                        draft.context().featureLevel());
+                && !draft.allowsShortInterval(heartbeat);
     }
 
     /**

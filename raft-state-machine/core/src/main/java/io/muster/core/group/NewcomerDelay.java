@@ -88,12 +88,7 @@ public final class NewcomerDelay {
     }
 
     private static boolean allowsShortInterval(GroupDraft draft, Arrival arrival) {
-        return arrival.command() instanceof MemberHeartbeat heartbeat
-                && GroupConfigs.allowsShortInterval(
-                        draft.group(),
-                        heartbeat,
-                        draft.context().config(),
-                        draft.context().featureLevel());
+        return arrival.command() instanceof MemberHeartbeat heartbeat && draft.allowsShortInterval(heartbeat);
     }
 
     /** Called when the removal of these members has raised the group epoch. */

@@ -8,6 +8,7 @@ import io.muster.core.message.Effect;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.KeepAlives;
+import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.state.Decision.Reply;
 import io.muster.core.value.GroupError;
@@ -92,6 +93,11 @@ public final class GroupDraft {
     /** The group's effective value of a config of {@link GroupConfigs} that is an int. */
     public int config(String name) {
         return GroupConfigs.effective(group, name, context.config());
+    }
+
+    /** See {@link GroupConfigs#allowsShortInterval}. */
+    public boolean allowsShortInterval(MemberHeartbeat heartbeat) {
+        return GroupConfigs.allowsShortInterval(group, heartbeat, context.config(), context.featureLevel());
     }
 
     public void emit(GroupRecord record) {
