@@ -144,21 +144,17 @@ public final class RocksShardStore implements ShardStore {
     private void readInternalKeys() throws RocksDBException {
         try {
             byte[] format = db.get(FORMAT_KEY);
-            if (format == null) {
-                if (!readOnly) {
-                    db.put(
-                            writeOptions,
-                            FORMAT_KEY,
-                            ByteBuffer.allocate(Long.BYTES)
-                                    .putLong(FORMAT_VERSION)
-                                    .array());
-                }
-            } else {
+            if (format != null) {
                 long version = internalValue(format, Long.BYTES).getLong();
                 if (version > FORMAT_VERSION) {
                     throw new StoreException("store " + directory + " has format " + version
                             + ", this version knows formats up to " + FORMAT_VERSION);
                 }
+            } else if (!readOnly) {
+                db.put(
+                        writeOptions,
+                        FORMAT_KEY,
+                        ByteBuffer.allocate(Long.BYTES).putLong(FORMAT_VERSION).array());
             }
             byte[] index = db.get(APPLIED_KEY);
             if (index != null) {

@@ -9,7 +9,6 @@ import io.muster.raft.files.StoreFactory;
 import io.muster.raft.peer.PeerState;
 import java.io.IOException;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -114,10 +113,9 @@ public final class ShardRecovery {
 
     /** The state that this node reports for a shard that is not open. */
     public PeerState state(ShardDirectories directories) throws IOException {
-        Optional<TermIndex> last = Optional.ofNullable(lostVotes.get(directories.group()));
-        if (last.isPresent()) {
-            return new PeerState(
-                    PeerState.Kind.VOTE_LOST, last.get().getTerm(), last.get().getIndex());
+        TermIndex last = lostVotes.get(directories.group());
+        if (last != null) {
+            return new PeerState(PeerState.Kind.VOTE_LOST, last.getTerm(), last.getIndex());
         }
         return directories.isLost() ? PeerState.LOST : PeerState.NOTHING;
     }
