@@ -65,7 +65,7 @@ class ReleaseTest {
         assertThat(Matches.of(
                         "<version>(90.*)<",
                         shell("git ls-files '*pom.xml' | xargs cat").output()))
-                .hasSize(8)
+                .hasSize(10)
                 .containsOnly("90.1.0");
         assertVersionFollowsChangelog(repository);
         assertThat(repository.resolve("target/built-from"))
