@@ -8,6 +8,7 @@ import io.muster.rpc.proto.AdminWire.GroupExplanation;
 import io.muster.rpc.proto.AdminWire.GroupHealth;
 import io.muster.rpc.proto.AdminWire.GroupLoad;
 import io.muster.runtime.ModelSituation.Side;
+import io.muster.testing.SideBySide;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,15 +31,24 @@ final class VerdictsTest {
 
     @TestFactory
     Stream<DynamicTest> situation_getsTheVerdictAndTheAdviceOfAnEngineer() throws IOException {
-        return Stream.of(Files.readString(TABLE).split("\n= ", -1)).skip(1).flatMap(text -> {
-            List<String> lines = text.lines()
-                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .toList();
-            return Stream.of(Side.values())
-                    .filter(side -> isFor(side, lines.get(0)))
-                    .map(side -> DynamicTest.dynamicTest(lines.get(0) + ", " + side, () -> new Run(side).play(lines)));
-        });
+        List<Case> cases = Stream.of(Files.readString(TABLE).split("\n= ", -1))
+                .skip(1)
+                .map(text -> text.lines()
+                        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                        .toList())
+                .flatMap(lines -> Stream.of(Side.values())
+                        .filter(side -> isFor(side, lines.get(0)))
+                        .map(side -> new Case(lines, side)))
+                .toList();
+        // The table takes longer than all other tests of this module together.
+        return SideBySide.tests(
+                2,
+                cases,
+                each -> each.lines().get(0) + ", " + each.side(),
+                each -> new Run(each.side()).play(each.lines()));
     }
+
+    private record Case(List<String> lines, Side side) {}
 
     private static boolean isFor(Side side, String line) {
         return !line.contains("@") || line.contains("@" + side.name().toLowerCase(Locale.ROOT));

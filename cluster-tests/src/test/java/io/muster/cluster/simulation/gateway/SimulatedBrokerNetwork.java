@@ -95,8 +95,8 @@ final class SimulatedBrokerNetwork implements BrokerNetwork {
             ApiKeys api = builder.apiKey();
             short version = (short) Math.min(builder.latestAllowedVersion(), BrokerModel.maxVersion(api));
             // Commits are rare here, and a late one does the most harm.
-int latePercent = api == ApiKeys.OFFSET_COMMIT ? 60 : 2;
-socket.stall(time.chance(latePercent) ? time.pick(MAX_STALL_MILLIS) : stalledUntil - time.now());
+            int latePercent = api == ApiKeys.OFFSET_COMMIT ? 60 : 2;
+            socket.stall(time.chance(latePercent) ? time.pick(MAX_STALL_MILLIS) : stalledUntil - time.now());
             CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
             socket.send(labelled(builder.build(version).data()), version, answer);
             Future<?> timeout = timers.after(time.chance(2) ? 1 : timeoutMillis, socket::close);
