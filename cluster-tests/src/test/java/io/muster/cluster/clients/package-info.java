@@ -1,4 +1,4 @@
-/** Ordinary Kafka clients behind Muster's gateways, and what they must not notice. May use {@code ..cluster.kafka} and {@code ..cluster.nodes}. */
+/** Ordinary Kafka clients and tools behind Muster's gateways, while nothing fails. */
 @NullMarked
 package io.muster.cluster.clients;
 
