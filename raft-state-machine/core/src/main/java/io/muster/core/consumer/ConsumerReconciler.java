@@ -34,7 +34,7 @@ record ConsumerReconciler(ClaimRules claims) {
         // A further step would forget the epoch that the member still has, and this response may be lost too.
         PartitionReconciliation.Step step = heartbeat.repeated() && heartbeat.memberEpoch() < before.epoch()
                 ? new PartitionReconciliation.Step(before.current(), false)
-                : next(draft, before, heartbeat.ownedPartitions());
+                : next(draft, before, ownedBy(before, heartbeat));
         boolean waits = step.withheld()
                 && arrival.mayWait()
                 && !Disconnects.shortensHeartbeatInterval(draft)
@@ -53,6 +53,16 @@ record ConsumerReconciler(ClaimRules claims) {
                     partitions -> NamedPartitions.of(draft).named(partitions).active());
             draft.reply(index, answer(draft, heartbeat, before, step.current()));
         }
+    }
+
+    /**
+     * What the heartbeat proves that the member owns; null if it proves nothing. Until librdkafka knows the topics of its first assignment, it
+     * lists no partitions. It takes them up all the same, and reads them until it has been told to revoke them.
+     */
+    private static @Nullable Partitions<UUID> ownedBy(ConsumerMember member, ConsumerHeartbeat heartbeat) {
+        Partitions<UUID> listed = heartbeat.ownedPartitions();
+        boolean followsJoin = !heartbeat.joins() && member.current().previousMemberEpoch() == 0;
+        return followsJoin && listed != null && listed.isEmpty() ? null : listed;
     }
 
     /**
