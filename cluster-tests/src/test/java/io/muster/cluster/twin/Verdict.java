@@ -19,6 +19,7 @@ final class Verdict {
     static final String AS_ON_KAFKA = "as on Kafka";
 
     private static final String UNEXPLAINED = "UNEXPLAINED";
+    private static final int MAX_FACTS = 40;
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss.S").withZone(ZoneId.systemDefault());
 
@@ -111,7 +112,20 @@ final class Verdict {
     public String toString() {
         return group + (unexplained().isEmpty() ? "" : " IS WORSE ON MUSTER") + "\n"
                 + report("Kafka", kafka, onKafka, harm -> cause(harm, kafka).orElse("Kafka's own"))
-                + report("Muster", muster, onMuster, this::reason);
+                + report("Muster", muster, onMuster, this::reason)
+                + unexplained().stream().limit(1).map(this::factsAround).collect(Collectors.joining());
+    }
+
+    /** A failed run's journals may be out of reach, as in CI. Of the records that were read, it has only the harmed one. */
+    private String factsAround(Harm harm) {
+        return muster.of(Fact.Kind.values()).stream()
+                .filter(fact -> fact.kind() != Fact.Kind.WRITTEN && fact.concerns(harm.partition()))
+                .filter(fact -> fact.kind() != Fact.Kind.READ || fact.offset() == harm.amount())
+                .filter(fact -> harm.fromMillis() - Suspect.SOON_MILLIS / 2 <= fact.millis()
+                        && fact.millis() <= harm.toMillis() + Suspect.SOON_MILLIS / 2)
+                .limit(MAX_FACTS)
+                .map(fact -> "      %s %s%n".formatted(TIME.format(Instant.ofEpochMilli(fact.millis())), fact))
+                .collect(Collectors.joining());
     }
 
     private String report(String side, TwinJournal journal, List<Harm> harms, Function<Harm, String> reason) {
