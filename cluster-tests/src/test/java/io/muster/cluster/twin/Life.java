@@ -66,11 +66,14 @@ record Life(long seed, Map<String, ClientKind> groups, List<Step> steps) {
             steps.add(new Step(random.nextInt(MILLIS), Action.RESTART_FOLLOWER));
         }
         steps.add(new Step(MILLIS, Action.BEGIN_CALM));
-        // The new owners have time for an automatic commit.
-        groups.keySet()
-                .forEach(name ->
-                        steps.add(new Step(MILLIS + random.nextInt(CALM_MILLIS / 4), name, Action.RESTART_MEMBER)));
-        steps.add(new Step(MILLIS + CALM_MILLIS, Action.END_CALM));
+        // The new owners have time for an automatic commit. The classic groups go first, because a rejoin is judged by
+        // its length, and
+        // the starts of all other clients would take the CPUs from it.
+        groups.forEach((name, client) -> steps.add(new Step(
+                MILLIS + (client.isClassic() ? 0 : CALM_MILLIS) + random.nextInt(CALM_MILLIS / 4),
+                name,
+                Action.RESTART_MEMBER)));
+        steps.add(new Step(MILLIS + 2 * CALM_MILLIS, Action.END_CALM));
         steps.sort(Comparator.comparingInt(Step::millis));
         return new Life(seed, groups, steps);
     }

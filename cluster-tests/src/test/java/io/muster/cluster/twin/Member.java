@@ -35,7 +35,7 @@ final class Member {
     }
 
     private void supervise() {
-        if (!twin.client().isLibrdkafka()) {
+        if (!twin.client().isLibrdkafka() && !twin.client().isClassic()) {
             yieldToServers();
         }
         do {
@@ -50,8 +50,9 @@ final class Member {
     }
 
     /**
-     * The Java client spins while its join waits. On its own host that would not slow down the server that it waits for. So this thread
-     * gets a low priority, which on Linux the client's threads inherit.
+     * With the new protocols, the Java client spins while its join waits. On its own host that would not slow down the server that it waits
+     * for. So this thread gets a low priority, which on Linux the client's threads inherit. A classic client does not spin, and would
+     * only wait for the CPU in the middle of its rejoin.
      */
     private static void yieldToServers() {
         try {
