@@ -22,7 +22,9 @@ import java.util.stream.Stream;
 record Life(long seed, Map<String, ClientKind> groups, List<Step> steps) {
     static final int MILLIS = 70_000;
 
-    private static final int CALM_MILLIS = 8_000;
+    /** One of the calm stretch's two waves of restarts. It leaves the new owners time for an automatic commit. */
+    private static final int WAVE_MILLIS = 8_000;
+
     private static final int FIRST_MOMENT_MILLIS = 6_000;
     private static final int MOMENT_MILLIS = 4_000;
 
@@ -66,14 +68,13 @@ record Life(long seed, Map<String, ClientKind> groups, List<Step> steps) {
             steps.add(new Step(random.nextInt(MILLIS), Action.RESTART_FOLLOWER));
         }
         steps.add(new Step(MILLIS, Action.BEGIN_CALM));
-        // The new owners have time for an automatic commit. The classic groups go first, because a rejoin is judged by
-        // its length, and
-        // the starts of all other clients would take the CPUs from it.
+        // The classic groups go first, because a rejoin is judged by its length, and the starts of all other clients
+        // would take the CPUs from it.
         groups.forEach((name, client) -> steps.add(new Step(
-                MILLIS + (client.isClassic() ? 0 : CALM_MILLIS) + random.nextInt(CALM_MILLIS / 4),
+                MILLIS + (client.isClassic() ? 0 : WAVE_MILLIS) + random.nextInt(WAVE_MILLIS / 4),
                 name,
                 Action.RESTART_MEMBER)));
-        steps.add(new Step(MILLIS + 2 * CALM_MILLIS, Action.END_CALM));
+        steps.add(new Step(MILLIS + 2 * WAVE_MILLIS, Action.END_CALM));
         steps.sort(Comparator.comparingInt(Step::millis));
         return new Life(seed, groups, steps);
     }
