@@ -4,6 +4,7 @@ import io.grpc.ServerInterceptors;
 import io.muster.admin.AdminService;
 import io.muster.admin.StoppedCoordinatorInterceptor;
 import io.muster.admin.call.NodeEnvironment;
+import io.muster.admin.health.Liveness;
 import io.muster.admin.health.SamplerSetup;
 import io.muster.capacity.DiskState;
 import io.muster.capacity.DiskWatch;
@@ -289,6 +290,10 @@ final class CoordinatorNode implements AutoCloseable {
     /** The groups of the shards that this node leads, as last sampled. */
     List<GroupListing> sampledGroups() {
         return admin.sampledGroups();
+    }
+
+    Liveness.Answer probe(Liveness.Probe probe) {
+        return admin.probe(probe);
     }
 
     /** Whether a shard that this node leads has a backlog. */

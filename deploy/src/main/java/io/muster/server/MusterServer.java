@@ -193,6 +193,7 @@ public final class MusterServer {
                         config.monitoring().groups(), config.monitoring().maxGroups()),
                 node::sampledGroups));
         monitoring.ifPresent(server -> server.addTenants(node::tenants));
+        monitoring.ifPresent(server -> server.answerProbes(node::probe));
         if (node.endsStartWithin(GATEWAY_DELAY)) {
             node.awaitStart();
             startConsoleAndGateway(meters);

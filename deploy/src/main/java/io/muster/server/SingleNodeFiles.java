@@ -161,6 +161,7 @@ public record SingleNodeFiles(Path directory) {
               - {id: node1, raft: "127.0.0.1:%d", rpc: "127.0.0.1:%d"}
             gateway: {listenHost: 127.0.0.1, basePort: %d, bootstrapPort: %d}
             console: {port: %d}
+            monitoring: {port: %d}
             health: {allGroups: true}
             """,
                 name,
@@ -168,7 +169,8 @@ public record SingleNodeFiles(Path directory) {
                 rpc,
                 base,
                 GatewayLocation.defaultBootstrap(HOST, base).orElseThrow().port(),
-                FreePorts.firstFrom(9_180, 3, IntStream::of));
+                FreePorts.firstFrom(9_180, 3, IntStream::of),
+                FreePorts.firstFrom(9_190, 3, IntStream::of));
     }
 
     private static void write(Path file, String text) throws IOException {

@@ -112,6 +112,7 @@ class MutualTlsTest {
                             "ListNodes",
                             "ListBrokers",
                             "ListTenants",
+                            "ListLiveness",
                             "DescribeGroupConfigs",
                             "Diagnose",
                             "NodeFacts",

@@ -190,6 +190,11 @@ public record CommonRecordCodec(StoreBatch writes) implements RecordWriter, Comm
                 : put(key, record().setPoolPartitionsSet(PoolCodec.encode(set.partitions())));
     }
 
+    @Override
+    public StoreBatch on(CommonRecord.RepairsSet set) {
+        return put(Section.REPAIRS.key(), record().setRepairsSet(RepairCodec.encode(set.repairs())));
+    }
+
     static CommonRecord decode(Records.FreezeSet message) {
         return new CommonRecord.FreezeSet(new FreezeState.Terms(
                 message.getFrozenAtMillis(), message.getDurationMillis(), message.getKeepsLost(), message.getNote()));

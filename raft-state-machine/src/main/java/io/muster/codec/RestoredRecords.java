@@ -156,6 +156,7 @@ public final class RestoredRecords {
                     PARKED,
                     SEEK,
                     LOAD_PLAN,
+                    REPAIRS,
                     FREEZE,
                     VACANCY,
                     NEWCOMER -> false;

@@ -41,7 +41,8 @@ enum Section {
     PARKED(20, 44),
     SEEK(20, 45),
     LOAD_PLAN(20, 46),
-    POOL_PARTITIONS(20, 47);
+    POOL_PARTITIONS(20, 47),
+    REPAIRS(20, 48);
 
     private static final byte[] DELETED_WITH_GROUP = {20};
     private static final Section[] ALL = values();

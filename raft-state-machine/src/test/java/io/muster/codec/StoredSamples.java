@@ -38,6 +38,8 @@ import io.muster.core.value.steering.PartitionScope;
 import io.muster.core.value.steering.Pool;
 import io.muster.core.value.steering.PoolMembers;
 import io.muster.core.value.steering.PoolPartitions;
+import io.muster.core.value.steering.Repair;
+import io.muster.core.value.steering.Repairs;
 import io.muster.core.value.steering.Seek;
 import io.muster.core.value.steering.SeekGuard;
 import io.muster.core.value.steering.SeekPosition;
@@ -65,6 +67,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * Something of every kind that one feature level adds to the stored format. {@link StoredFormatTest} pins their bytes, so the samples of a
@@ -369,6 +372,24 @@ record StoredSamples(int level, List<GroupRecord> records, List<LogEntry> entrie
                 0);
         records.add(new CommonRecord.SeekSet(new Seek(rewind, Seek.Stage.REVOKING, 8, TIME, 0, List.of(), "")));
         records.addAll(history(HistoryEntry.Ending.OPEN, "POOL_CHANGED"));
+        records.add(new CommonRecord.RepairsSet(new Repairs(
+                Stream.of("TAKING", "HANDED_BACK", "MOVING", "MOVED", "FAILED", "OVER")
+                        .map(stage -> new Repair(
+                                new UnitId("orders", 300),
+                                17,
+                                Repair.Stage.valueOf(stage),
+                                "m1",
+                                90_000,
+                                TIME,
+                                "stalled"))
+                        .toList(),
+                7,
+                2,
+                1)));
+        records.add(new CommonRecord.ConstraintSet(Constraint.onPartitions(
+                9, Constraint.Kind.REPAIR, named, new Constraint.Terms("Muster", TIME, 0, "it has stalled"))));
+        records.addAll(history(HistoryEntry.Ending.OPEN, "REPAIRING"));
+        records.addAll(history(HistoryEntry.Ending.OPEN, "REPAIR_ENDED"));
         return new StoredSamples(12, records, List.of(new LogEntry(7, 300, List.of(), ShardChange.raise(12))));
     }
 

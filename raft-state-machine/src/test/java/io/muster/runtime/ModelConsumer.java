@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** One run of a consumer in a situation of {@link VerdictsTest}. The head of the table explains its options. */
 final class ModelConsumer {
@@ -16,6 +18,9 @@ final class ModelConsumer {
 
     /** The next offset of each partition that it has. */
     final Map<ModelLog, Double> positions = new LinkedHashMap<>();
+
+    /** It fetches nothing from these until it has given them up. */
+    final Set<ModelLog> stalled = new HashSet<>();
 
     String memberId;
     boolean hangs;
@@ -42,6 +47,9 @@ final class ModelConsumer {
             commit();
         }
         positions.keySet().retainAll(logs);
+        if (!has("staysStalled")) {
+            stalled.retainAll(logs);
+        }
         logs.stream().filter(log -> !positions.containsKey(log)).forEach(log -> {
             boolean isUsable = log.committed >= log.start && log.committed <= log.end;
             long first = isUsable ? log.committed + (has("last") ? 1 : 0) : has("latest") ? log.end : log.start;
@@ -62,7 +70,7 @@ final class ModelConsumer {
         }
         double left = Math.min(rate, Double.parseDouble(options.getOrDefault("max", "Infinity")) - handled);
         List<ModelLog> busy = new ArrayList<>(positions.keySet());
-        busy.removeIf(log -> waiting(log, delay) <= 0);
+        busy.removeIf(log -> waiting(log, delay) <= 0 || stalled.contains(log));
         if (!has("inTurn")) {
             // What a partition leaves of its share goes to the others.
             busy.sort(Comparator.comparingDouble(log -> waiting(log, delay)));

@@ -9,6 +9,7 @@ import io.muster.admin.health.GroupsAtBrokers;
 import io.muster.admin.health.HealthSampler;
 import io.muster.admin.health.LagHistory;
 import io.muster.admin.health.LeaderFacts;
+import io.muster.admin.health.Liveness;
 import io.muster.admin.health.PartitionOwners;
 import io.muster.admin.health.SampledGroups;
 import io.muster.admin.health.SamplerConfig;
@@ -18,12 +19,15 @@ import io.muster.admin.report.TopicDrift;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.LeaderSnapshot;
 import io.muster.core.message.BrokerOutcome;
+import io.muster.core.message.Command;
 import io.muster.core.message.ObservedGroup;
+import io.muster.core.message.Response;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupExplanation;
 import io.muster.rpc.proto.AdminWire.GroupHealth;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
 import io.muster.rpc.proto.AdminWire.GroupListing;
+import io.muster.rpc.proto.AdminWire.GroupLiveness;
 import io.muster.runtime.port.BrokerOperations;
 import io.muster.runtime.query.GroupObservation;
 import io.muster.session.BatchedOffsets;
@@ -41,6 +45,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -66,7 +71,12 @@ final class ModelSampler implements BatchedOffsets, CoordinatedGroups {
         this.logs = logs;
         this.atBrokers = atBrokers;
         leader = new RunningLeader(shard);
-        OneShard shards = new OneShard();
+        OneShard shards = new OneShard() {
+            @Override
+            public CompletableFuture<Response> submit(Command command) {
+                return completedFuture(shard.ask(command));
+            }
+        };
         InstantSource clock = () -> Instant.ofEpochMilli(shard.wallMillis());
         SamplerSetup setup = new SamplerSetup(
                 new SamplerConfig(true, Duration.ofSeconds(10), Duration.ofMinutes(1), true),
@@ -122,6 +132,31 @@ final class ModelSampler implements BatchedOffsets, CoordinatedGroups {
         history.loadOf(snapshot).ifPresent(load -> lag.setLoad(LoadReport.reconciled(load, lag.build())));
         return Explanations.withLag(
                 details.hasMigration() ? BrokerExplanations.of(known, details) : known, lag.build());
+    }
+
+    /** The answer to a member's probe, which begins with "restart" if that is a 503. */
+    String probe(String clientId, OptionalLong afterMillis) {
+        Liveness.Probe probe =
+                new Liveness.Probe(GROUP, List.of(new Liveness.Name(Liveness.Field.CLIENT_ID, clientId)), afterMillis);
+        return samples.liveness(GROUP, shard.wallMillis())
+                .map(group -> group.answer(probe))
+                .map(answer -> (answer.restart() ? "restart: " : "") + answer.reason())
+                .orElse("unknown");
+    }
+
+    /** The members that a probe without a limit restarts. */
+    List<String> restarted() {
+        return samples.liveness(GROUP, shard.wallMillis()).stream()
+                .flatMap(group -> group.message().getMembersList().stream())
+                .map(GroupLiveness.Member::getClientId)
+                .filter(id -> probe(id, OptionalLong.empty()).startsWith("restart"))
+                .toList();
+    }
+
+    String history() {
+        return leader.peek(List.of(GROUP)).join().get(0).get().orElseThrow().snapshot().history().stream()
+                .map(entry -> entry.reason() + " " + entry.detail())
+                .collect(Collectors.joining(" | "));
     }
 
     private Reading read(Wanted wanted) {

@@ -107,6 +107,11 @@ final class ModelSituation {
             case "gap" -> eachLog.accept(log -> log.gaps.set((int) log.end, (int) (log.end += Long.parseLong(value))));
             case "open" -> eachLog.accept(log -> log.openAt = offset(log, value));
             case "poison" -> eachLog.accept(log -> log.poisonAt = value.isEmpty() ? log.end : offset(log, value));
+            case "stall" ->
+                eachLog.accept(log -> consumers.values().stream()
+                        .filter(each -> each.positions.containsKey(log))
+                        .forEach(each -> each.stalled.add(log)));
+            case "freeze" -> shard.ask(new OperatorCommand.Freeze(GROUP, 1_000 * seconds(subject), false, ""));
             case "cure" -> eachLog.accept(log -> log.poisonAt = Long.MAX_VALUE);
             case "delete" -> eachLog.accept(log -> log.start = Math.max(log.start, offset(log, value)));
             case "truncate" -> eachLog.accept(log -> log.end = offset(log, value));

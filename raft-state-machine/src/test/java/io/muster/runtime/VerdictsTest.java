@@ -17,7 +17,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,6 +68,8 @@ final class VerdictsTest {
         private String verdict = "";
         private String awaited = ".*";
         private String saying = "";
+        private GroupHealth health = GroupHealth.getDefaultInstance();
+        private final Set<String> restarted = new TreeSet<>();
 
         Run(Side side) {
             this.side = side;
@@ -73,11 +77,21 @@ final class VerdictsTest {
         }
 
         void play(List<String> lines) {
+            boolean hasNoStall = lines.stream().skip(1).noneMatch(line -> has("poison|stall|rate=0", line));
+            if (hasNoStall) {
+                step("config consumer.stuck.action reassign");
+            }
             lines.stream()
                     .skip(1)
                     .filter(line -> isFor(side, line))
                     .flatMap(line -> Stream.of(line.replaceAll(" *@\\w+", "").split("; ", -1)))
                     .forEach(this::step);
+            if (hasNoStall) {
+                step("repairs 0 0 0");
+                check(
+                        "restarts " + restarted,
+                        restarted.isEmpty() || lines.stream().anyMatch(line -> has("hang|kill", line)));
+            }
             assertThat(faults)
                     .as("%s, %s%n  %s%n  %s%n", lines.get(0), side, timeline, saying)
                     .isEmpty();
@@ -98,6 +112,26 @@ final class VerdictsTest {
                 case "said" -> check(step, said.stream().anyMatch(text -> has(rest, text)));
                 case "never" ->
                     check(step, !has(rest, explain()) && said.stream().noneMatch(text -> has(rest, text)));
+                case "repairs" -> {
+                    String counts =
+                            health.getRepairs() + " " + health.getSucceededRepairs() + " " + health.getFailedRepairs();
+                    check(step + ", but " + counts + ": " + situation.sampler.history(), counts.matches(rest));
+                }
+                case "history" ->
+                    check(step + ", but " + situation.sampler.history(), has(rest, situation.sampler.history()));
+                case "restarted" ->
+                    check(
+                            step + ", but " + restarted,
+                            String.join(",", restarted).matches(rest.replace("nobody", "")));
+                case "probe" -> {
+                    String[] parts = rest.split(" ", 3);
+                    String answer = situation.sampler.probe(
+                            parts[0],
+                            parts[1].equals("-")
+                                    ? OptionalLong.empty()
+                                    : OptionalLong.of(1_000L * ModelSituation.seconds(parts[1])));
+                    check(step + ", but " + answer, has("^" + parts[2], answer));
+                }
                 case "differs" -> {
                     int before = faults.size();
                     step(rest);
@@ -123,7 +157,10 @@ final class VerdictsTest {
         }
 
         private void sample() {
-            GroupHealth health = situation.sampler.sample();
+            health = situation.sampler.sample();
+            List<String> suspects = situation.sampler.restarted();
+            check("one member at a time", suspects.size() <= 1);
+            restarted.addAll(suspects);
             String next = verdict(
                     Optional.of(health.getWorst()).filter(any -> health.hasWorst()),
                     health.getKindsList().stream(),

@@ -85,7 +85,7 @@ public final class ConsoleServer implements AutoCloseable {
         ConsoleServer server =
                 new ConsoleServer(listen(config, tls), new ConsoleAccess(tls, config.hostNames()), self, credentials);
         server.http.createContext("/", server::handle);
-        server.http.setExecutor(server.threads);
+        server.http.setExecutor(HttpLimits.limited(server.threads));
         server.http.start();
         LOG.atInfo()
                 .addKeyValue(

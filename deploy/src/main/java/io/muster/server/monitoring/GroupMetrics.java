@@ -193,6 +193,8 @@ record GroupMetrics(GroupSelector selector, Supplier<List<GroupListing>> samples
     /** The brokers rebalance their own groups, and do not say when. */
     private static List<MetricSnapshot> rebalances(List<GroupListing> all) {
         List<GroupListing> groups = own(all);
+        List<GroupListing> repaired =
+                groups.stream().filter(group -> group.getHealth().hasRepairs()).toList();
         return List.of(
                 counter("muster_group_rebalances", "Rebalances that have ended", groups, group ->
                         (double) group.getHealth().getEndedRebalances()),
@@ -201,6 +203,12 @@ record GroupMetrics(GroupSelector selector, Supplier<List<GroupListing>> samples
                         "The sum of the durations of the rebalances that have ended",
                         groups,
                         group -> seconds(group.getHealth().getEndedRebalancesMillis())),
+                counter("muster_group_repairs", "Repairs of stalled partitions that have begun", repaired, group ->
+                        (double) group.getHealth().getRepairs()),
+                counter("muster_group_succeeded_repairs", "Repairs after which the offset advanced", repaired, group ->
+                        (double) group.getHealth().getSucceededRepairs()),
+                counter("muster_group_failed_repairs", "Repairs in which nothing was left to try", repaired, group ->
+                        (double) group.getHealth().getFailedRepairs()),
                 gauge(
                         "muster_group_current_rebalance_seconds",
                         "How long the current rebalance has lasted, or 0",

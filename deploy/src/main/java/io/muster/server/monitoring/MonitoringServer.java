@@ -10,6 +10,7 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.muster.admin.health.Liveness;
 import io.muster.gateway.metrics.Meters;
 import io.muster.node.data.StartException;
 import io.muster.rpc.proto.AdminWire.GroupListing;
@@ -23,17 +24,24 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Serves {@code /metrics}, {@code /livez} and {@code /readyz} on threads of its own. */
+/** Serves {@code /metrics}, {@code /livez}, {@code /readyz} and {@code /members/live} on threads of its own. */
 public final class MonitoringServer implements AutoCloseable {
     private static final String TEXT = "text/plain; version=0.0.4";
+    private static final String MEMBERS_LIVE = "/members/live";
+
+    /** A burst of probes waits in the kernel. With the default of 50, connections for /livez would be dropped along with them. */
+    private static final int BACKLOG = 4_096;
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final JvmGcMetrics collections = new JvmGcMetrics();
     private final ExecutorService threads = DaemonThreads.cachedPool("monitoring");
     private final HttpServer http;
     private final Readiness readiness;
+    private volatile MemberProbeRoute probes =
+            new MemberProbeRoute(probe -> Liveness.Answer.runOn("unknown: this process runs no coordinator"));
 
     private MonitoringServer(HttpServer http, Readiness readiness) {
         this.http = http;
@@ -56,9 +64,9 @@ public final class MonitoringServer implements AutoCloseable {
     public static MonitoringServer start(InetSocketAddress address, Readiness readiness) throws StartException {
         HttpLimits.apply();
         try {
-            MonitoringServer server = new MonitoringServer(HttpServer.create(address, 0), readiness);
+            MonitoringServer server = new MonitoringServer(HttpServer.create(address, BACKLOG), readiness);
             server.http.createContext("/", server::handle);
-            server.http.setExecutor(server.threads);
+            server.http.setExecutor(HttpLimits.limited(server.threads));
             server.http.start();
             return server;
         } catch (IOException e) {
@@ -84,9 +92,18 @@ public final class MonitoringServer implements AutoCloseable {
         registry.getPrometheusRegistry().register(new TenantMetrics(byShard));
     }
 
+    /** @param answers must not block */
+    public void answerProbes(Function<Liveness.Probe, Liveness.Answer> answers) {
+        probes = new MemberProbeRoute(answers);
+    }
+
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             exchange.getResponseHeaders().set("Allow", "GET, HEAD");
+            if (exchange.getRequestURI().getPath().equals(MEMBERS_LIVE)) {
+                // Thousands of pods may ask, and their idle connections would leave none for /livez.
+                exchange.getResponseHeaders().set("Connection", "close");
+            }
             TextResponse response = List.of("GET", "HEAD").contains(exchange.getRequestMethod())
                     ? page(exchange.getRequestURI())
                     : new TextResponse(HttpURLConnection.HTTP_BAD_METHOD, TEXT, "use GET\n");
@@ -98,6 +115,7 @@ public final class MonitoringServer implements AutoCloseable {
         return switch (uri.getPath()) {
             case "/metrics" -> TextResponse.ok(TEXT, scrape());
             case "/livez" -> TextResponse.ok(TEXT, "ok\n");
+            case MEMBERS_LIVE -> probes.page(uri);
             case "/readyz" ->
                 ready(List.of(Objects.requireNonNullElse(uri.getQuery(), "").split("&")));
             default -> new TextResponse(HttpURLConnection.HTTP_NOT_FOUND, TEXT, "try /metrics, /livez or /readyz\n");

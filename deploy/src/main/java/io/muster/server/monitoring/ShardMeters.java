@@ -120,6 +120,7 @@ public final class ShardMeters {
                 HistoryEntry.Reason.FROZEN,
                 HistoryEntry.Reason.OFFSETS_RESET,
                 HistoryEntry.Reason.CHANGELOG_DELETED,
+                HistoryEntry.Reason.REPAIR_ENDED,
                 HistoryEntry.Reason.RETURNED))) {
             meters.with("reason", reason)
                     .counter("muster.coordinator.rebalances", "New group epochs", () -> counters.rebalances(reason));

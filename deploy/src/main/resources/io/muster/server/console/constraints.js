@@ -3,7 +3,7 @@ import {html, nothing} from './lib/lit-html/lit-html.js';
 import {NONE, ago, duration, name, printable, prose, ranges, time} from './format.js';
 import {Pager, badge, card, table} from './parts.js';
 
-const KINDS = {KIND_PAUSE: 'Paused', KIND_SEEK: 'Seeking', KIND_DRAIN: 'Draining', KIND_QUARANTINE: 'Quarantined'};
+const KINDS = {KIND_PAUSE: 'Paused', KIND_SEEK: 'Seeking', KIND_REPAIR: 'Repairing', KIND_DRAIN: 'Draining', KIND_QUARANTINE: 'Quarantined'};
 
 const label = constraint => KINDS[constraint.kind] ?? 'Constrained';
 

@@ -35,6 +35,7 @@ public final class GroupMetricsPage {
         groups.add("orders")
                 .getHealthBuilder()
                 .setMembersNeeded(2)
+                .setRepairs(0)
                 .addPoolsBuilder()
                 .setName("canary")
                 .setLag(0)

@@ -18,6 +18,7 @@ import io.muster.admin.groups.GroupConfigCalls;
 import io.muster.admin.groups.HealthCalls;
 import io.muster.admin.groups.LagCalls;
 import io.muster.admin.groups.ListGroupsCalls;
+import io.muster.admin.groups.MemberProbes;
 import io.muster.admin.groups.TenantCalls;
 import io.muster.admin.groups.TopicDriftCalls;
 import io.muster.admin.groups.TopologyCalls;
@@ -26,6 +27,7 @@ import io.muster.admin.health.ForeignClaimSearch;
 import io.muster.admin.health.GroupsAtBrokers;
 import io.muster.admin.health.HealthSampler;
 import io.muster.admin.health.LagHistory;
+import io.muster.admin.health.Liveness;
 import io.muster.admin.health.PoolLags;
 import io.muster.admin.health.SampledGroups;
 import io.muster.admin.health.SamplerSetup;
@@ -80,6 +82,7 @@ public final class AdminService implements BindableService, AutoCloseable {
     private final LeaderCalls leaders;
     private final MethodTable methods;
     private final SampledGroups samples;
+    private final MemberProbes probes;
 
     /** @param gateways those that are connected to this node */
     public AdminService(
@@ -126,6 +129,9 @@ public final class AdminService implements BindableService, AutoCloseable {
         startSampler(environment.sampler(), gateways, lagHistory, drifts);
         Scheduler watchThread = new Scheduler("admin-watch");
         pools.add(watchThread);
+        this.probes = new MemberProbes(leaders, samples, watchThread);
+        probes.addTo(methods);
+        watchThread.every(MemberProbes.REFRESH_MILLIS, probes::refresh);
         groups.addTo(methods);
         health.addTo(methods);
         topologies.addTo(methods);
@@ -205,6 +211,11 @@ public final class AdminService implements BindableService, AutoCloseable {
     /** The groups whose shards this node leads, by id, as they were last sampled. Does not block. */
     public List<AdminWire.GroupListing> sampledGroups() {
         return samples.all();
+    }
+
+    /** Whether a member should be restarted. Does not block. */
+    public Liveness.Answer probe(Liveness.Probe probe) {
+        return probes.answer(probe);
     }
 
     private Executor pool(String name, int threads) {

@@ -1,6 +1,7 @@
 package io.muster.core;
 
 import io.muster.core.consumer.LeftoverOffsets;
+import io.muster.core.consumer.StallRepairs;
 import io.muster.core.consumer.UsableOffsets;
 import io.muster.core.group.CommitValidation;
 import io.muster.core.group.Disconnects;
@@ -315,6 +316,18 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
         @Override
         public Optional<GroupLogic<?, ?>> on(OperatorCommand.BalanceLoad balance) {
             return answer(logic -> reply(LoadPlans.apply(draft, logic, balance)));
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(OperatorCommand.RepairStall stall) {
+            new StallRepairs(draft).onStall(stall);
+            return reply(new Response.Done());
+        }
+
+        @Override
+        public Optional<GroupLogic<?, ?>> on(OperatorCommand.EndRepair end) {
+            new StallRepairs(draft).onOffsetChanged(end);
+            return reply(new Response.Done());
         }
 
         private Optional<GroupLogic<?, ?>> ifStreams(Runnable step) {

@@ -3,6 +3,7 @@ package io.muster.core;
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.consumer.ConsumerGroupLogic;
 import io.muster.core.consumer.LeftoverOffsets;
+import io.muster.core.consumer.StallRepairs;
 import io.muster.core.consumer.UsableOffsets;
 import io.muster.core.group.GroupLogic;
 import io.muster.core.group.PoolRules;
@@ -77,6 +78,7 @@ public final class GroupEngine {
         if (draft.group().isSeeking()) {
             new SeekLogic(claims, types.of(draft.group()).orElseThrow(), draft).advance();
         }
+        new StallRepairs(draft).advance();
         new LeftoverOffsets(claims, draft).advance();
         new UsableOffsets(claims, draft).advance();
         claims.conclude(draft, arrivals);

@@ -202,6 +202,16 @@ public abstract class StoryScript {
             case "pool" -> pool(words, options);
             case "renew-pools" ->
                 new OperatorCommand.RenewPools(group, Integer.parseInt(words.get(1)), committed(options));
+            case "stall" ->
+                new OperatorCommand.RepairStall(
+                        group,
+                        story.group().typed().groupEpoch(),
+                        new UnitId(words.get(1), Integer.parseInt(words.get(2))),
+                        17,
+                        90_000,
+                        "It has stalled.",
+                        Set.of(options.getOrDefault("stuck", "")),
+                        Partitions.none());
             case "delete-pool" -> new OperatorCommand.DeletePool(group, words.get(1), OPERATOR);
             case "seek" -> seek(words);
             case "force-seek" ->

@@ -179,6 +179,11 @@ public final class StoryText {
                                 + plan.weights().capacities() + ", "
                                 + plan.moves().size() + " to move";
             }
+            case CommonRecord.RepairsSet set ->
+                "repairs: "
+                        + set.repairs().recent().stream()
+                                .map(each -> each.partitionName() + " " + each.stage())
+                                .toList();
             case CommonRecord.PoolsSet set ->
                 "pools: "
                         + set.rules().stream()

@@ -82,6 +82,7 @@ public final class ConstraintCodec {
         return switch (kind) {
             case PAUSE -> AdminWire.Constraint.Kind.KIND_PAUSE;
             case SEEK -> AdminWire.Constraint.Kind.KIND_SEEK;
+            case REPAIR -> AdminWire.Constraint.Kind.KIND_REPAIR;
             case DRAIN -> AdminWire.Constraint.Kind.KIND_DRAIN;
             case QUARANTINE -> AdminWire.Constraint.Kind.KIND_QUARANTINE;
         };
@@ -104,6 +105,7 @@ public final class ConstraintCodec {
         return switch (constraint.kind()) {
             case PAUSE -> "it is resumed";
             case SEEK -> "the seek ends";
+            case REPAIR -> "its member has given it up";
             case DRAIN, QUARANTINE -> constraint.memberIds().size() == 1 ? "the member leaves" : "the members leave";
         };
     }

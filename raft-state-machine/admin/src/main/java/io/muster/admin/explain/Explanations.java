@@ -17,6 +17,7 @@ import io.muster.admin.finding.LagFindings;
 import io.muster.admin.finding.LossFindings;
 import io.muster.admin.finding.MemberFindings;
 import io.muster.admin.finding.RefusalFindings;
+import io.muster.admin.finding.RepairFindings;
 import io.muster.admin.finding.RetentionFindings;
 import io.muster.admin.finding.SkipFindings;
 import io.muster.admin.finding.StallFindings;
@@ -108,6 +109,7 @@ public final class Explanations {
         new ConstraintReport(facts).addTo(explanation);
         new AssignorFindings(facts).missing().ifPresent(explanation::addFindings);
         new LossFindings(facts).addTo(explanation);
+        new RepairFindings(facts).all().forEach(explanation::addFindings);
         return with(
                 with(explanation.build(), new MemberFindings(facts).all()),
                 HistoryFindings.of(facts, members, rebalances));

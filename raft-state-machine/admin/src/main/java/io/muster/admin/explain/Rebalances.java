@@ -31,7 +31,8 @@ record Rebalances(KnownMembers members, long nowMillis) {
             Reason.TASKS_ORPHANED,
             Reason.DELETED,
             Reason.OFFSETS_RESET,
-            Reason.CHANGELOG_DELETED);
+            Reason.CHANGELOG_DELETED,
+            Reason.REPAIR_ENDED);
     private static final int MAX_CAUSES = 3;
 
     /** Returns the rebalances, oldest first. The history must be in the same order. */
@@ -180,6 +181,8 @@ record Rebalances(KnownMembers members, long nowMillis) {
             case DOWNGRADING -> with("the group returned to the brokers", detail);
             case LOAD_MOVED -> with("load was moved", detail);
             case POOL_CHANGED -> entry.memberId().isEmpty() ? detail : member + " changed its pool";
+            case REPAIRING -> with("a stalled partition was reassigned", detail.replaceFirst("\\.$", ""));
+            case REPAIR_ENDED -> with("a repair ended", detail.replaceFirst("\\.$", ""));
             case OFFSETS_RESET -> with("offsets were reset", detail);
             case CHANGELOG_DELETED -> with("changelogs were deleted", detail);
             // A group that has returned to the brokers is deleted only in Muster.

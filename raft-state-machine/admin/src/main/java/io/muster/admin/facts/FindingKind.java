@@ -52,6 +52,7 @@ public enum FindingKind {
     UNEVEN_SOURCES,
     TOPIC_CONFIG_DRIFT,
     STUCK,
+    REPAIR,
     REPEATING,
     NO_MEMBERS,
     RESTORING,

@@ -63,7 +63,8 @@ public record HistoryFindings(GroupFacts facts, KnownMembers members, List<Histo
                             rebalances.stream()
                                     .filter(each ->
                                             each.getStartedAtMillis() >= facts.nowMillis() - Episode.HOUR_MILLIS)
-                                    .filter(each -> !each.getReason().equals(Reason.LOAD_MOVED.name()))
+                                    .filter(each -> !each.getReason().equals(Reason.LOAD_MOVED.name())
+                                            && !each.getReason().equals(Reason.REPAIRING.name()))
                                     .toList(),
                             history.newMembers())
                     .ifPresent(found::add);

@@ -47,6 +47,10 @@ final class CommitTimer {
         lastOwner = memberId;
     }
 
+    void onOwnerProven() {
+        newOwnerAtMillis = NONE;
+    }
+
     boolean hasHadOwner() {
         return !lastOwner.isEmpty();
     }

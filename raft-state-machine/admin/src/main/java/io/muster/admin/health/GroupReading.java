@@ -9,6 +9,8 @@ import io.muster.admin.report.TopologyReport;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.LeaderSnapshot;
 import io.muster.core.limit.ClientText;
+import io.muster.core.state.GroupConfigs;
+import io.muster.core.value.steering.Repairs;
 import io.muster.core.versions.TopologyOverview;
 import io.muster.rpc.proto.AdminWire.Constraint;
 import io.muster.rpc.proto.AdminWire.Finding;
@@ -127,6 +129,12 @@ record GroupReading(
         addRebalances(health);
         addPauses(health);
         health.addAllPools(PoolLags.health(lag, snapshot.group()));
+        Repairs repairs = snapshot.group().repairs();
+        if (repairs.begun() > 0 || GroupConfigs.repairsStalls(snapshot.group())) {
+            health.setRepairs(repairs.begun())
+                    .setSucceededRepairs(repairs.succeeded())
+                    .setFailedRepairs(repairs.failed());
+        }
         List<Rebalance> ended = explanation.getRebalancesList().stream()
                 .filter(each -> each.getOutcome() != Rebalance.Outcome.OUTCOME_UNDER_WAY)
                 .toList();
@@ -134,7 +142,12 @@ record GroupReading(
         long countedSequence = ended.stream()
                 .mapToLong(GroupReading::lastSequence)
                 .reduce(previous.map(Sample::countedSequence).orElse(-1L), Math::max);
-        return new Sample(listing.toBuilder().setHealth(health).build(), term, countedSequence, topics(lag));
+        return new Sample(
+                listing.toBuilder().setHealth(health).build(),
+                term,
+                countedSequence,
+                topics(lag),
+                previous.map(Sample::stalls).orElseGet(Stalls::new));
     }
 
     /** Returns the topics that the group reads. The names are interned, because many groups read the same topics. */

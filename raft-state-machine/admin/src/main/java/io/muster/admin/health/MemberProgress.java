@@ -7,6 +7,8 @@ import io.muster.rpc.proto.AdminWire.PartitionLag.Progress;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Decides whether a member falls behind or catches up. Its partitions are evaluated together, because they share its time. Not thread-safe. */
 final class MemberProgress {
@@ -19,6 +21,7 @@ final class MemberProgress {
 
     private LagTrend trend;
     private final long firstBacklog;
+    private final long firstSampleMillis;
     private boolean fallsBehind;
 
     /** When the member last had no more than its topics' usual delay, or was reducing its backlog. */
@@ -33,6 +36,7 @@ final class MemberProgress {
 
     MemberProgress(List<Sampled> partitions, long nowMillis) {
         firstBacklog = backlog(partitions);
+        firstSampleMillis = nowMillis;
         trend = new LagTrend(firstBacklog, nowMillis);
         wellAtMillis = nowMillis;
     }
@@ -54,6 +58,9 @@ final class MemberProgress {
             wellAtMillis = nowMillis;
         }
         creditWorkElsewhere(partitions, limit, nowMillis);
+        if (nowMillis - firstSampleMillis >= limit.millis() / 2) {
+            endGraceOfNewOwner(partitions);
+        }
         partitions.forEach(each -> each.progress.judge(each.lag, sample, group));
         List<Sampled> read = partitions.stream().filter(MemberProgress::isRead).toList();
         List<Sampled> late = read.stream()
@@ -121,6 +128,18 @@ final class MemberProgress {
                 .mapToLong(each -> each.waits().behindSinceMillis())
                 .min()
                 .ifPresent(since -> partitions.forEach(each -> each.progress.onWorkElsewhere(since, limit)));
+    }
+
+    /** A new member that commits some partitions of a topic at every sample has shown how often it commits that topic. */
+    private static void endGraceOfNewOwner(List<Sampled> partitions) {
+        Set<TopicRhythm> current = partitions.stream()
+                .filter(each ->
+                        each.progress.commitsInARow() > 2 && each.waits().hasCaughtUp())
+                .map(each -> each.progress.topic())
+                .collect(Collectors.toSet());
+        partitions.stream()
+                .filter(each -> current.contains(each.progress.topic()))
+                .forEach(each -> each.progress.onOwnerProven());
     }
 
     /** Returns by how much the delay at the partition's last commit exceeded the topic's usual delay, or 0 if it did not clearly do so. */

@@ -34,6 +34,11 @@ final class PartitionProgress {
     private int commitsInARow;
     private long advancedAtMillis;
 
+    /** How long records waited for the last commit and for the one before, or {@code NONE} if the samples did not cover that wait. */
+    private long lastWaitMillis = NONE;
+
+    private long previousWaitMillis = NONE;
+
     /** Whether there is evidence that the partition's consumer works: it was seen to commit, or no records were waiting. */
     private boolean isProven;
 
@@ -115,6 +120,10 @@ final class PartitionProgress {
         hasAdvanced = next > committed && end != NONE && !isMusters;
         isProven = hasAdvanced || (isProven && !isMusters);
         if (hasAdvanced) {
+            if (advancedAtMillis > 0 || !ends.predatesSamples(firstWaiting)) {
+                previousWaitMillis = lastWaitMillis;
+                lastWaitMillis = stalledSinceMillis == NONE ? 0 : sample.nowMillis() - stalledSinceMillis;
+            }
             commitsInARow++;
             advancedAtMillis = sample.nowMillis();
         } else if (sample.nowMillis() - advancedAtMillis > sample.limit().nodeMillis() / 8) {
@@ -186,6 +195,11 @@ final class PartitionProgress {
             awaitsTurn = true;
             timer.onCommitElsewhere(limit);
         }
+    }
+
+    /** The owner keeps another partition of this topic current, so it no longer counts as a new member whose commit interval is unknown. */
+    void onOwnerProven() {
+        timer.onOwnerProven();
     }
 
     void estimateFromLogStart(PartitionLag.Builder lag, long nowMillis) {
@@ -376,6 +390,12 @@ final class PartitionProgress {
     }
 
     private void addTimes(PartitionLag.Builder lag, long nowMillis) {
+        if (advancedAtMillis > 0) {
+            lag.setCommittedAtMillis(advancedAtMillis);
+        }
+        if (lastWaitMillis != NONE) {
+            lag.setUsualWaitMillis(Math.max(topic.holdMillis(), Math.max(lastWaitMillis, previousWaitMillis)));
+        }
         if (stalledSinceMillis != NONE) {
             lag.setStalledSinceMillis(stalledSinceMillis).setMayHoldNoRecords(scan == Scan.DENIED && !endHasMoved);
         }

@@ -2,6 +2,7 @@ package io.muster.admin.health;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.muster.core.message.Command;
 import io.muster.rpc.proto.AdminWire.GroupLagResponse;
 import io.muster.rpc.proto.AdminWire.Refusal;
 import io.muster.session.BatchedOffsets;
@@ -98,15 +99,20 @@ record SampleBatch(
                 : unknown(group.groupId(), failure);
         List<Refusal> described = refused.stream().map(RefusalCodec::describe).toList();
         var previous = samples.find(group.groupId(), group.term());
-        samples.put(group.complete(lag, load(group, lag, answer), described, previous));
+        SampledGroups.Sample sample = group.complete(lag, load(group, lag, answer), described, previous);
+        sample.stalls().onSample(group, lag, this::submit);
+        samples.put(sample);
         if (!group.listing().hasMigration()) {
             long previousMillis = previous.map(
                             before -> before.listing().getHealth().getSampledAtMillis())
                     .orElse(0L);
-            PoolLags.renewal(lag, group.snapshot().group(), previousMillis).ifPresent(renewal -> {
-                var _ = loads.shards().submit(renewal);
-            });
+            PoolLags.renewal(lag, group.snapshot().group(), previousMillis).ifPresent(this::submit);
         }
+    }
+
+    /** The answer does not matter, because the next sample shows whether the command is still needed. */
+    private void submit(Command command) {
+        var unused = loads.shards().submit(command);
     }
 
     /** Updates the group's load. A failure is caught, because the group's health must be stored even if the planner throws. */

@@ -2,6 +2,7 @@ package io.muster.admin.health;
 
 import io.muster.core.value.GroupState;
 import io.muster.rpc.proto.AdminWire.GroupListing;
+import io.muster.rpc.proto.AdminWire.GroupLiveness;
 import io.muster.rpc.proto.AdminWire.HealthCounts;
 import io.muster.rpc.proto.AdminWire.MigrationCheck.Verdict;
 import io.muster.runtime.query.GroupQueries;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 public final class SampledGroups {
     private static final long CACHE_NANOS = Duration.ofSeconds(5).toNanos();
 
+    /** An older sample restarts nobody, because its suspect may have recovered. */
+    private static final long LIVENESS_MILLIS = 45_000;
+
     private final LocalShards shards;
     private final IntFunction<GroupQueries> leaders;
     private final Map<String, Sample> samples = new ConcurrentSkipListMap<>();
@@ -34,7 +38,7 @@ public final class SampledGroups {
      * @param countedSequence the sequence number of the last history entry whose rebalance the listing has counted as ended
      * @param topics the topics that the group reads
      */
-    record Sample(GroupListing listing, long term, long countedSequence, List<String> topics) {
+    record Sample(GroupListing listing, long term, long countedSequence, List<String> topics, Stalls stalls) {
         private boolean isOf(ShardLeadership leadership) {
             return leadership.here() && leadership.term() == term;
         }
@@ -88,6 +92,31 @@ public final class SampledGroups {
         return Optional.ofNullable(samples.get(groupId)).filter(sample -> sample.term() == term);
     }
 
+    /** Returns what the group's last sample says about restarts, if that sample is valid and recent. */
+    public Optional<Liveness> liveness(String groupId, long nowMillis) {
+        return Optional.ofNullable(samples.get(groupId)).flatMap(sample -> livenessOf(sample, nowMillis));
+    }
+
+    /** Returns the same for the shard's groups that have a suspect or are among these. */
+    public List<GroupLiveness> liveness(int shard, Set<String> groupIds, long nowMillis) {
+        return samples.values().stream()
+                .filter(sample -> sample.listing().getShard() == shard
+                        && (groupIds.contains(sample.listing().getGroupId())
+                                || sample.stalls()
+                                        .liveness()
+                                        .filter(Liveness::hasSuspect)
+                                        .isPresent()))
+                .flatMap(sample -> livenessOf(sample, nowMillis).map(Liveness::message).stream())
+                .toList();
+    }
+
+    private Optional<Liveness> livenessOf(Sample sample, long nowMillis) {
+        return sample.isOf(shards.leadership(sample.listing().getShard()))
+                        && nowMillis - sample.listing().getHealth().getSampledAtMillis() < LIVENESS_MILLIS
+                ? sample.stalls().liveness()
+                : Optional.empty();
+    }
+
     /** Returns the group's last sample, if the brokers coordinated the group at that time. */
     public Optional<GroupListing> atBrokers(String groupId) {
         return Optional.ofNullable(samples.get(groupId)).map(Sample::listing).filter(GroupListing::hasMigration);
@@ -120,7 +149,7 @@ public final class SampledGroups {
         samples.computeIfPresent(groupId, (id, last) -> {
             GroupListing.Builder listing = last.listing().toBuilder();
             listing.getHealthBuilder().setLagTrouble(why).clearTooEarly().clearCannotTell();
-            return new Sample(listing.build(), last.term(), last.countedSequence(), last.topics());
+            return new Sample(listing.build(), last.term(), last.countedSequence(), last.topics(), last.stalls());
         });
     }
 

@@ -54,11 +54,12 @@ public final class ConstraintReport {
                         .build());
     }
 
-    /** Adds the constraints, and a finding for each one except a seek, which {@link SeekReports} covers. */
+    /** Adds the constraints, and a finding for each one except those of seeks and repairs, which have their own. */
     public void addTo(GroupExplanation.Builder explanation) {
         for (ConstraintProgress progress : progress()) {
             explanation.addConstraints(progress.getConstraint());
-            if (progress.getConstraint().getKind() != AdminWire.Constraint.Kind.KIND_SEEK) {
+            AdminWire.Constraint.Kind kind = progress.getConstraint().getKind();
+            if (kind != AdminWire.Constraint.Kind.KIND_SEEK && kind != AdminWire.Constraint.Kind.KIND_REPAIR) {
                 explanation.addFindings(finding(progress));
             }
         }
@@ -70,7 +71,7 @@ public final class ConstraintReport {
         Finding.Builder finding = switch (constraint.getKind()) {
             case KIND_DRAIN -> ofDrain(progress.getState(), text);
             case KIND_QUARANTINE -> ofQuarantine(constraint, text);
-            case KIND_PAUSE, KIND_SEEK, KIND_UNSPECIFIED, UNRECOGNIZED -> ofPause(constraint, text);
+            case KIND_PAUSE, KIND_SEEK, KIND_REPAIR, KIND_UNSPECIFIED, UNRECOGNIZED -> ofPause(constraint, text);
         };
         return finding.addAllMemberIds(progress.getMemberIdsList()).setSinceMillis(constraint.getSinceMillis());
     }

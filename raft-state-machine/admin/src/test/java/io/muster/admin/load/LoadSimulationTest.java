@@ -77,7 +77,7 @@ class LoadSimulationTest {
     }
 
     @Test
-    void healthyGroup_getsNoWarning_noMove_andNoAdviceToGrow() {
+    void healthyGroup_getsNoWarning_noRepair_noMove_andNoAdviceToGrow() {
         checkSeeds(10, seed -> {
             RandomLoads drawn = RandomLoads.healthy(seed);
             drawn.group.explains = true;

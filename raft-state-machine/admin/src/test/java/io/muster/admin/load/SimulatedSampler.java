@@ -6,9 +6,11 @@ import io.muster.admin.health.LeaderFacts;
 import io.muster.admin.health.PartitionOwners;
 import io.muster.admin.health.SampledOffsets;
 import io.muster.admin.health.SamplerSetup;
+import io.muster.admin.health.StallWatch;
 import io.muster.core.load.Layout;
 import io.muster.core.value.load.LoadWeights;
 import io.muster.core.value.load.UnitId;
+import io.muster.core.value.steering.Repairs;
 import io.muster.rpc.proto.AdminWire.Finding;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupExplanation;
@@ -29,6 +31,7 @@ final class SimulatedSampler {
     final LoadTracker tracker = new LoadTracker(INTERVAL_SECONDS * 1_000L);
     private final SimulatedLoad group;
     private final LagHistory history;
+    private final StallWatch stalls = new StallWatch();
     private final int startedAt;
 
     SimulatedSampler(SimulatedLoad group) {
@@ -59,6 +62,9 @@ final class SimulatedSampler {
                 LeaderFacts.NONE);
         group.lag = lag;
         if (group.explains) {
+            stalls.onSample(lag, Repairs.NONE)
+                    .stalls()
+                    .forEach(stall -> group.warnings.putIfAbsent("REPAIR", group.now + " s: " + stall));
             Explanations.withLag(GroupExplanation.getDefaultInstance(), lag).getFindingsList().stream()
                     .filter(finding -> finding.getSeverity() != Finding.Severity.SEVERITY_INFO)
                     .filter(finding -> !finding.getKind().equals("STUCK") || knowsRhythm())

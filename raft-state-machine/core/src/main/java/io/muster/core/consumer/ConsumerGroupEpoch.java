@@ -19,7 +19,7 @@ final class ConsumerGroupEpoch {
 
     private ConsumerGroupEpoch() {}
 
-    private static void advanceBoth(GroupDraft draft) {
+    static void advanceBoth(GroupDraft draft) {
         GroupSet status = ConsumerGroup.of(draft).status();
         draft.emit(new GroupSet(status.groupEpoch() + 1, status.assignmentEpoch() + 1, status.assignedAtMillis()));
     }

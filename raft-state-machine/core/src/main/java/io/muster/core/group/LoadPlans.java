@@ -49,7 +49,8 @@ public final class LoadPlans {
         return assignor.isCustom() ? conflict(assignor) : obstacle(group);
     }
 
-    private static String obstacle(Group group) {
+    /** Why Muster should move nothing of its own accord now; empty if it may. Costs O(members). */
+    public static String obstacle(Group group) {
         TypedGroup typed = group.typed();
         if (group.freeze().isFrozen()) {
             return "the group is frozen";

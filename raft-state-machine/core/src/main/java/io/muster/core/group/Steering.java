@@ -73,18 +73,18 @@ public record Steering(
         return new Response.Done();
     }
 
-    /** Pauses partitions for a seek, which writes its own history. Returns the id for {@link #release}. */
-    public long hold(GroupDraft draft, PartitionScope scope, ConstraintRequest request) {
-        return addPause(draft, Kind.SEEK, scope, request).id();
+    /** Pauses partitions for a seek or a repair, which writes its own history. Returns the id for {@link #release}. */
+    public long hold(GroupDraft draft, Kind kind, PartitionScope scope, ConstraintRequest request) {
+        return addPause(draft, kind, scope, request).id();
     }
 
-    /** Ends a seek's pause, unless it has ended already. */
+    /** Ends such a pause, unless it has ended already. */
     public void release(GroupDraft draft, long id) {
         draft.group()
                 .constraints()
                 .byId()
                 .find(id)
-                .filter(constraint -> constraint.kind() == Kind.SEEK)
+                .filter(constraint -> constraint.kind() == Kind.SEEK || constraint.kind() == Kind.REPAIR)
                 .ifPresent(held -> endPause(draft, held));
     }
 

@@ -9,6 +9,7 @@ import io.muster.core.value.steering.Constraint;
 import io.muster.core.value.steering.FreezeState;
 import io.muster.core.value.steering.Pool;
 import io.muster.core.value.steering.PoolPartitions;
+import io.muster.core.value.steering.Repairs;
 import io.muster.core.value.steering.Seek;
 import io.muster.core.value.topic.TopicInfo;
 import java.util.Collections;
@@ -61,6 +62,8 @@ public sealed interface CommonRecord extends GroupRecord {
         T on(PoolsSet record);
 
         T on(PoolPartitionsSet record);
+
+        T on(RepairsSet record);
     }
 
     /** Marks the records that need {@link FeatureLevel#FREEZES}. */
@@ -212,6 +215,14 @@ public sealed interface CommonRecord extends GroupRecord {
 
     /** Replaces what the group remembers of one pool. */
     record PoolPartitionsSet(String name, PoolPartitions partitions) implements CommonRecord {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /** Replaces what the group remembers of its repairs. */
+    record RepairsSet(Repairs repairs) implements CommonRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

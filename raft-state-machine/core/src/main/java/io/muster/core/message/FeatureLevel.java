@@ -150,6 +150,9 @@ public final class FeatureLevel {
     /** The level from which a group can have pools, and a seek can rewind each partition to an offset of its own. */
     public static final int POOLS = 12;
 
+    /** The level from which a group can have its stalled partitions repaired. */
+    public static final int REPAIRS = 12;
+
     /** The highest level that this version reads. */
     public static final int SUPPORTED = 12;
 
@@ -194,6 +197,14 @@ public final class FeatureLevel {
                 || (record instanceof CommonRecord.HistoryAppended pooled
                         && pooled.entry().reason() == Reason.POOL_CHANGED)) {
             return POOLS;
+        }
+        if (record instanceof CommonRecord.RepairsSet
+                || (record instanceof CommonRecord.ConstraintSet set
+                        && set.constraint().kind() == Constraint.Kind.REPAIR)
+                || (record instanceof CommonRecord.HistoryAppended step
+                        && (step.entry().reason() == Reason.REPAIRING
+                                || step.entry().reason() == Reason.REPAIR_ENDED))) {
+            return REPAIRS;
         }
         if (record instanceof ConsumerGroupRecord.SubscriptionsSet) {
             return START_OFFSETS;

@@ -1,5 +1,6 @@
 package io.muster.core.message;
 
+import io.muster.core.collection.Partitions;
 import io.muster.core.value.load.LoadPlan;
 import io.muster.core.value.load.UnitId;
 import io.muster.core.value.member.MemberSelector;
@@ -9,6 +10,7 @@ import io.muster.core.value.steering.PoolChange;
 import io.muster.core.value.steering.SeekRequest;
 import io.muster.core.value.topology.Topology;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -53,6 +55,10 @@ public sealed interface OperatorCommand extends Command {
         T on(RollBackTopology command);
 
         T on(BalanceLoad command);
+
+        T on(RepairStall command);
+
+        T on(EndRepair command);
     }
 
     /** Calls the handler's method for this command. */
@@ -168,6 +174,42 @@ public sealed interface OperatorCommand extends Command {
      * @param reason for the history, if the plan has moves
      */
     record BalanceLoad(String groupId, int groupEpoch, LoadPlan plan, String reason) implements OperatorCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * Takes the next step for a stalled partition. The sampler sends it, and it does nothing if the group has changed since the sample.
+     *
+     * @param afterMillis as in {@link io.muster.core.value.steering.Repair}
+     * @param evidence for the history
+     * @param stuckMembers those that must not be given the partition
+     * @param uncommitted the partitions without a usable committed offset, which would lose records if they were revoked
+     */
+    record RepairStall(
+            String groupId,
+            int groupEpoch,
+            UnitId partition,
+            long offset,
+            long afterMillis,
+            String evidence,
+            Set<String> stuckMembers,
+            Partitions<String> uncommitted)
+            implements OperatorCommand {
+        @Override
+        public <T> T accept(Handler<T> handler) {
+            return handler.on(this);
+        }
+    }
+
+    /**
+     * Says that a partition's committed offset is no longer that of its repair.
+     *
+     * @param offset -1 if it has none, or the group no longer reads it
+     */
+    record EndRepair(String groupId, UnitId partition, long offset) implements OperatorCommand {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

@@ -22,6 +22,7 @@ import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.history.HistoryEntry.Reason;
+import io.muster.core.value.steering.Constraint;
 import io.muster.core.value.steering.PartitionScope;
 import io.muster.core.value.steering.Seek;
 import io.muster.core.value.steering.Seek.Stage;
@@ -55,8 +56,12 @@ public record SeekLogic(ClaimRules claims, GroupLogic<?, ?> logic, GroupDraft dr
             draft.reply(index, refusal.get());
             return;
         }
-        long holdId =
-                logic.steering().hold(draft, PartitionScope.of(request.partitions()), SeekValidation.terms(request));
+        long holdId = logic.steering()
+                .hold(
+                        draft,
+                        Constraint.Kind.SEEK,
+                        PartitionScope.of(request.partitions()),
+                        SeekValidation.terms(request));
         Seek seek = Seek.started(request, holdId, draft.clock().wallMillis());
         store(seek);
         draft.history(Reason.SEEK_STARTED, "", SeekMessages.ofStart(request));

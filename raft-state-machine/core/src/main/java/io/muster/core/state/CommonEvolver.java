@@ -85,6 +85,11 @@ public record CommonEvolver(Group group) implements CommonRecord.Handler<Group> 
     }
 
     @Override
+    public Group on(CommonRecord.RepairsSet set) {
+        return group.withRepairs(set.repairs());
+    }
+
+    @Override
     public Group on(CommonRecord.FreezeSet set) {
         return group.withFreeze(group.freeze().withTerms(set.terms()));
     }

@@ -11,6 +11,7 @@ import io.muster.core.value.member.RecordedConnections;
 import io.muster.core.value.steering.Constraints;
 import io.muster.core.value.steering.FreezeState;
 import io.muster.core.value.steering.Pools;
+import io.muster.core.value.steering.Repairs;
 import io.muster.core.value.steering.Seek;
 import io.muster.core.value.topic.TopicInfo;
 import java.util.Collections;
@@ -40,11 +41,16 @@ public record Group(
         PersistentMap<String, Integer> sessionRemainders,
         Controls controls,
         String storedTenant) {
-    /** What operators and the planner of load have told the group to do. */
+    /** What operators and the sampler have told the group to do. */
     public record Controls(
-            FreezeState freeze, Constraints constraints, Optional<Seek> seek, LoadPlan loadPlan, Pools pools) {
-        private static final Controls NONE =
-                new Controls(FreezeState.THAWED, Constraints.NONE, Optional.empty(), LoadPlan.NONE, Pools.NONE);
+            FreezeState freeze,
+            Constraints constraints,
+            Optional<Seek> seek,
+            LoadPlan loadPlan,
+            Pools pools,
+            Repairs repairs) {
+        private static final Controls NONE = new Controls(
+                FreezeState.THAWED, Constraints.NONE, Optional.empty(), LoadPlan.NONE, Pools.NONE, Repairs.NONE);
     }
 
     /** A group of which nothing is known. */
@@ -81,6 +87,10 @@ public record Group(
 
     public Pools pools() {
         return controls.pools();
+    }
+
+    public Repairs repairs() {
+        return controls.repairs();
     }
 
     /** Whether an operator keeps work from some members. */
@@ -187,23 +197,27 @@ public record Group(
     }
 
     Group withFreeze(FreezeState next) {
-        return withControls(new Controls(next, constraints(), seek(), loadPlan(), pools()));
+        return withControls(new Controls(next, constraints(), seek(), loadPlan(), pools(), repairs()));
     }
 
     Group withConstraints(Constraints next) {
-        return withControls(new Controls(freeze(), next, seek(), loadPlan(), pools()));
+        return withControls(new Controls(freeze(), next, seek(), loadPlan(), pools(), repairs()));
     }
 
     Group withSeek(Seek next) {
-        return withControls(new Controls(freeze(), constraints(), Optional.of(next), loadPlan(), pools()));
+        return withControls(new Controls(freeze(), constraints(), Optional.of(next), loadPlan(), pools(), repairs()));
     }
 
     Group withLoadPlan(LoadPlan next) {
-        return withControls(new Controls(freeze(), constraints(), seek(), next, pools()));
+        return withControls(new Controls(freeze(), constraints(), seek(), next, pools(), repairs()));
     }
 
     Group withPools(Pools next) {
-        return withControls(new Controls(freeze(), constraints(), seek(), loadPlan(), next));
+        return withControls(new Controls(freeze(), constraints(), seek(), loadPlan(), next, repairs()));
+    }
+
+    Group withRepairs(Repairs next) {
+        return withControls(new Controls(freeze(), constraints(), seek(), loadPlan(), pools(), next));
     }
 
     private Group withControls(Controls next) {

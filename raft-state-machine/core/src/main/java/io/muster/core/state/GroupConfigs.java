@@ -22,6 +22,7 @@ import io.muster.core.value.GroupType;
 import io.muster.core.value.classic.MigrationPolicy;
 import io.muster.core.value.config.ConfigChoice;
 import io.muster.core.value.steering.StartPolicy;
+import io.muster.core.value.steering.StuckAction;
 import io.muster.core.value.topology.TopologyPolicy;
 import java.util.HashMap;
 import java.util.List;
@@ -103,6 +104,11 @@ public final class GroupConfigs {
             define("consumer.stuck.after.ms", IF_SET, ANY_LEVEL, V0_4).number(INT, (node, type) -> 0, 0);
 
     public static final String STREAMS_STUCK_AFTER = defineLike("streams.stuck.after.ms", CONSUMER_STUCK_AFTER);
+
+    /** Muster's own: whether a stalled partition is taken from its member (ADR 37). */
+    public static final String CONSUMER_STUCK_ACTION = define(
+                    "consumer.stuck.action", IF_SET, FeatureLevel.REPAIRS, V0_7)
+            .choice(StuckAction.values(), (node, type) -> StuckAction.REPORT);
 
     /** Muster's own: whether the open transaction of a removed member is aborted. */
     public static final String CONSUMER_FENCE_PRODUCERS = define(
@@ -333,6 +339,11 @@ public final class GroupConfigs {
 
     public static boolean triesSmallerSizes(Group group) {
         return isOn(group, group.is(GroupType.STREAMS) ? STREAMS_LOAD_TRIALS : CONSUMER_LOAD_TRIALS);
+    }
+
+    public static boolean repairsStalls(Group group) {
+        return group.is(GroupType.CONSUMER)
+                && ownChoice(group, CONSUMER_STUCK_ACTION, StuckAction.values()).orElse(null) == StuckAction.REASSIGN;
     }
 
     public static boolean fencesProducers(Group group) {

@@ -220,6 +220,11 @@ public record GroupWeight(long members, long shared) {
                 + group.seek().map(HeapBytes::of).orElse(0L)
                 + HeapBytes.of(group.loadPlan())
                 + weigh(group.pools())
+                + group.repairs().recent().stream()
+                        .mapToLong(repair -> 2L * HeapBytes.OBJECT
+                                + HeapBytes.ofNames(
+                                        List.of(repair.partition().key(), repair.memberId(), repair.text())))
+                        .sum()
                 + typed.formerMemberBytes()
                 + group.history().last().map(GroupWeight::weigh).orElse(0L)
                 + typed.sharedRecords().stream()

@@ -98,6 +98,8 @@ public final class HeapBytes {
             case OperatorCommand.StartSeek start -> of(start.request());
             case OperatorCommand.SetPool set -> ofUnitOffsets(set.offsets());
             case OperatorCommand.RenewPools renew -> ofUnitOffsets(renew.offsets());
+            case OperatorCommand.RepairStall stall ->
+                of(stall.evidence()) + ofNames(stall.stuckMembers()) + of(stall.uncommitted());
             case OperatorCommand.BalanceLoad balance -> of(balance.plan()) + of(balance.reason());
             case CommitCommand.Admit admit -> ofTopicPartitions(admit.partitions());
             case CommitCommand.AdmitDelete delete -> ofNames(delete.topics());

@@ -152,14 +152,18 @@ public record HistoryEntry(
         LOAD_MOVED,
         /** A pool was set or deleted, or a member changed its pool. This raises the epoch only if the group has members. */
         POOL_CHANGED,
-        /** Committed offsets were replaced, and the text has the old ones. This and the next raise no epoch. */
+        /** A stalled partition is taken from its member, handed back, or given to another member. */
+        REPAIRING,
+        /** Committed offsets were replaced, and the text has the old ones. This and the next two raise no epoch. */
         OFFSETS_RESET,
         /** The text names changelogs that a Streams group had, and that have to be created again. */
-        CHANGELOG_DELETED;
+        CHANGELOG_DELETED,
+        /** The text has the result of a repair. */
+        REPAIR_ENDED;
 
         /** Whether it is about offsets or topics only, and so begins no rebalance. */
         public boolean isAboutData() {
-            return this == OFFSETS_RESET || this == CHANGELOG_DELETED;
+            return this == OFFSETS_RESET || this == CHANGELOG_DELETED || this == REPAIR_ENDED;
         }
 
         public boolean isJoinOrRemoval() {

@@ -26,7 +26,9 @@ public record Constraint(
         SEEK,
         DRAIN,
         /** Keeps all work from hung members that were removed. They need not be in the group. */
-        QUARANTINE
+        QUARANTINE,
+        /** A pause that takes a stalled partition from its member, and ends once the member has given it up. */
+        REPAIR
     }
 
     /**
@@ -59,7 +61,7 @@ public record Constraint(
     }
 
     public boolean isPause() {
-        return kind == Kind.PAUSE || kind == Kind.SEEK;
+        return kind == Kind.PAUSE || kind == Kind.SEEK || kind == Kind.REPAIR;
     }
 
     public boolean isDrain() {
