@@ -48,6 +48,10 @@ public final class LoadMember {
         this.connection = connection;
     }
 
+    public String id() {
+        return id;
+    }
+
     /** Sends the next heartbeat: a join, an acknowledgement or one that changes nothing. The last one must have ended. */
     public void heartbeat(Consumer<Errors> onEnd) {
         short version = group.version(codec.apiKey());

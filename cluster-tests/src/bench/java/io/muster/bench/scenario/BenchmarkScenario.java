@@ -26,6 +26,7 @@ public interface BenchmarkScenario {
                 new ServerRollScenario(),
                 new NeighboursScenario(),
                 new SamplingScenario(),
+                new ProbesScenario(),
                 new FirstLookScenario(),
                 new DirectRecordsScenario(),
                 new PatternsScenario(),

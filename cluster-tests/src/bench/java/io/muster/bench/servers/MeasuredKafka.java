@@ -126,7 +126,7 @@ public final class MeasuredKafka implements AutoCloseable {
         }
     }
 
-    KafkaBrokers brokers() {
+    public KafkaBrokers brokers() {
         return brokers;
     }
 

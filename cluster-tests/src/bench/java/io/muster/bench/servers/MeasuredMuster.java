@@ -134,7 +134,7 @@ public final class MeasuredMuster implements AutoCloseable {
                 cluster.nodes().stream().map(MeasuredMuster::process).toList());
     }
 
-    static ProcessHandle process(MusterNode node) {
+    public static ProcessHandle process(MusterNode node) {
         String config = node.configFile().toString();
         return ProcessHandle.current()
                 .children()

@@ -21,6 +21,10 @@ public final class MonitoredNode {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final int port = TestPorts.findOne();
 
+    public int port() {
+        return port;
+    }
+
     /** The section of the node's configuration. */
     public String config() {
         return "monitoring: {port: %d, logFormat: json}%n".formatted(port);

@@ -94,6 +94,7 @@ class LimitedCertificateTest {
             "RemoveNode",
             "ReplaceNode",
             "ListTenants",
+            "ListLiveness",
             "LimitTenant",
             "Connect",
             "Greet");

@@ -34,7 +34,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** An operator who pauses, drains, seeks, sets a pool and moves load in one group at random. The leader often dies in the middle of a seek. */
+/** An operator who pauses, drains, seeks, sets a pool, moves load and finds stalls in one group at random. The leader often dies in the middle of a seek. */
 final class SimulatedSteering {
     private static final String NAME = "ops";
     private static final String POOL = "canary";
@@ -64,6 +64,7 @@ final class SimulatedSteering {
         time.after(4_000 + time.pick(5_000), this::act);
         time.after(4_000 + time.pick(5_000), this::balance);
         time.after(time.pick(20_000), this::changePool);
+        time.after(4_000 + time.pick(5_000), this::findStall);
     }
 
     /** Ends all pauses and drains. */
@@ -136,6 +137,33 @@ final class SimulatedSteering {
                     time.after(time.pick(300), () -> cluster.submit(plan));
                 });
         time.after(1_000 + time.pick(9_000), this::balance);
+    }
+
+    /** Stands in for the sampler too, with a partition that has not stalled at all. */
+    private void findStall() {
+        if (time.isCalm()) {
+            return;
+        }
+        cluster.leader().map(leader -> leader.group(groupId)).ifPresent(group -> {
+            cluster.submit(new GroupCommand.AlterConfigs(
+                    groupId,
+                    new TreeMap<>(Map.of(GroupConfigs.CONSUMER_STUCK_ACTION, Optional.of("reassign"))),
+                    false));
+            UnitId partition = new UnitId(topics.get(0), time.pick(2));
+            cluster.submit(
+                    time.chance(5)
+                            ? new OperatorCommand.EndRepair(groupId, partition, 1)
+                            : new OperatorCommand.RepairStall(
+                                    groupId,
+                                    group.typed().groupEpoch(),
+                                    partition,
+                                    0,
+                                    0,
+                                    "",
+                                    Set.of(),
+                                    Partitions.none()));
+        });
+        time.after(500 + time.pick(2_000), this::findStall);
     }
 
     private LoadPlan somePlan(Group group) {

@@ -61,13 +61,13 @@ final class Servers implements AutoCloseable {
 
     private final KafkaBrokers brokers;
     private final MusterCluster nodes;
-    private final boolean showsAllGroups;
+    private final boolean runsThisBuild;
     final Side kafka;
     final Side muster;
 
     /** @param release what the nodes run instead of this build */
     Servers(Optional<PreviousRelease> release) {
-        showsAllGroups = release.isEmpty();
+        runsThisBuild = release.isEmpty();
         brokers = KafkaBrokers.start(KafkaSetup.of(KafkaVersion.V4_4)
                 .brokers(3)
                 .property("group.initial.rebalance.delay.ms", "3000")
@@ -78,7 +78,7 @@ final class Servers implements AutoCloseable {
                 .property("auto.leader.rebalance.enable", "false"));
         try {
             nodes = MusterCluster.startWithOwnCpuShares(
-                    brokers, showsAllGroups ? "health: {allGroups: true}\n" : "", node -> {
+                    brokers, runsThisBuild ? "health: {allGroups: true}\n" : "", node -> {
                         release.ifPresent(node::install);
                         // The soak's warm-up would take both cores at each restart.
                         node.editConfig(text -> text.replace("warmUp: true", "warmUp: false"));
@@ -95,6 +95,10 @@ final class Servers implements AutoCloseable {
         retrying("the offsets topic")
                 .until(() ->
                         kafka.admin().listConsumerGroupOffsets("none").all().get() != null);
+    }
+
+    boolean runsThisBuild() {
+        return runsThisBuild;
     }
 
     void configure(String group, String name, String value) {
@@ -172,7 +176,7 @@ final class Servers implements AutoCloseable {
 
     /** Waits until the nodes explain a group that the brokers coordinate. */
     void awaitShown(String group) {
-        if (showsAllGroups) {
+        if (runsThisBuild) {
             GroupRequest request = GroupRequest.newBuilder()
                     .setGroupId(group)
                     .setIncludeClassic(true)

@@ -24,6 +24,9 @@ final class TwinPair implements AutoCloseable {
         if (client.isClassic()) {
             servers.configure(muster.id(), "consumer.adopt.classic.enable", "true");
         }
+        if (servers.runsThisBuild() && client.isConsumer()) {
+            servers.configure(muster.id(), "consumer.stuck.action", "reassign");
+        }
         if (client.hasStartOffsets()) {
             servers.configure(muster.id(), "consumer.start.offset", "earliest");
             muster.resetToLatest();

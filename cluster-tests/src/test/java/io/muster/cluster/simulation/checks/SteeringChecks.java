@@ -18,6 +18,7 @@ import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.history.HistoryEntry;
 import io.muster.core.value.steering.Constraint;
 import io.muster.core.value.steering.OffsetMove;
+import io.muster.core.value.steering.Repair;
 import io.muster.core.value.steering.Seek;
 import io.muster.core.value.steering.SeekPosition;
 import io.muster.runtime.log.GroupBatch;
@@ -40,6 +41,7 @@ public final class SteeringChecks {
         PAUSES,
         DRAINS,
         POOLS_CHANGED,
+        REPAIR_STEPS,
         SEEKS_DONE,
         SEEKS_CANCELLED,
         SEEKS_OF_AN_EMPTY_GROUP,
@@ -89,6 +91,11 @@ public final class SteeringChecks {
         assertThat(group.constraints().ofKind(Constraint.Kind.SEEK))
                 .as("a seek's pause lasts as long as the seek, in %s", group.id())
                 .hasSize(group.isSeeking() ? 1 : 0);
+        assertThat(group.constraints().ofKind(Constraint.Kind.REPAIR))
+                .as("a repair's pause lasts while its partition is taken, in %s", group.id())
+                .hasSameSizeAs(group.repairs().recent().stream()
+                        .filter(each -> each.stage() == Repair.Stage.TAKING)
+                        .toList());
     }
 
     private void follow(Group group, GroupRecord record) {
@@ -102,6 +109,8 @@ public final class SteeringChecks {
                 count(Reached.DRAINS);
             } else if (entry.reason() == HistoryEntry.Reason.POOL_CHANGED) {
                 count(Reached.POOLS_CHANGED);
+            } else if (entry.reason() == HistoryEntry.Reason.REPAIRING) {
+                count(Reached.REPAIR_STEPS);
             } else if (entry.detail().contains("a forced seek")) {
                 count(Reached.MEMBERS_REMOVED_BY_A_SEEK);
             }
@@ -174,6 +183,9 @@ public final class SteeringChecks {
         assertThat(group.seek().filter(Seek::isRunning))
                 .as("a seek of %s in the end", group.id())
                 .isEmpty();
+        assertThat(group.repairs().recent())
+                .as("repairs of %s in the end", group.id())
+                .noneMatch(Repair::awaitsRevocation);
         Set<TopicPartition> expected = new HashSet<>(all);
         if (expected.removeAll(paused(group, all))) {
             count(Reached.PARTITIONS_PAUSED_IN_THE_END);
