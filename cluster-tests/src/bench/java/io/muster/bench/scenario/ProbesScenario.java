@@ -13,6 +13,7 @@ import io.muster.bench.servers.MeasuredMuster;
 import io.muster.cluster.kit.MonitoredNode;
 import io.muster.cluster.nodes.MusterCluster;
 import io.muster.cluster.nodes.MusterNode;
+import io.muster.testing.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -97,8 +98,7 @@ final class ProbesScenario implements BenchmarkScenario {
         load.consumeFor(INTERVAL, INTERVAL);
         Duration before = muster.cpuTime();
         long startNanos = System.nanoTime();
-        CompletableFuture<Double> p99 =
-                CompletableFuture.supplyAsync(() -> probe(port, paths), task -> new Thread(task).start());
+        CompletableFuture<Double> p99 = CompletableFuture.supplyAsync(() -> probe(port, paths), Threads.ONE_EACH);
         load.consumeFor(WINDOW, INTERVAL);
         double p99Millis = p99.join();
         double seconds = (System.nanoTime() - startNanos) / 1e9;

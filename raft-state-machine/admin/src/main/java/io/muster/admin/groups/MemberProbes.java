@@ -40,6 +40,8 @@ public final class MemberProbes {
     private static final int MAX_ID_LENGTH = 255;
 
     private static final Answer UNKNOWN = Answer.runOn("unknown: Muster has no recent sample of such a consumer group");
+    private static final Answer NOT_YET_ASKED =
+            Answer.runOn("too early to tell: this node has yet to ask the group's leader");
 
     private final LeaderCalls leaders;
     private final SampledGroups samples;
@@ -47,6 +49,10 @@ public final class MemberProbes {
     private final Map<String, Long> askedAtNanos = new ConcurrentHashMap<>();
     private final Map<Integer, Copy> copies = new ConcurrentHashMap<>();
     private final Set<Integer> refreshing = ConcurrentHashMap.newKeySet();
+    private volatile long lastProbeNanos = System.nanoTime() - ASKED_NANOS;
+
+    /** When the first probe after a quiet time came. */
+    private volatile long firstProbeNanos;
 
     /** @param atNanos when it was requested */
     private record Copy(long term, long atNanos, Set<String> asked, Map<String, Liveness> groups) {}
@@ -71,23 +77,30 @@ public final class MemberProbes {
                     .map(group -> group.answer(probe))
                     .orElse(UNKNOWN);
         }
+        if (!isProbed()) {
+            firstProbeNanos = System.nanoTime();
+        }
+        lastProbeNanos = System.nanoTime();
         if (groupId.length() <= MAX_ID_LENGTH
                 && (askedAtNanos.size() < MAX_ASKED || askedAtNanos.containsKey(groupId))) {
             askedAtNanos.put(groupId, System.nanoTime());
         }
         Copy copy = copies.get(leadership.shard());
         if (copy == null || copy.term != leadership.term() || System.nanoTime() - copy.atNanos > COPY_NANOS) {
-            return Answer.runOn("no quorum: this node has no recent word from the group's leader");
+            return System.nanoTime() - firstProbeNanos < 2 * TimeUnit.MILLISECONDS.toNanos(REFRESH_MILLIS)
+                    ? NOT_YET_ASKED
+                    : Answer.runOn("no quorum: this node has no recent word from the group's leader");
         }
         return Optional.ofNullable(copy.groups.get(groupId))
                 .map(group -> group.answer(probe))
-                .orElse(
-                        copy.asked.contains(groupId)
-                                ? UNKNOWN
-                                : Answer.runOn("too early to tell: this node has yet to ask the group's leader"));
+                .orElse(copy.asked.contains(groupId) ? UNKNOWN : NOT_YET_ASKED);
     }
 
-    /** Asks the leader of each shard that another node leads. Does not block. */
+    private boolean isProbed() {
+        return System.nanoTime() - lastProbeNanos < ASKED_NANOS;
+    }
+
+    /** Asks the leader of each shard that another node leads, but only while this node gets probes. Does not block. */
     public void refresh() {
         askedAtNanos.values().removeIf(nanos -> System.nanoTime() - nanos > ASKED_NANOS);
         Map<Integer, Set<String>> asked = askedAtNanos.keySet().stream()
@@ -95,7 +108,7 @@ public final class MemberProbes {
         IntStream.range(0, leaders.shards().count())
                 .mapToObj(leaders.shards()::leadership)
                 .forEach(leadership -> {
-                    if (leadership.here()) {
+                    if (leadership.here() || !isProbed()) {
                         copies.remove(leadership.shard());
                     } else if (refreshing.add(leadership.shard())) {
                         refresh(leadership, asked.getOrDefault(leadership.shard(), Set.of()));
@@ -109,7 +122,7 @@ public final class MemberProbes {
                 .setShard(leadership.shard())
                 .addAllGroupIds(asked)
                 .build();
-        var unused = CompletableFuture.completedFuture(request)
+        var _ = CompletableFuture.completedFuture(request)
                 .thenCompose(this::list)
                 .thenAcceptAsync(
                         response -> copies.put(
@@ -121,7 +134,7 @@ public final class MemberProbes {
                                         response.getGroupsList().stream()
                                                 .collect(Collectors.toMap(GroupLiveness::getGroupId, Liveness::new)))),
                         thread)
-                .whenComplete((done, failure) -> refreshing.remove(leadership.shard()));
+                .whenComplete((_, _) -> refreshing.remove(leadership.shard()));
     }
 
     private CompletableFuture<ListLivenessResponse> list(ListLivenessRequest request) {

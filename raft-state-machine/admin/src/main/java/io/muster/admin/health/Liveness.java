@@ -80,7 +80,7 @@ public final class Liveness {
             return Answer.runOn(
                     found.isEmpty() ? "unknown: the group has no such member" : "ambiguous: several members match");
         }
-        Member member = found.get(0);
+        Member member = found.getFirst();
         return switch (member.getSuspicion()) {
             case SUSPICION_STALLED ->
                 new Answer(
@@ -108,7 +108,7 @@ public final class Liveness {
             index = new HashMap<>();
             for (Member member : group.getMembersList()) {
                 for (Name name : namesOf(member)) {
-                    index.computeIfAbsent(name, unused -> new ArrayList<>(1)).add(member);
+                    index.computeIfAbsent(name, _ -> new ArrayList<>(1)).add(member);
                 }
             }
             byName = index;

@@ -19,13 +19,16 @@ import java.util.stream.Stream;
 
 /** Turns a sample into the commands that begin, continue and end a group's repairs. */
 record RepairCommands(Group group, GroupLagResponse lag) {
+    /** A sample with trouble leads to no step, because it may lack a partition that has no committed offset. */
     List<OperatorCommand> of(List<Stall> stalls) {
         return Stream.concat(
                         group.repairs().recent().stream()
                                 .filter(repair -> repair.stage() != Repair.Stage.OVER)
                                 .flatMap(repair -> end(repair).stream()),
                         stalls.stream()
-                                .filter(stall -> stall.isFresh() && hasStepLeft(stall))
+                                .filter(stall -> stall.isFresh()
+                                        && hasStepLeft(stall)
+                                        && lag.getTrouble().isEmpty())
                                 .limit(1)
                                 .map(this::step))
                 .toList();

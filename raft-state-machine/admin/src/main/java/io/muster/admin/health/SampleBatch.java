@@ -112,7 +112,7 @@ record SampleBatch(
 
     /** The answer does not matter, because the next sample shows whether the command is still needed. */
     private void submit(Command command) {
-        var unused = loads.shards().submit(command);
+        var _ = loads.shards().submit(command);
     }
 
     /** Updates the group's load. A failure is caught, because the group's health must be stored even if the planner throws. */

@@ -26,6 +26,9 @@ final class SuspectWatch {
     /** How long it waits for that turn. */
     private static final long MAX_QUEUED_MILLIS = 600_000;
 
+    /** The longest time for which a member must be late before it counts as idle, however long the group's limit is. */
+    private static final long MAX_MARGIN_MILLIS = 20_000;
+
     private static final String NOT_FIRST = "another member goes first";
     private static final String TRIED = "another member has stopped at the same offset";
 
@@ -42,7 +45,11 @@ final class SuspectWatch {
     private record UnderRepair(PartitionLag partition, GroupLiveness.Member member) {}
 
     /** A member that commits nothing, although records wait in these partitions. */
-    private record Idle(GroupDetails.Member member, List<PartitionLag> partitions, OvertakenTime time) {}
+    private record Idle(GroupDetails.Member member, List<PartitionLag> partitions, OvertakenTime time) {
+        boolean isOverdue(GroupLagResponse lag) {
+            return time.millis() >= usualWaitMillis(partitions) + marginMillis(lag);
+        }
+    }
 
     private record DroppedOut(GroupLiveness.Member member, long atMillis) {}
 
@@ -64,7 +71,7 @@ final class SuspectWatch {
             if (each.getStuck()) {
                 members.computeIfPresent(
                         each.getMemberId(),
-                        (id, member) ->
+                        (_, member) ->
                                 member.setExcuse("it is stuck, but nothing shows that the cause is in this member"));
             }
         }
@@ -77,13 +84,18 @@ final class SuspectWatch {
                             StallWatch.idOf(stall.lag()),
                             new UnderRepair(
                                     stall.lag(), member.clone().clearExcuse().build()));
-                } else {
-                    hasSuspect |= suspect(member, Suspicion.SUSPICION_STALLED, List.of(stall.lag()), hasSuspect);
+                } else if (suspect(member, Suspicion.SUSPICION_STALLED, List.of(stall.lag()), hasSuspect)) {
+                    hasSuspect = true;
+                    // Its one restart answers for all that is stuck there.
+                    found.waiting().stream()
+                            .filter(each -> each.getStuck()
+                                    && each.getMemberId().equals(stall.lag().getMemberId()))
+                            .forEach(each -> blamed.putIfAbsent(StallWatch.idOf(each), each));
                 }
             }
         }
         List<Idle> longestFirst = idle.values().stream()
-                .filter(each -> each.time.millis() >= lag.getStuckAfterMillis() / 3)
+                .filter(each -> each.time.millis() >= marginMillis(lag))
                 .sorted(Comparator.comparingLong(each -> -each.time.millis()))
                 .toList();
         for (Idle each : longestFirst) {
@@ -156,31 +168,28 @@ final class SuspectWatch {
                 .filter(each -> !found.committing().contains(each.getMemberId()))
                 .collect(Collectors.groupingBy(PartitionLag::getMemberId))
                 .forEach((id, partitions) -> {
-                    if (isKnown(partitions)) {
-                        long sinceMillis = partitions.stream()
+                    Optional<Idle> last = Optional.ofNullable(idle.get(id));
+                    // What a member inherits when it is already overdue is not what has stopped it.
+                    List<PartitionLag> causes = last.filter(each -> each.isOverdue(lag))
+                            .map(Idle::partitions)
+                            .orElse(partitions);
+                    if (isKnown(causes)) {
+                        long sinceMillis = causes.stream()
                                 .mapToLong(PartitionLag::getStalledSinceMillis)
                                 .min()
                                 .orElseThrow();
-                        OvertakenTime before = Optional.ofNullable(idle.get(id))
-                                .map(Idle::time)
-                                .orElse(new OvertakenTime(0, Math.max(previousMillis, sinceMillis)));
-                        next.put(
-                                id,
-                                new Idle(
-                                        owners.of(
-                                                partitions.get(0).getTopic(),
-                                                partitions.get(0).getPartition()),
-                                        partitions,
-                                        before.next(
-                                                !found.committing().isEmpty(),
-                                                StallWatch.afterMillis(lag, usualWaitMillis(partitions)),
-                                                nowMillis)));
+                        OvertakenTime time = last.map(Idle::time)
+                                .orElse(new OvertakenTime(0, Math.max(previousMillis, sinceMillis)))
+                                .next(
+                                        !found.committing().isEmpty(),
+                                        StallWatch.afterMillis(lag, usualWaitMillis(causes)),
+                                        nowMillis);
+                        PartitionLag any = partitions.getFirst();
+                        next.put(id, new Idle(owners.of(any.getTopic(), any.getPartition()), causes, time));
                     }
                 });
         idle.forEach((id, last) -> {
-            if (!owners.isMember(id)
-                    && last.time.millis() >= usualWaitMillis(last.partitions) + lag.getStuckAfterMillis() / 3
-                    && !wasTried(last.partitions)) {
+            if (!owners.isMember(id) && last.isOverdue(lag) && !wasTried(last.partitions)) {
                 blame(last.partitions);
                 droppedOut.add(new DroppedOut(identityOf(last.member).build(), nowMillis));
             }
@@ -212,6 +221,10 @@ final class SuspectWatch {
                 && partitions.stream().allMatch(each -> each.hasUsualWaitMillis() || !each.getLagMillisIsLowerBound());
     }
 
+    private static long marginMillis(GroupLagResponse lag) {
+        return Math.min(MAX_MARGIN_MILLIS, lag.getStuckAfterMillis() / 3);
+    }
+
     private static long usualWaitMillis(List<PartitionLag> partitions) {
         return partitions.stream()
                 .mapToLong(PartitionLag::getUsualWaitMillis)
@@ -225,9 +238,9 @@ final class SuspectWatch {
         if (droppedOut.isEmpty()) {
             return Optional.empty();
         }
-        DroppedOut first = droppedOut.get(0);
+        DroppedOut first = droppedOut.getFirst();
         if (turnSinceMillis > 0 && nowMillis - turnSinceMillis >= DROPPED_OUT_MILLIS) {
-            droppedOut.remove(0);
+            droppedOut.removeFirst();
         }
         var present = members.values().stream()
                 .map(GroupLiveness.Member.Builder::build)
