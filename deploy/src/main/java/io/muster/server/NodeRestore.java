@@ -19,7 +19,8 @@ public final class NodeRestore {
      * @throws StartException also if a process uses the directory
      */
     @SuppressWarnings("try") // the lock is only held
-    public static Restore.Outcome run(Path file, MusterConfig config) throws IOException, StartException {
+    public static Restore.Outcome run(Path file, MusterConfig config, boolean changesShards)
+            throws IOException, StartException {
         Path directory = config.node().dataDirectory();
         if (!config.node().has(MusterConfig.Role.COORDINATOR)) {
             throw new BackupException("node " + config.node().id() + " is only a gateway: restore on a coordinator");
@@ -30,7 +31,7 @@ public final class NodeRestore {
                     directory + " holds a node's data in format 1: move it away, and restore into an empty directory");
         }
         try (PidFile lock = PidFile.lock(directory)) {
-            return Restore.run(file, config.membership());
+            return Restore.run(file, config.membership(), changesShards);
         }
     }
 

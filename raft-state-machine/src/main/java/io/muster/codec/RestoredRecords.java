@@ -16,11 +16,14 @@ import io.muster.storage.StoreBatch;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Turns the entries of one shard of a backup into those of a new cluster's store. Groups keep their configs, history, topology versions, pauses, pools and claim.
+ * Turns entries of a backup into those of one shard of a new cluster. Groups keep their configs, history, topology versions, pauses, pools and claim.
  * They lose their members, whose epochs and assignments may have moved on since the backup (ADR 13).
  */
 public final class RestoredRecords {
@@ -31,7 +34,9 @@ public final class RestoredRecords {
 
     private final String cause;
     private final Instant now;
-    private List<String> marks = List.of();
+    private final List<String> marks = new ArrayList<>();
+    private final List<ClaimLineage> lineages = new ArrayList<>();
+    private int featureLevel;
     private byte[] groupPrefix = new byte[0];
     private long nextSequence;
 
@@ -56,6 +61,11 @@ public final class RestoredRecords {
                 && Arrays.equals(key, key.length - section.length, key.length, section, 0, section.length);
     }
 
+    /** The group to which a key belongs; empty if it is one of the shard's own. */
+    public static Optional<String> groupOf(byte[] key) {
+        return Keys.startsWith(key, Keys.GROUPS) ? Optional.of(Keys.groupIdOf(key)) : Optional.empty();
+    }
+
     /** Whether the store came from a restore, and no leader has written to it yet. Any other store gets its identity by an entry. */
     public static boolean isUntouched(ShardStore store) {
         // In this order, an entry that is applied in between cannot be missed.
@@ -64,7 +74,7 @@ public final class RestoredRecords {
     }
 
     /**
-     * Adds what becomes of the next entry. Entries come in key order. Of the shard's own keys, those that describe the old cluster's
+     * Adds what becomes of the next entry. Each old shard's entries come in key order. Of the shard's own keys, those that describe the old cluster's
      * nodes or log are left out.
      *
      * @throws UnknownRecordException if this version cannot read it
@@ -72,17 +82,26 @@ public final class RestoredRecords {
     public void add(byte[] key, byte[] value, StoreBatch batch) {
         if (Keys.startsWith(key, Keys.GROUPS)) {
             addOfGroup(key, value, batch);
-        } else if (Arrays.equals(key, Keys.FEATURE_LEVEL) || Keys.startsWith(key, Keys.TENANT_LIMITS)) {
+        } else if (Keys.startsWith(key, Keys.TENANT_LIMITS)) {
+            batch.put(key, value);
+        } else if (Arrays.equals(key, Keys.FEATURE_LEVEL) && StoredRecords.decodeFeatureLevel(value) > featureLevel) {
+            featureLevel = StoredRecords.decodeFeatureLevel(value);
             batch.put(key, value);
         } else if (Arrays.equals(key, Keys.CLAIM_MARKS)) {
-            marks = StoredRecords.decodeClaimMarks(value);
+            List<String> ofShard = StoredRecords.decodeClaimMarks(value);
+            marks.addAll(ofShard);
+            ClaimLineage.latest(ofShard).ifPresent(lineages::add);
         }
     }
 
     /** Adds the new identity, and a claim mark that supersedes the old cluster's. */
     public void finish(ClusterIdentity identity, String freshId, StoreBatch batch) {
         StoredRecords.setIdentity(batch, identity);
-        String mark = ClaimLineage.latest(marks, freshId)
+        // Only the last marks are kept, and one without a lineage is recognised in no other way.
+        marks.sort(Comparator.comparing(old -> ClaimLineage.of(old).isEmpty()));
+        String mark = lineages.stream()
+                .reduce(ClaimLineage::with)
+                .orElseGet(() -> ClaimLineage.latest(marks, freshId))
                 .restoredAt(now.toEpochMilli())
                 .mark(freshId);
         StoredRecords.addClaimMark(marks, batch, mark);

@@ -64,9 +64,13 @@ public final class StoredRecords {
     /** The shard's feature level, see {@link FeatureLevel}. */
     public static int featureLevel(ShardStore store) {
         return store.get(Keys.FEATURE_LEVEL)
-                .map(bytes -> ValueCodec.parse(Records.StoredFeatureLevel.parser(), bytes, "a feature level"))
-                .map(Records.StoredFeatureLevel::getLevel)
+                .map(StoredRecords::decodeFeatureLevel)
                 .orElse(FeatureLevel.FIRST);
+    }
+
+    static int decodeFeatureLevel(byte[] bytes) {
+        return ValueCodec.parse(Records.StoredFeatureLevel.parser(), bytes, "a feature level")
+                .getLevel();
     }
 
     /** Adds the cluster's identity. */

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** A cluster is lost some time after its backup and restored on other nodes, while its clients keep running. Then it comes back. */
+/** A cluster is lost some time after its backup and restored on other nodes with more shards, while its clients keep running. Then it comes back. */
 @Tag("full")
 @OneClusterAtATime
 class BackupAndRestoreTest {
@@ -159,22 +159,23 @@ class BackupAndRestoreTest {
         processMore();
     }
 
-    /** Other ids, other raft and rpc ports; the clients find the gateways where the old ones were. */
+    /** Other ids, other raft and rpc ports, and each shard has groups of both old ones; the clients find the gateways where the old ones were. */
     private MusterCluster restore(Path file, MusterLayout old) throws IOException {
         List<Integer> ports = new ArrayList<>(TestPorts.find(2 * old.places().size()));
         MusterLayout layout = moved(
-                old,
-                place -> new Place(
-                        "new-" + place.id(),
-                        place.host(),
-                        ports.removeFirst(),
-                        ports.removeFirst(),
-                        place.gatewayPort(),
-                        place.directory()));
+                        old,
+                        place -> new Place(
+                                "new-" + place.id(),
+                                place.host(),
+                                ports.removeFirst(),
+                                ports.removeFirst(),
+                                place.gatewayPort(),
+                                place.directory()))
+                .withShards(3);
         Place place = layout.places().get(1);
         Files.createDirectories(place.data());
         Files.writeString(place.config(), layout.config(place));
-        muster(List.of("restore", file.toString(), "--config=" + place.config()));
+        muster(List.of("restore", file.toString(), "--change-shards", "--config=" + place.config()));
         return keepLast(MusterCluster.start(layout, KAFKA.brokers()));
     }
 

@@ -44,6 +44,11 @@ public final class RestoreCommand implements Callable<Integer> {
     @Option(names = "--check", description = "Instead of --config: only checks the file and shows what it holds.")
     private boolean check;
 
+    @Option(
+            names = "--change-shards",
+            description = "Spreads the groups over the configuration's number of shards, if the backup has another.")
+    private boolean changesShards;
+
     @Mixin
     private OutputOptions output;
 
@@ -70,16 +75,18 @@ public final class RestoreCommand implements Callable<Integer> {
     }
 
     private Output restored(MusterConfig config) throws IOException, StartException {
-        Restore.Outcome outcome = NodeRestore.run(file, config);
+        Restore.Outcome outcome = NodeRestore.run(file, config, changesShards);
         Json json = BackupText.json(file, outcome.backup())
                 .put("dataDirectory", config.node().dataDirectory().toString())
-                .put("newIncarnation", outcome.incarnation());
+                .put("newIncarnation", outcome.incarnation())
+                .put("newShards", config.cluster().shards());
         String text =
-                "%s%nRestored into %s as incarnation %s.%nNow start this node, and all other nodes with empty data directories."
+                "%s%nRestored into %s as incarnation %s, with %s shard(s).%nNow start this node, and all other nodes with empty data directories."
                         .formatted(
                                 BackupText.text(outcome.backup()),
                                 config.node().dataDirectory(),
-                                outcome.incarnation());
+                                outcome.incarnation(),
+                                config.cluster().shards());
         return new Output(text, json);
     }
 }

@@ -82,7 +82,7 @@ final class IdentityFile {
                 throw new StartException(
                         "the data in " + config.dataDirectory() + " was made by another configuration: there, "
                                 + difference.get()
-                                + ". Restore the file; nodes and addresses are changed with 'muster nodes'");
+                                + ". Restore the file; nodes and addresses are changed with 'muster nodes', and the number of shards with 'muster restore'");
             }
             return new IdentityFile(config.dataDirectory(), stored);
         } catch (JsonProcessingException e) {

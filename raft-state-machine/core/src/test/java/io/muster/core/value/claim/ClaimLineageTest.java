@@ -35,6 +35,21 @@ final class ClaimLineageTest {
     }
 
     @Test
+    void shard_thatWasMadeOfTwo_supersedesBoth_untilALaterRestoreOfEither() {
+        ClaimLineage second = new ClaimLineage("second", 900);
+        ClaimLineage merged = founded.with(second).restoredAt(500);
+
+        assertThat(List.of(founded, second)).allSatisfy(old -> {
+            assertThat(marks(merged).isForeign(old.mark("x"))).isFalse();
+            assertThat(marks(old).isForeign(merged.mark("x"))).isTrue();
+            assertThat(marks(old.restoredAt(1_000)).isForeign(merged.mark("x"))).isFalse();
+        });
+        assertThat(marks(merged).isForeign(new ClaimLineage("other", 0).mark("x")))
+                .isTrue();
+        assertThat(merged.with(second)).isEqualTo(merged);
+    }
+
+    @Test
     void lineage_outlastsALeaderOfAnOlderVersion() {
         assertThat(ClaimLineage.latest(List.of(founded.mark("a"), "plain"), "fresh"))
                 .isEqualTo(founded);
