@@ -87,7 +87,7 @@ class DebianPackageIT {
             echo '127.0.0.1 muster1 kafka1 kafka2' >>/etc/hosts
             sed -i '/- {id: node[23],/d' /etc/muster/muster.yaml
             echo MUSTER_HEAP=200m >>/etc/default/muster
-            echo MUSTER_JVM_OPTIONS=-XX:TieredStopAtLevel=1 >>/etc/default/muster
+            echo 'MUSTER_JVM_OPTIONS="-XX:TieredStopAtLevel=1 -Djava.security.auth.login.config=/etc/muster/jaas.conf"' >>/etc/default/muster
             echo MUSTER_CACHE= >>/etc/default/muster
             echo NODE_ID=node1 >>/etc/default/muster
             sed -i 's/^  id: node1/  id: ${env:NODE_ID}/' /etc/muster/muster.yaml
@@ -96,6 +96,9 @@ class DebianPackageIT {
             install -o muster -g muster -m 0600 /tmp/certs/node1/* /etc/muster/tls
             setpriv --reuid muster --regid muster --init-groups muster check-config --offline /etc/muster/muster.yaml
             """);
+        assertThat(machine.attempt("sh -x /usr/bin/muster check-config").output())
+                .as("what check-config gets of the server's options")
+                .containsPattern("export '?MUSTER_JVM_OPTIONS=-Djava.security.auth.login.config=/etc/muster/jaas.conf");
     }
 
     private void start() throws Exception {
