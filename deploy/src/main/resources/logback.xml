@@ -17,6 +17,8 @@
   <logger name="org.apache.kafka.common.network.Selector" level="${muster.loglevel.brokers:-OFF}"/>
   <!-- It logs the path of a missing key store, which may be the key itself if ${file:PATH} was written there. Muster reports the fault. -->
   <logger name="org.apache.kafka.common.security.ssl.DefaultSslEngineFactory" level="OFF"/>
+  <!-- A stack trace for each attempt to get a token. The login that fails is reported once. -->
+  <logger name="org.apache.kafka.common.security.oauthbearer.internals.secured" level="OFF"/>
   <!-- It warns of each offset whose transaction is still open. check-broker asks again, and reports what fails. -->
   <logger name="org.apache.kafka.clients.admin.internals.ListConsumerGroupOffsetsHandler" level="ERROR"/>
   <!-- It logs an error for a classic group that is absent or has another type by now. The commands report what fails. -->

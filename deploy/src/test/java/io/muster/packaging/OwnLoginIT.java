@@ -1,6 +1,7 @@
 package io.muster.packaging;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.cli.CommandRun;
 import io.muster.testing.TestPorts;
@@ -47,6 +48,26 @@ class OwnLoginIT {
                 "sasl.jaas.config: org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required;");
 
         run.assertFailed(UNREACHABLE, "Connection refused");
+    }
+
+    @Test
+    void oauthLogin_thatFails_isOneLine() throws Exception {
+        String url = "http://127.0.0.1:" + TestPorts.findOne() + "/token";
+        String[] properties = {
+            "sasl.mechanism: OAUTHBEARER",
+            "sasl.oauthbearer.token.endpoint.url: '" + url + "'",
+            "sasl.login.retry.backoff.max.ms: 200",
+            "sasl.login.callback.handler.class: org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler",
+            "sasl.jaas.config: org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required clientId=a clientSecret=b;"
+        };
+        String allowed = "-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=" + url;
+
+        assertThat(checkConfig("KAFKA_OPTS=" + allowed, properties).output())
+                .contains("allowed.urls=URL to MUSTER_JVM_OPTIONS", "not KAFKA_OPTS")
+                .hasLineCount(1);
+        assertThat(checkConfig("MUSTER_JVM_OPTIONS=" + allowed, properties).output())
+                .contains("the token server gave no token", "Connection refused")
+                .hasLineCount(1);
     }
 
     @Test

@@ -7,11 +7,17 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.jar.JarFile;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** Loads the classes that client properties name. Kafka's client would miss a login module only when it logs in. */
 public final class PluginClasses {
+    private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
+    private static final String OAUTH = "org.apache.kafka.common.security.oauthbearer.";
+    private static final Pattern NOT_FOUND = Pattern.compile("Class (\\S+) could not be found");
 
     private PluginClasses() {}
 
@@ -35,19 +41,36 @@ public final class PluginClasses {
         while (root.getCause() != null) {
             root = root.getCause();
         }
-        String reason = String.valueOf(root.getMessage());
+        // Java's login puts a whole stack trace into its message.
+        String message = String.valueOf(root.getMessage());
+        String reason = message.lines().findFirst().orElse("").replaceFirst("\\.$", "");
+        Matcher notFound = NOT_FOUND.matcher(reason);
         if (root instanceof ClassNotFoundException) {
             reason = missing(reason);
+        } else if (notFound.find()) {
+            reason = missing(notFound.group(1));
         } else if (root instanceof FileSystemException file) {
             reason = "the file " + file.getFile() + " cannot be read";
         } else if (reason.contains("'KafkaClient' entry")) {
-            reason += "; give the user and password in " + JaasSyntax.KEY + ", as for Kafka's Java client";
+            reason += "; give the user and password in " + JaasSyntax.KEY
+                    + ", as for Kafka's Java client, or add -Djava.security.auth.login.config=FILE to MUSTER_JVM_OPTIONS";
+        } else if (reason.contains(ALLOWED_URLS)) {
+            reason = "Kafka's client uses only a token URL that is allowed; add -D" + ALLOWED_URLS
+                    + "=URL to MUSTER_JVM_OPTIONS";
+        } else if (message.contains(OAUTH + "HttpJwtRetriever")) {
+            reason = "the token server gave no token: " + reason.replace(KafkaException.class.getName() + ": ", "");
+        }
+        if (System.getenv("KAFKA_OPTS") != null) {
+            reason += ". Muster reads MUSTER_JVM_OPTIONS, and not KAFKA_OPTS";
         }
         return new IllegalArgumentException("upstream.properties: " + reason, failure);
     }
 
     /** Says where the jar of this class belongs. The JVM passes over a jar that it cannot read, so such jars are named. */
     public static String missing(String name) {
+        if (name.equals(OAUTH + "secured.OAuthBearerLoginCallbackHandler")) {
+            return "since Kafka 3.4 this class is named " + name.replace("secured.", "") + "; write that instead";
+        }
         String directory = System.getProperty("muster.plugins");
         String advice = "there is no class " + name.replace('/', '.') + "; put its jar in ";
         return directory == null ? advice + "the directory plugins" : advice + directory + unreadableJars(directory);
