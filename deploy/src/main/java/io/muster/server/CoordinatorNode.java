@@ -29,6 +29,7 @@ import io.muster.rpc.PeerService;
 import io.muster.rpc.RpcServer;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminWire.GroupListing;
+import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse.Certificate;
 import io.muster.runtime.query.TenantUsage;
 import io.muster.security.Validity;
@@ -78,6 +79,7 @@ final class CoordinatorNode implements AutoCloseable {
      * @param brokers empty if the process has no gateway, and no brokers are configured
      * @param stop stops the process cleanly, once this node has been removed
      * @param certificates those that the process uses at the moment
+     * @param kerberosTrouble why Kerberos clients cannot log in through the process's gateway
      */
     record Host(
             Set<SkippedEntry> skippedEntries,
@@ -87,7 +89,8 @@ final class CoordinatorNode implements AutoCloseable {
             Runnable stop,
             InstantSource wallClock,
             FatalHandler fatalHandler,
-            Supplier<Map<Certificate.Kind, Validity>> certificates) {}
+            Supplier<Map<Certificate.Kind, Validity>> certificates,
+            Supplier<Optional<String>> kerberosTrouble) {}
 
     private CoordinatorNode(
             MusterConfig config, ClusterMembership membership, DiskWatch disk, RpcServer server, Host host) {
@@ -112,6 +115,12 @@ final class CoordinatorNode implements AutoCloseable {
         NodeEnvironment environment = new NodeEnvironment(
                 config.cluster().sharedSettings(),
                 host.certificates(),
+                () -> NodeFactsResponse.newBuilder()
+                        .setKerberosTrouble(host.kerberosTrouble().get().orElse(""))
+                        .setBrokersHaveRacks(host.brokers()
+                                .filter(client -> client.brokers().haveRacks())
+                                .isPresent())
+                        .build(),
                 host.brokers().map(GroupOffsets::new),
                 host.brokers().map(TopicSettingsReader::new),
                 host.brokers().map(BrokerListReader::new),
@@ -123,7 +132,8 @@ final class CoordinatorNode implements AutoCloseable {
                                         client, config.health().allGroups())),
                         config.health().allGroups()
                                 ? () -> memory.lagHistoryBytes(usedStateBytes())
-                                : memory::lagHistoryBytes));
+                                : memory::lagHistoryBytes,
+                        config.kerberosObstacle()));
         this.admin = new AdminService(identity, shards, shards, peers, shards.gateways(), environment);
         this.refusals = RefusalFile.open(
                 config.node().dataDirectory(), shards.gateways().refusals());

@@ -3,6 +3,7 @@ package io.muster.server;
 import io.muster.codec.NewerLevelException;
 import io.muster.gateway.Gateway;
 import io.muster.gateway.broker.BrokerClient;
+import io.muster.gateway.config.TlsConfig;
 import io.muster.gateway.metrics.Meters;
 import io.muster.node.WarmUp;
 import io.muster.node.data.DataFormat;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -108,7 +110,8 @@ public final class MusterServer {
             stop();
             throw e;
         }
-        monitoring.ifPresent(server -> CertificateMeters.register(server.meters(), this::certificates));
+        monitoring.ifPresent(
+                server -> CertificateMeters.register(server.meters(), certificateKinds(), this::certificates));
         running = true;
         started.complete(true);
     }
@@ -125,6 +128,20 @@ public final class MusterServer {
                         .log("renew the certificate in cluster.tlsDirectory and restart this process"));
     }
 
+    /** The clients' key stores come and go. */
+    private Set<Certificate.Kind> certificateKinds() {
+        Set<Certificate.Kind> kinds = new TreeSet<>(certificates().keySet());
+        if (gateway.isPresent()
+                && config.gateway()
+                        .tls()
+                        .flatMap(TlsConfig::credentialsDirectory)
+                        .isPresent()
+                && !config.upstreamConfig().usesSasl()) {
+            kinds.add(Certificate.Kind.KIND_CLIENT);
+        }
+        return kinds;
+    }
+
     private Map<Certificate.Kind, Validity> certificates() {
         Map<Certificate.Kind, Validity> certificates = new EnumMap<>(Certificate.Kind.class);
         if (config.cluster().credentials() instanceof ClusterTls tls) {
@@ -134,6 +151,9 @@ public final class MusterServer {
         gateway.map(GatewayNode::gateway)
                 .flatMap(Gateway::certificateValidity)
                 .ifPresent(validity -> certificates.put(Certificate.Kind.KIND_GATEWAY, validity));
+        gateway.map(GatewayNode::gateway)
+                .flatMap(Gateway::clientCertificateValidity)
+                .ifPresent(validity -> certificates.put(Certificate.Kind.KIND_CLIENT, validity));
         return certificates;
     }
 
@@ -185,7 +205,9 @@ public final class MusterServer {
                         this::stopOnceStarted,
                         wallClock,
                         this::fatal,
-                        this::certificates));
+                        this::certificates,
+                        () -> config.kerberosObstacle()
+                                .or(() -> gateway.map(GatewayNode::gateway).flatMap(Gateway::failedKerberosLogin))));
         coordinator = Optional.of(node);
         node.addChecks(readiness);
         monitoring.ifPresent(server -> server.addGroups(

@@ -134,7 +134,11 @@ public record SingleNode(
     private String clients(MusterConfig config, String admin) {
         if (!config.node().has(MusterConfig.Role.GATEWAY)) {
             return "The gateway is off, because every client would have the rights of Muster's certificate.\n"
-                    + "To accept that, set upstream.shareCertificate: true in " + files.config();
+                    + "Give each client its own (docs/security.md), or accept that with upstream.shareCertificate: true,\nin "
+                    + files.config();
+        }
+        if (config.kerberosObstacle().isPresent()) {
+            return "Leave the clients at the brokers, because they cannot log in by Kerberos through this gateway.\ndocs/kerberos.md says what the brokers need for that.";
         }
         GatewayLocation gateway = config.gateway().location();
         UpstreamConfig brokers = config.upstreamConfig();

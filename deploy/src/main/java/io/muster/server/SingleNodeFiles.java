@@ -121,6 +121,7 @@ public record SingleNodeFiles(Path directory) {
             upstream.put("properties", properties.toAbsolutePath().normalize().toString());
         }
         if (hasCertificate
+                && !root.path("gateway").path("tls").hasNonNull("credentialsDirectory")
                 && !ConfigScalars.flag(upstream.path("shareCertificate").asText())
                         .orElse(false)) {
             section(root, "node").putArray("roles").add("coordinator");

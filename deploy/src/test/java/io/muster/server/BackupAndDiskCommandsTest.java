@@ -75,6 +75,9 @@ class BackupAndDiskCommandsTest {
         CommandRun again = admin("backup --force " + file);
         again.assertSucceeded();
         assertThat(again.output()).contains(" on new");
+        CommandRun.of("check-config --offline %s", fresh).assertSucceeded();
+        CommandRun.of("check-config --offline %s", config("new", "name: test, shards: 3", ""))
+                .assertFailed(1, "was made by another configuration");
     }
 
     private void assertRefusalsLeaveNothing(Path file) throws IOException {

@@ -147,7 +147,16 @@ class MonitoringTest {
         Validity validity = new Validity(Instant.EPOCH, Instant.EPOCH);
         CertificateMeters.register(
                 new Meters(registry),
-                () -> Map.of(Kind.KIND_NODE, validity, Kind.KIND_AUTHORITY, validity, Kind.KIND_GATEWAY, validity));
+                Set.of(Kind.KIND_NODE, Kind.KIND_AUTHORITY, Kind.KIND_GATEWAY, Kind.KIND_CLIENT),
+                () -> Map.of(
+                        Kind.KIND_CLIENT,
+                        validity,
+                        Kind.KIND_NODE,
+                        validity,
+                        Kind.KIND_AUTHORITY,
+                        validity,
+                        Kind.KIND_GATEWAY,
+                        validity));
         return String.join(
                 "", Matches.of("(?m)^(.*muster_(gateway_record|gateway_direct|certificate)_.*\\n)", registry.scrape()));
     }

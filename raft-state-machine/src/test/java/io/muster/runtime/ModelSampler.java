@@ -18,6 +18,7 @@ import io.muster.admin.report.LoadReport;
 import io.muster.admin.report.TopicDrift;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.LeaderSnapshot;
+import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
 import io.muster.core.message.ObservedGroup;
@@ -49,6 +50,7 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -65,6 +67,7 @@ final class ModelSampler implements BatchedOffsets, CoordinatedGroups {
     private final HealthSampler sampler;
 
     boolean mayRead = true;
+    boolean hasGateway = true;
 
     ModelSampler(ShardFixture shard, List<ModelLog> logs, Supplier<Optional<GroupDetails>> atBrokers) {
         this.shard = shard;
@@ -83,8 +86,17 @@ final class ModelSampler implements BatchedOffsets, CoordinatedGroups {
                 Optional.of(this),
                 Optional.of(this),
                 () -> Long.MAX_VALUE);
-        BrokerOperations gateways =
-                (groupId, question, report) -> report.accept(new BrokerOutcome.Observed(ObservedGroup.NOTHING));
+        BrokerOperations gateways = new BrokerOperations() {
+            @Override
+            public void start(String groupId, BrokerOperation question, Consumer<BrokerOutcome> report) {
+                report.accept(new BrokerOutcome.Observed(ObservedGroup.NOTHING));
+            }
+
+            @Override
+            public boolean hasGateway() {
+                return hasGateway;
+            }
+        };
         samples = new SampledGroups(shards, number -> leader);
         history = new LagHistory(setup, clock);
         brokerGroups = new GroupsAtBrokers(setup, gateways, samples, Runnable::run);

@@ -134,6 +134,7 @@ final class ModelSituation {
                         new OperatorCommand.Pause(GROUP, PartitionScope.ALL, new ConstraintRequest("operator", 0, "")));
             case "leader" -> sampler = newSampler();
             case "unreadable" -> sampler.mayRead = false;
+            case "gatewayOff" -> sampler.hasGateway = false;
             case "every" ->
                 repeated.add(
                         new Repeated(second + seconds(step.get(3)), seconds(subject), step.subList(4, step.size())));

@@ -109,6 +109,10 @@ final class VerdictsTest {
                             rest.substring(rest.indexOf(' ') + 1));
                 case "says" -> check(step, has(rest, explain()));
                 case "omits" -> check(step, !has(rest, explain()));
+                case "adoption" ->
+                    check(
+                            step,
+                            has(rest, situation.sampler.explain().getMigration().getAdoptionText()));
                 case "said" -> check(step, said.stream().anyMatch(text -> has(rest, text)));
                 case "never" ->
                     check(step, !has(rest, explain()) && said.stream().noneMatch(text -> has(rest, text)));

@@ -46,7 +46,7 @@ import io.muster.gateway.ports.GatewayPorts;
 import io.muster.gateway.ports.SharedPort;
 import io.muster.gateway.proxy.BrokerHealthProbe;
 import io.muster.gateway.tls.ClientTls;
-import io.muster.gateway.tls.ScramLogin;
+import io.muster.gateway.tls.UpstreamLogin;
 import io.muster.gateway.tls.UpstreamTls;
 import io.muster.gateway.upstream.UpstreamVersions;
 import io.muster.gateway.upstream.VirtualBrokers;
@@ -113,6 +113,7 @@ public final class Gateway implements AutoCloseable {
     private final TopicListReader topics;
     private final HostNames names = new HostNames();
     private final ConnectionLog connectionLog = new ConnectionLog(System::nanoTime);
+    private final FailedKerberosLogins kerberos;
     private final Set<ClientConnection> unfinished = ConcurrentHashMap.newKeySet();
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final Optional<GatewayMeters> meters;
@@ -149,8 +150,9 @@ public final class Gateway implements AutoCloseable {
         IdentityRules.warn(config.tls(), upstream);
         this.config = config;
         this.client = client;
+        this.kerberos = new FailedKerberosLogins(config.location().host());
         this.topics = new TopicListReader(client);
-        this.tls = config.tls().map(ClientTls::new);
+        this.tls = config.tls().map(own -> new ClientTls(own, upstream));
         NettyTransport transport = NettyTransport.best();
         this.ports = new GatewayPorts(config, transport, loopClock, this::accept, this::hasJustDied);
         this.warnings = new GatewayWarnings(coordinator::setWarnings);
@@ -312,6 +314,16 @@ public final class Gateway implements AutoCloseable {
         return tls.map(ClientTls::validity);
     }
 
+    /** Of the client's key store whose renewal is due first; empty without such key stores. */
+    public Optional<Validity> clientCertificateValidity() {
+        return tls.flatMap(ClientTls::clientValidity);
+    }
+
+    /** Tells of a client's Kerberos login that has lately failed. */
+    public Optional<String> failedKerberosLogin() {
+        return kerberos.recent();
+    }
+
     /** Whether clients can connect for at least one broker. */
     public boolean isListening() {
         return bootstraps
@@ -436,7 +448,7 @@ public final class Gateway implements AutoCloseable {
     private void serve(SocketChannel channel, BrokerSelector choice, GatewayServices ofPort) {
         NettyTransport.sizeBuffers(channel.config());
         FreshnessGuard freshness = ports.freshnessOf(channel);
-        Consumer<Optional<ScramLogin>> serve = login -> AwaitBrokerHandler.serve(
+        Consumer<Optional<UpstreamLogin>> serve = login -> AwaitBrokerHandler.serve(
                 channel,
                 choice.select(channel),
                 freshness,
@@ -454,6 +466,11 @@ public final class Gateway implements AutoCloseable {
         unfinished.add(connection);
         var _ = connection.finished().thenRun(() -> unfinished.remove(connection));
         serving.onConnection(channel, connection);
+        var _ = channel.closeFuture().addListener(_ -> {
+            if (connection.awaitsTicket()) {
+                kerberos.onFailure(channel);
+            }
+        });
     }
 
     private void endConnectionsOf(int brokerId, GatewayServices ofPort) {

@@ -40,10 +40,12 @@ import org.junit.jupiter.api.Test;
 class ClientCertificatesTest extends SecuredGatewayFixture {
 
     @Test
-    void clientCertificates_beforeBrokersWithoutSasl_areRefusedAtTheStart() throws Exception {
+    void clientCertificates_thatTheBrokersWouldNotTellApart_areRefusedAtTheStart() throws Exception {
         UpstreamConfig plain = new UpstreamConfig(List.of("localhost:1"), "test", Map.of());
 
         assertThatThrownBy(() -> start(Listener.MUTUAL, mapped(), SharedRight.CERTIFICATE))
+                .hasMessageContaining("shareCertificate cannot be used with");
+        assertThatThrownBy(() -> start("localhost", plain, mapped()))
                 .hasMessageContaining("credentialsDirectory needs a SASL listener");
         assertThatThrownBy(() -> start("localhost", plain, required(Optional.empty())))
                 .hasMessageContaining("ANONYMOUS");
@@ -70,6 +72,28 @@ class ClientCertificatesTest extends SecuredGatewayFixture {
             assertThat(verdict(bob)).isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED);
             assertClosed(() -> scramHandshake(bob));
             assertThat(groups.tenants).containsExactly("User:CN=" + ALICE);
+        }
+    }
+
+    @Test
+    void certificate_withAKeyStore_hasTheRightsOfItsSubject_andNeverMusters() throws Exception {
+        mapToKeyStore(ALICE, ALICE);
+        mapToKeyStore(BOB, BOB);
+        mapToKeyStore("impostor", ALICE);
+        start(Listener.MUTUAL, required(Optional.of(directory)));
+
+        try (RawKafka alice = connect(ALICE);
+                RawKafka bob = connect(BOB);
+                RawKafka impostor = connect("impostor");
+                RawKafka unmapped = connect("muster")) {
+            assertThat(verdict(alice)).isEqualTo(Errors.NONE);
+            assertThat(verdict(bob)).isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED);
+            List.of(impostor, unmapped).forEach(client -> assertClosed(() -> verdict(client)));
+
+            Files.delete(directory.resolve("alice.properties"));
+
+            await().untilAsserted(() -> assertClosed(() -> heartbeat(alice)));
+            askBroker(bob);
         }
     }
 
@@ -221,6 +245,15 @@ class ClientCertificatesTest extends SecuredGatewayFixture {
                         "username=" + user,
                         "password=" + password,
                         "tokenauth=" + token));
+    }
+
+    private void mapToKeyStore(String name, String owner) throws Exception {
+        Properties file = new Properties();
+        file.putAll(kafka.authority.certified(owner));
+        file.put("subject", "CN=" + name);
+        try (OutputStream out = Files.newOutputStream(directory.resolve(name + ".properties"))) {
+            file.store(out, null);
+        }
     }
 
     private RawKafka connect(String name) throws Exception {

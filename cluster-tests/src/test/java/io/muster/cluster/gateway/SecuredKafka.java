@@ -124,7 +124,7 @@ final class SecuredKafka implements AutoCloseable {
         all.put("delegation.token.secret.key", UUID.randomUUID().toString());
         all.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         // Only the plain listeners, for the controller and for setting up, have anonymous clients.
-        all.put("super.users", "User:ANONYMOUS;User:alice;User:muster;User:CN=muster");
+        all.put("super.users", "User:ANONYMOUS;User:alice;User:muster;User:CN=muster;User:CN=alice");
         return all;
     }
 

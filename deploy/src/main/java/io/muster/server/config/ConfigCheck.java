@@ -4,6 +4,8 @@ import io.muster.gateway.broker.KnownBrokers;
 import io.muster.gateway.broker.UpstreamProbe;
 import io.muster.gateway.broker.UpstreamProbe.BrokerAnswer;
 import io.muster.gateway.config.GatewayLocation;
+import io.muster.gateway.tls.ClientTls;
+import io.muster.node.data.ClusterMembership;
 import io.muster.node.data.StartException;
 import io.muster.server.config.MusterConfig.Role;
 import io.muster.server.config.yaml.InvalidConfigException;
@@ -49,6 +51,11 @@ public record ConfigCheck(
                 throw new InvalidConfigException(tooLittle.get());
             }
             checkDataFormat(config, warnings);
+            if (config.node().has(Role.GATEWAY)) {
+                config.gateway()
+                        .tls()
+                        .ifPresent(tls -> warnings.addAll(ClientTls.checkCredentials(tls, config.upstreamConfig())));
+            }
             memory.flatMap(NodeMemory::warning).ifPresent(warnings::add);
             return online && config.node().has(Role.GATEWAY)
                     ? withUpstream(config, warnings)
@@ -63,6 +70,8 @@ public record ConfigCheck(
             if (config.needsMigration()) {
                 warnings.add("node.dataDirectory: " + config.node().dataDirectory()
                         + " is in format 1. 'muster server' will migrate it; stop all nodes first");
+            } else if (config.node().has(Role.COORDINATOR)) {
+                ClusterMembership.requireFit(config.membership());
             }
         } catch (StartException e) {
             throw new InvalidConfigException("node.dataDirectory: " + e.getMessage());

@@ -23,9 +23,7 @@ final class DirectListenerSection {
             gateway.refuse(BASE_PORT, "needs gateway." + LISTENER);
         }
         if (advertised.isPresent()
-                && tls.flatMap(TlsConfig::clients)
-                        .flatMap(TlsConfig.ClientCertificates::credentialsDirectory)
-                        .isPresent()) {
+                && tls.flatMap(TlsConfig::credentialsDirectory).isPresent()) {
             gateway.refuse(LISTENER, NO_CERTIFICATE_LOGINS);
         }
         String key = basePort > 0 ? BASE_PORT : LISTENER;

@@ -47,6 +47,7 @@ final class GatewayTlsSection {
             UpstreamProbe.checkProperties(config.upstreamConfig());
             IdentityRules.check(config.gateway().tls(), config.upstreamConfig());
             UpstreamTls.of(config.upstreamConfig()).ifPresent(UpstreamTls::close);
+            config.kerberosObstacle().ifPresent(text -> root.warn("upstream.properties", text));
         } catch (IllegalArgumentException e) {
             root.fault("upstream.properties", String.valueOf(e.getMessage()));
         }

@@ -6,6 +6,7 @@ import io.muster.cluster.ClusterIdentity;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.gateway.config.BrokerWatchConfig;
 import io.muster.gateway.config.GatewayConfig;
+import io.muster.gateway.config.Kerberos;
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.config.UpstreamConfig.SharedRight;
 import io.muster.node.data.DataFormat;
@@ -178,6 +179,13 @@ public record MusterConfig(
         }
         var _ = DataFormat.isRecorded(node.dataDirectory());
         return false;
+    }
+
+    /** Why Kerberos clients cannot log in through this process's gateway, if the configuration shows it. */
+    public Optional<String> kerberosObstacle() {
+        return node.has(Role.GATEWAY)
+                ? Kerberos.obstacle(upstreamConfig(), gateway.location().host())
+                : Optional.empty();
     }
 
     /** How this process reaches the brokers; only if it has bootstrap servers, as every gateway does. */

@@ -3,6 +3,7 @@ package io.muster.server.config;
 import io.muster.gateway.config.ClientPropertyKeys;
 import io.muster.gateway.config.ClientPropertyKeys.Kind;
 import io.muster.gateway.config.JaasSyntax;
+import io.muster.gateway.config.Kerberos;
 import io.muster.server.config.yaml.ConfigSection;
 import io.muster.server.config.yaml.YamlDocument;
 import java.util.Arrays;
@@ -82,7 +83,7 @@ final class PropertyWarnings {
             case TEXT, PASSWORD, LIST, NUMBER, FLAG -> Optional.empty();
             case FOR_PRODUCERS_OR_CONSUMERS ->
                 Optional.of(property.subject() + " has no effect: it is for producers or consumers");
-            case UNKNOWN -> aboutUnknown(property);
+            case UNKNOWN -> property.key().equals(Kerberos.HOST) ? Optional.empty() : aboutUnknown(property);
         };
     }
 

@@ -5,27 +5,29 @@ import io.muster.rpc.proto.AdminWire.NodeFactsResponse.Certificate;
 import io.muster.security.Validity;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Publishes when a process's certificates expire. */
 public final class CertificateMeters {
     private CertificateMeters() {}
 
-    /** @param certificates asked at each scrape, because a gateway reloads its certificate; always gives the same kinds */
-    public static void register(Meters meters, Supplier<Map<Certificate.Kind, Validity>> certificates) {
-        for (Certificate.Kind kind : certificates.get().keySet()) {
-            Supplier<Validity> current =
-                    () -> Objects.requireNonNull(certificates.get().get(kind));
+    /** @param certificates asked at each scrape, because a gateway reloads its certificate. A kind that it lacks is NaN */
+    public static void register(
+            Meters meters, Set<Certificate.Kind> kinds, Supplier<Map<Certificate.Kind, Validity>> certificates) {
+        for (Certificate.Kind kind : kinds) {
+            Supplier<Optional<Validity>> current =
+                    () -> Optional.ofNullable(certificates.get().get(kind));
             Meters ofKind = meters.with("kind", kind.name().replace("KIND_", "").toLowerCase(Locale.ROOT));
-            ofKind.gauge(
+            ofKind.optional(
                     "muster.certificate.expiry.timestamp.seconds",
                     "When the certificate in use expires, since 1970",
-                    () -> current.get().expiry().getEpochSecond());
-            ofKind.gauge(
+                    () -> current.get().map(each -> each.expiry().getEpochSecond()));
+            ofKind.optional(
                     "muster.certificate.lifetime.seconds",
                     "For how long the certificate in use was issued",
-                    () -> current.get().lifetime().toSeconds());
+                    () -> current.get().map(each -> each.lifetime().toSeconds()));
         }
     }
 }

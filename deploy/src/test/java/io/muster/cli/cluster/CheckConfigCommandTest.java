@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Without a broker. {@code StoppedBrokerTest} has one. */
 class CheckConfigCommandTest {
@@ -74,6 +76,46 @@ class CheckConfigCommandTest {
         check.assertFailed(1, "upstream.properties: Could not find a 'KafkaClient' entry");
         server.assertFailed(1, "muster: upstream.properties: Could not find a 'KafkaClient' entry");
         assertThat(server.output()).hasLineCount(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            broker:1    | sasl.mechanism: GSSAPI        | true
+            broker:1    | client.id: x                  | true
+            broker:1    | muster.kerberos.host: other   | true
+            broker:1    | muster.kerberos.host: Gateway | false
+            gateway:1   | sasl.mechanism: GSSAPI        | false
+            broker:1    | sasl.mechanism: PLAIN         | false
+            """)
+    void kerberos_withANameThatCannotWork_isOnlyAWarning(String server, String property, boolean warns)
+            throws IOException {
+        Path file = file(
+                "{bootstrapServers: ['%s'], properties: {security.protocol: SASL_PLAINTEXT, %s}}\ngateway: {advertisedHost: gateway}"
+                        .formatted(server, property));
+
+        CommandRun check = CommandRun.of("check-config --offline %s", file);
+
+        check.assertSucceeded();
+        assertThat(check.output().contains("Kerberos clients cannot log in"))
+                .as(check.output())
+                .isEqualTo(warns);
+        assertThat(check.output()).doesNotContain("is not a property");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', allowed.urls=URL to MUSTER_JVM_OPTIONS",
+        "secured., named org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler"
+    })
+    void oauthPropertiesOfKafka3_getOneLineThatSaysWhatToChange(String subpackage, String advice) throws IOException {
+        Path file = file("""
+                {bootstrapServers: ['127.0.0.1:1'], properties: {security.protocol: SASL_PLAINTEXT, sasl.mechanism: OAUTHBEARER,
+                  sasl.oauthbearer.token.endpoint.url: 'http://127.0.0.1:1/token',
+                  sasl.login.callback.handler.class: %1$s%2$sOAuthBearerLoginCallbackHandler,
+                  sasl.jaas.config: '%1$sOAuthBearerLoginModule required clientId=a clientSecret=b;'}}
+                """.formatted("org.apache.kafka.common.security.oauthbearer.", subpackage));
+
+        CommandRun.of("check-config %s", file).assertFailed(1, advice);
     }
 
     private Path file(String upstream) throws IOException {

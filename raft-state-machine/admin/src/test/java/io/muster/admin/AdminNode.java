@@ -22,6 +22,7 @@ import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.client.AdminPeers.Peer;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
+import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
 import io.muster.runtime.log.TenantLimit;
 import io.muster.runtime.query.GroupObservation;
 import io.muster.runtime.query.GroupQueries;
@@ -95,7 +96,14 @@ public final class AdminNode extends IdleNode implements AutoCloseable {
                 this,
                 new AdminPeers(List.of(peers), null),
                 new ConnectedGateways(this, timer),
-                new NodeEnvironment(Map.of(), Map::of, offsets, topics, Optional.empty(), SamplerSetup.OFF));
+                new NodeEnvironment(
+                        Map.of(),
+                        Map::of,
+                        NodeFactsResponse::getDefaultInstance,
+                        offsets,
+                        topics,
+                        Optional.empty(),
+                        SamplerSetup.OFF));
         this.server = new RpcServer(0, List.of(service));
         this.channel = Grpc.newChannelBuilderForAddress("127.0.0.1", server.port(), InsecureChannelCredentials.create())
                 .build();

@@ -62,6 +62,11 @@ final class OperationRouter implements BrokerOperations {
         }
     }
 
+    @Override
+    public boolean hasGateway() {
+        return !choice.gateways().isEmpty();
+    }
+
     void onReport(ConnectedGateway gateway, long operationId, BrokerOutcome outcome) {
         pending.onReport(gateway, operationId, outcome);
     }

@@ -64,6 +64,11 @@ public final class ClusterMembership implements AutoCloseable {
         return new ClusterMembership(config, IdentityFile.read(config, nodes), empty, nodes);
     }
 
+    /** Like {@link #check}, also for a directory that does not exist yet. */
+    public static void requireFit(MembershipConfig config) throws StartException {
+        var _ = IdentityFile.read(config, savedNodes(config));
+    }
+
     private static NodeDirectory savedNodes(MembershipConfig config) throws StartException {
         try {
             return new NodesFile(config.dataDirectory()).read().orElse(RaftMember.directoryOf(config.members()));

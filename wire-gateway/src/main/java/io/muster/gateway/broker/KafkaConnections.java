@@ -3,6 +3,7 @@ package io.muster.gateway.broker;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.muster.gateway.channel.HostNames;
+import io.muster.gateway.config.Kerberos;
 import io.muster.gateway.config.PluginClasses;
 import io.muster.gateway.config.UpstreamConfig;
 import io.muster.gateway.upstream.UpstreamException;
@@ -84,7 +85,9 @@ final class KafkaConnections implements AutoCloseable {
                     "muster",
                     Map.of(),
                     /* metricsPerConnection= */ false,
-                    ClientUtils.createChannelBuilder(properties, Time.SYSTEM, log),
+                    Kerberos.hostOf(config)
+                            .map(host -> KerberosChannelBuilder.of(host, properties, log))
+                            .orElseGet(() -> ClientUtils.createChannelBuilder(properties, Time.SYSTEM, log)),
                     log);
             this.client = newClient(properties, log);
         } catch (RuntimeException | LinkageError e) {

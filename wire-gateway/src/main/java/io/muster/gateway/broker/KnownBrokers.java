@@ -25,6 +25,7 @@ public final class KnownBrokers {
     private final List<Node> bootstrap = new ArrayList<>();
     private final FailureOrder<Node> failures = new FailureOrder<>();
     private volatile Cluster cluster = new Cluster(null, List.of(), List.of());
+    private volatile boolean haveRacks;
 
     /** @param absent those that the cluster does not list now, and that may come back */
     private record Cluster(@Nullable String id, List<Node> listed, List<Node> absent) {}
@@ -49,6 +50,11 @@ public final class KnownBrokers {
 
     public List<Node> bootstrap() {
         return List.copyOf(bootstrap);
+    }
+
+    /** Whether one that the cluster lists has a rack. */
+    public boolean haveRacks() {
+        return haveRacks;
     }
 
     /** Those that the cluster lists. */
@@ -93,6 +99,7 @@ public final class KnownBrokers {
      */
     public void update(ClusterView view, Map<Integer, BrokerAddress> usable) {
         List<Node> all = nodes(usable);
+        haveRacks = !view.racks().isEmpty();
         cluster = new Cluster(
                 view.clusterId(),
                 all.stream().filter(one -> view.brokers().containsKey(one.id())).toList(),

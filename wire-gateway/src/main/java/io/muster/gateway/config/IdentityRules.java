@@ -15,17 +15,22 @@ public final class IdentityRules {
         if (upstream.usesSasl()) {
             return;
         }
-        if (upstream.authenticatesByCertificate()
-                && !upstream.shared().contains(UpstreamConfig.SharedRight.CERTIFICATE)) {
+        boolean shares = upstream.shared().contains(UpstreamConfig.SharedRight.CERTIFICATE);
+        if (tls.flatMap(TlsConfig::credentialsDirectory).isPresent()) {
+            if (!upstream.usesTls()) {
+                throw new IllegalArgumentException(
+                        "gateway.tls.credentialsDirectory needs a SASL listener or an SSL listener upstream");
+            }
+            if (shares) {
+                throw new IllegalArgumentException(
+                        "upstream.shareCertificate cannot be used with gateway.tls.credentialsDirectory,"
+                                + " which gives each client its own certificate");
+            }
+        } else if (upstream.authenticatesByCertificate() && !shares) {
             throw new IllegalArgumentException(
-                    "upstream.properties: with security.protocol SSL, every client would have the rights of Muster's"
-                            + " certificate; use a SASL_SSL listener, or accept that with upstream.shareCertificate: true");
-        }
-        Optional<TlsConfig.ClientCertificates> clients = tls.flatMap(TlsConfig::clients);
-        if (clients.flatMap(TlsConfig.ClientCertificates::credentialsDirectory).isPresent()) {
-            throw new IllegalArgumentException("gateway.tls.credentialsDirectory needs a SASL listener upstream");
-        }
-        if (clients.isPresent() && !upstream.authenticatesByCertificate()) {
+                    "upstream.properties: with security.protocol SSL, every client would have the rights of Muster's certificate;"
+                            + " give each its own in gateway.tls.credentialsDirectory, or accept that with upstream.shareCertificate: true");
+        } else if (tls.flatMap(TlsConfig::clients).isPresent() && !upstream.authenticatesByCertificate()) {
             throw new IllegalArgumentException("gateway.tls.clientCaFile needs a SASL listener upstream:"
                     + " the brokers would take every client for ANONYMOUS");
         }
@@ -33,7 +38,8 @@ public final class IdentityRules {
 
     /** Logs what is allowed but risky. */
     public static void warn(Optional<TlsConfig> tls, UpstreamConfig upstream) {
-        if (upstream.authenticatesByCertificate()) {
+        if (upstream.authenticatesByCertificate()
+                && tls.flatMap(TlsConfig::credentialsDirectory).isEmpty()) {
             LOG.warn("every client of this gateway has the rights of Muster's certificate");
         }
         if (upstream.usesTls() && tls.isEmpty()) {

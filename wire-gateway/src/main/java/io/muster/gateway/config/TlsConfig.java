@@ -48,6 +48,10 @@ public record TlsConfig(
      */
     public record ClientCertificates(Path caFile, Optional<Path> credentialsDirectory) {}
 
+    public Optional<Path> credentialsDirectory() {
+        return clients.flatMap(ClientCertificates::credentialsDirectory);
+    }
+
     public List<Path> files() {
         List<Path> files = new ArrayList<>(key.all());
         passwordFile.ifPresent(files::add);

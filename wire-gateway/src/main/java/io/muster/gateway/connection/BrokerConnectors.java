@@ -19,6 +19,11 @@ public record BrokerConnectors(
     /** Half the range of an int. Upstream is trusted to send no more than was requested. */
     private static final int MAX_BYTES = Integer.MAX_VALUE / 2;
 
+    /** For a client that has a certificate of its own. */
+    BrokerConnectors with(UpstreamTls own) {
+        return new BrokerConnectors(transport, names, Optional.of(own), replies);
+    }
+
     public BrokerConnector on(EventLoop loop) {
         return new BrokerConnector(loop, transport.clientType(), names, tls, channel -> {
             NettyTransport.sizeBuffers(channel.config());

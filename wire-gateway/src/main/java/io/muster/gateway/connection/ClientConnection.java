@@ -32,6 +32,8 @@ import io.muster.gateway.proxy.ClientCalls;
 import io.muster.gateway.proxy.ProxyConnection;
 import io.muster.gateway.proxy.ProxyListener;
 import io.muster.gateway.tls.ScramLogin;
+import io.muster.gateway.tls.UpstreamLogin;
+import io.muster.gateway.tls.UpstreamTls;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -93,6 +95,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private final AnsweredRequests answered;
     private final OwnResponses responses;
     private final DecodedRequestMemory.Account decoded;
+    private final boolean isAnonymous;
     private final CompletableFuture<Void> finished = new CompletableFuture<>();
     /** Changed on the event loop, except that any thread may make a drain due. */
     private final AtomicReference<ConnectionPhase> phase = new AtomicReference<>(ConnectionPhase.SERVING);
@@ -105,7 +108,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     ClientConnection(
             Channel channel,
             int brokerId,
-            Optional<ScramLogin> login,
+            Optional<UpstreamLogin> login,
             GatewayServices services,
             FreshnessGuard freshness) {
         this.freshness = freshness;
@@ -120,11 +123,16 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         this.unreadReplies = services.memory().repliesTo(channel);
         this.orderer = new ResponseOrderer(
                 this::write, System::nanoTime, services.timeouts().lateAfter().toNanos(), unreadReplies);
+        BrokerConnectors connectors = services.upstream().connectors();
         this.upstream = new ProxyConnection(
-                services.upstream().connectors().on(channel.eventLoop()),
+                (login.orElse(null) instanceof UpstreamTls own ? connectors.with(own) : connectors)
+                        .on(channel.eventLoop()),
                 () -> services.upstream().addresses().upstreamOf(brokerId),
                 new UpstreamEvents());
-        login.ifPresent(upstream::logInBy);
+        if (login.orElse(null) instanceof ScramLogin scram) {
+            upstream.logInBy(scram);
+        }
+        this.isAnonymous = services.upstream().anonymous() && login.isEmpty();
         this.calls = new ClientCalls(
                 upstream, channel.eventLoop(), services.upstream().versions(), brokerId);
         this.offsets = services.offsets().of(calls, thread, freshness::isFresh);
@@ -157,7 +165,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     public static ClientConnection serve(
             Channel channel,
             int brokerId,
-            Optional<ScramLogin> login,
+            Optional<UpstreamLogin> login,
             GatewayServices services,
             FreshnessGuard freshness) {
         ClientConnection connection = new ClientConnection(channel, brokerId, login, services, freshness);
@@ -176,6 +184,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                         connection.unreadReplies,
                         connection);
         return connection;
+    }
+
+    /** Whether the client is within a Kerberos login. */
+    public boolean awaitsTicket() {
+        return sasl.awaitsTicket();
     }
 
     /** Whether it came through a port with these services. Any thread. */
@@ -225,7 +238,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public boolean isAnonymous() {
-        return services.upstream().anonymous();
+        return isAnonymous;
     }
 
     @Override

@@ -14,9 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
+import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,7 @@ final class SaslState {
     private final Permissions permissions;
     private Exchange exchange = Exchange.NONE;
     private boolean authenticated;
+    private boolean usesKerberos;
     private long authenticatedNanos;
 
     /** Whom the connection's first token names; null before it. A broker disconnects after a failed login, and after a change of principal. */
@@ -127,6 +130,7 @@ final class SaslState {
     void onForward(KafkaRequest request) {
         if (request.api() == ApiKeys.SASL_HANDSHAKE) {
             sessionNanos = 0;
+            usesKerberos = mechanismOf(request).equals(SaslConfigs.GSSAPI_MECHANISM);
             upstream.beginExchange();
             exchange = request.version() == 0 ? Exchange.FIRST_TOKEN : Exchange.REQUESTS;
             permissions.clearCache();
@@ -136,6 +140,19 @@ final class SaslState {
             upstream.beginExchange();
             exchange = Exchange.REQUESTS;
             permissions.clearCache();
+        }
+    }
+
+    /** Whether a Kerberos login has begun, and the broker has accepted no ticket. */
+    boolean awaitsTicket() {
+        return usesKerberos && !authenticated;
+    }
+
+    private static String mechanismOf(KafkaRequest request) {
+        try {
+            return request.body(SaslHandshakeRequestData.class).mechanism();
+        } catch (MalformedRequestException leftToTheBroker) {
+            return "";
         }
     }
 

@@ -10,7 +10,7 @@ import io.muster.gateway.upstream.VirtualBrokers;
  * @param addresses the upstream and gateway address of each
  * @param health which of them are silent
  * @param connectors how they are connected to
- * @param anonymous whether they require no authentication
+ * @param anonymous whether they require no SASL login
  * @param direct whether this is their direct listener, whose clients also reach brokers without a gateway
  */
 public record UpstreamBrokers(

@@ -9,8 +9,10 @@ import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /** Registers meters with a set of labels. Declaring a counter or histogram again returns the same one. */
@@ -65,6 +67,14 @@ public record Meters(MeterRegistry registry, Tags labels) {
     /** Scrapes call {@code value}. */
     public void gauge(String name, String help, LongSupplier value) {
         Gauge.builder(name, value::getAsLong).description(help).tags(labels).register(registry);
+    }
+
+    /** A gauge that is NaN while it has no value. */
+    public void optional(String name, String help, Supplier<Optional<Long>> value) {
+        Gauge.builder(name, () -> value.get().map(Long::doubleValue).orElse(Double.NaN))
+                .description(help)
+                .tags(labels)
+                .register(registry);
     }
 
     /** A gauge in seconds, of a time that is known in milliseconds. */

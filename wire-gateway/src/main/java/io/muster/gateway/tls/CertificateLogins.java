@@ -1,6 +1,8 @@
 package io.muster.gateway.tls;
 
 import io.muster.gateway.channel.CloseReason;
+import io.muster.gateway.config.UpstreamConfig;
+import io.muster.security.Validity;
 import io.muster.support.DaemonThreads;
 import io.netty.channel.Channel;
 import java.nio.file.Path;
@@ -18,23 +20,32 @@ final class CertificateLogins implements AutoCloseable {
     private final ExecutorService hashing =
             DaemonThreads.pool("gateway-scram", Runtime.getRuntime().availableProcessors());
 
-    private record Identity(X500Principal subject, ScramCredentials credentials) {}
+    private record Identity(X500Principal subject, Credentials credentials) {}
 
-    CertificateLogins(Path directory) {
-        this.directory = new CredentialsDirectory(directory);
+    CertificateLogins(Path directory, UpstreamConfig upstream) {
+        this.directory = new CredentialsDirectory(directory, upstream);
+        this.directory.reload();
+    }
+
+    Optional<Validity> validity() {
+        return directory.validity();
     }
 
     /** The login for a client that has shown its certificate; empty if there is none, and then the channel is closed. */
-    Optional<ScramLogin> loginFor(Channel channel, X500Principal subject) {
-        Optional<ScramCredentials> credentials = directory.of(subject);
+    Optional<UpstreamLogin> loginFor(Channel channel, X500Principal subject) {
+        Optional<Credentials> credentials = directory.of(subject);
         if (credentials.isEmpty()) {
             refuse(channel, subject, "its certificate has no credentials");
             return Optional.empty();
         }
         connections.put(channel, new Identity(subject, credentials.get()));
         var _ = channel.closeFuture().addListener(closed -> connections.remove(channel));
-        return Optional.of(new ScramLogin(
-                credentials.get(), channel.eventLoop(), hashing, reason -> refuse(channel, subject, reason)));
+        return Optional.of(
+                switch (credentials.get()) {
+                    case ScramCredentials scram ->
+                        new ScramLogin(scram, channel.eventLoop(), hashing, reason -> refuse(channel, subject, reason));
+                    case ClientKeyStore store -> store.tls();
+                });
     }
 
     /** A connection never changes its principal, so its cached permissions stay its own. */

@@ -3,6 +3,7 @@ package io.muster.gateway.tls;
 import io.muster.gateway.channel.CloseReason;
 import io.muster.gateway.channel.TlsLayer;
 import io.muster.gateway.config.TlsConfig;
+import io.muster.gateway.config.UpstreamConfig;
 import io.muster.security.Validity;
 import io.muster.support.Scheduler;
 import io.netty.channel.Channel;
@@ -31,12 +32,10 @@ public final class ClientTls implements AutoCloseable {
     private final Scheduler reloads = new Scheduler("gateway-tls");
 
     /** @throws IllegalArgumentException if the files are unusable */
-    public ClientTls(TlsConfig config) {
+    public ClientTls(TlsConfig config, UpstreamConfig upstream) {
         this.config = config;
         this.certificate = new ServerCertificate(config);
-        this.logins = config.clients()
-                .flatMap(TlsConfig.ClientCertificates::credentialsDirectory)
-                .map(CertificateLogins::new);
+        this.logins = config.credentialsDirectory().map(directory -> new CertificateLogins(directory, upstream));
         long millis = config.reloadInterval().toMillis();
         reloads.every(millis, certificate::reload);
         reloads.every(millis, () -> certificate.remindOfExpiry(Instant.now()));
@@ -48,6 +47,18 @@ public final class ClientTls implements AutoCloseable {
         var _ = new ServerCertificate(config);
     }
 
+    /** Returns why clients' files cannot be used, one line each. A gateway starts all the same. */
+    public static List<String> checkCredentials(TlsConfig config, UpstreamConfig upstream) {
+        return config.credentialsDirectory().stream()
+                .flatMap(directory -> new CredentialsDirectory(directory, upstream).read().stream())
+                .toList();
+    }
+
+    /** Of the client's key store whose renewal is due first. */
+    public Optional<Validity> clientValidity() {
+        return logins.flatMap(CertificateLogins::validity);
+    }
+
     public Validity validity() {
         return certificate.validity();
     }
@@ -57,7 +68,7 @@ public final class ClientTls implements AutoCloseable {
      *
      * @param serve adds the handlers for requests; runs on the channel's event loop before the first byte is decrypted
      */
-    public void accept(Channel channel, Consumer<Optional<ScramLogin>> serve) {
+    public void accept(Channel channel, Consumer<Optional<UpstreamLogin>> serve) {
         SslHandler tls = certificate.context().newHandler(channel.alloc());
         tls.setHandshakeTimeoutMillis(config.handshakeTimeout().toMillis());
         readServerName(tls.engine());
@@ -74,8 +85,8 @@ public final class ClientTls implements AutoCloseable {
         engine.setSSLParameters(parameters);
     }
 
-    private void onHandshake(Channel channel, SSLSession session, Consumer<Optional<ScramLogin>> serve) {
-        Optional<ScramLogin> login = logins.flatMap(each -> each.loginFor(channel, subjectOf(session)));
+    private void onHandshake(Channel channel, SSLSession session, Consumer<Optional<UpstreamLogin>> serve) {
+        Optional<UpstreamLogin> login = logins.flatMap(each -> each.loginFor(channel, subjectOf(session)));
         if (logins.isEmpty() || login.isPresent()) {
             serve.accept(login);
         }

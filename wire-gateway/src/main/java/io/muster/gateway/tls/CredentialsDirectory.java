@@ -1,5 +1,7 @@
 package io.muster.gateway.tls;
 
+import io.muster.gateway.config.UpstreamConfig;
+import io.muster.security.Validity;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.DirectoryIteratorException;
@@ -7,7 +9,10 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +20,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,25 +33,62 @@ final class CredentialsDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(CredentialsDirectory.class);
 
     private final Path directory;
-    private volatile Map<String, List<ScramCredentials>> bySubject = Map.of();
+    private final UpstreamConfig upstream;
+    private volatile Map<String, List<Credentials>> bySubject = Map.of();
     private Set<String> reported = Set.of();
+    private Instant nextReminder = Instant.MIN;
 
-    CredentialsDirectory(Path directory) {
+    CredentialsDirectory(Path directory, UpstreamConfig upstream) {
         this.directory = directory;
-        reload();
+        this.upstream = upstream;
     }
 
     /** Compares names exactly, as Kafka does. {@link X500Principal#equals} would fold case and look-alike characters. */
-    Optional<ScramCredentials> of(X500Principal subject) {
-        List<ScramCredentials> found = bySubject.getOrDefault(subject.getName(), List.of());
-        return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+    Optional<Credentials> of(X500Principal subject) {
+        List<Credentials> found = bySubject.getOrDefault(subject.getName(), List.of());
+        return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
     }
 
-    /** Keeps what it has if the directory exists but cannot be listed. Logs each problem once. */
+    /** Of the key store whose renewal is due first. */
+    Optional<Validity> validity() {
+        return bySubject.values().stream()
+                .flatMap(CredentialsDirectory::validities)
+                .min(Comparator.comparing(Validity::renewalDue));
+    }
+
+    private static Stream<Validity> validities(List<Credentials> credentials) {
+        return credentials.stream()
+                .filter(ClientKeyStore.class::isInstance)
+                .map(each -> ((ClientKeyStore) each).validity());
+    }
+
+    /** Logs each problem once, and overdue renewals once a day. */
     void reload() {
+        Set<String> problems = read();
+        problems.stream()
+                .filter(problem -> !reported.contains(problem))
+                .forEach(problem ->
+                        LOG.atError().addKeyValue("reason", problem).log("clients' credentials cannot be used"));
+        reported = problems;
+        Instant now = Instant.now();
+        if (now.isAfter(nextReminder)) {
+            bySubject.forEach((subject, credentials) -> validities(credentials)
+                    .filter(validity -> now.isAfter(validity.renewalDue()))
+                    .forEach(validity -> {
+                        nextReminder = now.plus(Duration.ofDays(1));
+                        LOG.atWarn()
+                                .addKeyValue("subject", subject)
+                                .addKeyValue("expiry", validity.expiry())
+                                .log("renew this client's key store; no restart is needed");
+                    }));
+        }
+    }
+
+    /** Returns the problems. Keeps what it has if the directory exists but cannot be listed. */
+    Set<String> read() {
         Set<String> problems = new TreeSet<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.properties")) {
-            Map<String, List<ScramCredentials>> all = new HashMap<>();
+            Map<String, List<Credentials>> all = new HashMap<>();
             files.forEach(file -> readInto(all, file).ifPresent(problem -> problems.add(file + ": " + problem)));
             bySubject = all;
         } catch (NoSuchFileException e) {
@@ -54,25 +97,17 @@ final class CredentialsDirectory {
         } catch (IOException | DirectoryIteratorException e) {
             problems.add(directory + " cannot be listed; the old credentials stay");
         }
-        problems.stream()
-                .filter(problem -> !reported.contains(problem))
-                .forEach(problem ->
-                        LOG.atError().addKeyValue("reason", problem).log("clients' credentials cannot be used"));
-        reported = problems;
+        return problems;
     }
 
     /** @return what is wrong with the file, without its password */
-    private static Optional<String> readInto(Map<String, List<ScramCredentials>> all, Path file) {
+    private Optional<String> readInto(Map<String, List<Credentials>> all, Path file) {
         try (Reader reader = Files.newBufferedReader(file)) {
             Properties values = new Properties();
             values.load(reader);
-            ScramCredentials credentials = new ScramCredentials(
-                    required(values, "mechanism"),
-                    required(values, "username"),
-                    required(values, "password"),
-                    Boolean.parseBoolean(values.getProperty("tokenauth")));
-            List<ScramCredentials> ofSubject = all.computeIfAbsent(
-                    new X500Principal(required(values, "subject")).getName(), subject -> new ArrayList<>());
+            X500Principal subject = new X500Principal(required(values, "subject"));
+            Credentials credentials = upstream.usesSasl() ? scram(values) : keyStore(subject, values);
+            List<Credentials> ofSubject = all.computeIfAbsent(subject.getName(), _ -> new ArrayList<>());
             ofSubject.add(credentials);
             return ofSubject.size() > 1 ? Optional.of("another file has the same subject") : Optional.empty();
         } catch (IOException e) {
@@ -80,6 +115,32 @@ final class CredentialsDirectory {
         } catch (IllegalArgumentException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
+    }
+
+    private static Credentials scram(Properties values) {
+        if (namesKeyStore(values) && !values.containsKey("mechanism")) {
+            throw new IllegalArgumentException("it names a key store, but the brokers' listener needs a SASL login");
+        }
+        return new ScramCredentials(
+                required(values, "mechanism"),
+                required(values, "username"),
+                required(values, "password"),
+                Boolean.parseBoolean(values.getProperty("tokenauth")));
+    }
+
+    private Credentials keyStore(X500Principal subject, Properties values) {
+        if (!namesKeyStore(values)) {
+            throw new IllegalArgumentException(
+                    "ssl.keystore.location is missing, and the brokers' listener takes no SASL login");
+        }
+        ClientKeyStore.Source source = ClientKeyStore.Source.of(upstream, values, directory);
+        return of(subject).orElse(null) instanceof ClientKeyStore known
+                ? known.renew(source)
+                : new ClientKeyStore(subject.getName(), source);
+    }
+
+    private static boolean namesKeyStore(Properties values) {
+        return values.stringPropertyNames().stream().anyMatch(ClientKeyStore::isOfKeyStore);
     }
 
     private static String required(Properties values, String key) {

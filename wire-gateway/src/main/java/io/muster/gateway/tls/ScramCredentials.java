@@ -18,7 +18,8 @@ import org.apache.kafka.common.security.scram.internals.ScramSaslClient;
  * @param mechanism {@code SCRAM-SHA-256} or {@code SCRAM-SHA-512}
  * @param delegationToken whether the user name and password are a token's id and HMAC (KIP-48)
  */
-public record ScramCredentials(String mechanism, String username, String password, boolean delegationToken) {
+public record ScramCredentials(String mechanism, String username, String password, boolean delegationToken)
+        implements Credentials {
     public ScramCredentials {
         if (!ScramMechanism.isScram(mechanism)) {
             throw new IllegalArgumentException("the mechanism must be SCRAM-SHA-256 or SCRAM-SHA-512");

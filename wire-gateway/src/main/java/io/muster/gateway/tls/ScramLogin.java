@@ -22,7 +22,7 @@ import org.apache.kafka.common.protocol.Errors;
  * Logs one client's upstream connection in with the credentials of the client's certificate: on each new connection, and again when the
  * session is about to end (KIP-368). The client notices neither. Confined to the client's event loop.
  */
-public final class ScramLogin {
+public final class ScramLogin implements UpstreamLogin {
 
     /** The rest of a session is for requests that wait at the broker behind a long poll. */
     private static final double RENEW_AFTER = 0.75;

@@ -23,17 +23,28 @@ import org.slf4j.event.Level;
  * TLS on the clients' connections to the brokers. Kafka's own factory reads the {@code ssl.*} properties, so they mean the same as on
  * Muster's own connections, host name verification included. Thread-safe.
  */
-public final class UpstreamTls implements AutoCloseable {
+public final class UpstreamTls implements UpstreamLogin, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(UpstreamTls.class);
 
-    private final SslFactory engines = new SslFactory(ConnectionMode.CLIENT);
+    private volatile SslFactory engines;
     private final LogThrottle warnings = LogThrottle.oncePer(Duration.ofSeconds(10));
 
-    private UpstreamTls(UpstreamConfig config) {
+    UpstreamTls(SslFactory engines) {
+        this.engines = engines;
+    }
+
+    static SslFactory enginesOf(UpstreamConfig config) {
         AdminClientConfig parsed = config.adminConfig();
         Map<String, Object> values = new HashMap<>(parsed.originals());
         values.putAll(parsed.values());
+        SslFactory engines = new SslFactory(ConnectionMode.CLIENT);
         engines.configure(values);
+        return engines;
+    }
+
+    /** For the connections that are opened from now on. */
+    void use(SslFactory renewed) {
+        engines = renewed;
     }
 
     /**
@@ -43,7 +54,7 @@ public final class UpstreamTls implements AutoCloseable {
      */
     public static Optional<UpstreamTls> of(UpstreamConfig config) {
         try {
-            return config.usesTls() ? Optional.of(new UpstreamTls(config)) : Optional.empty();
+            return config.usesTls() ? Optional.of(new UpstreamTls(enginesOf(config))) : Optional.empty();
         } catch (KafkaException e) {
             throw new IllegalArgumentException("upstream.properties: " + e.getMessage(), e);
         }

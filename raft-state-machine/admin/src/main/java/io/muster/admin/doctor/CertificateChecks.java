@@ -44,11 +44,12 @@ final class CertificateChecks {
                         expired ? "expired" : "expires",
                         time(certificate.getExpiresAtMillis()));
         String advice = renewalOf(certificate.getKind());
-        if (expired) {
+        boolean stopsAll = certificate.getKind() != Certificate.Kind.KIND_CLIENT; // that client may be long gone
+        if (expired && stopsAll) {
             results.problem(summary, advice);
         } else if (report.hasRecentStart()) {
             results.note(summary, advice + ONLY_A_NOTE);
-        } else if (now.isAfter(validity.renewalUrgent())) {
+        } else if (now.isAfter(validity.renewalUrgent()) && stopsAll) {
             results.toleratedProblem(summary, advice);
         } else {
             results.warning(summary, advice);
@@ -60,6 +61,7 @@ final class CertificateChecks {
             case KIND_NODE -> "the cluster certificate";
             case KIND_AUTHORITY -> "the cluster's CA";
             case KIND_GATEWAY -> "the gateway's certificate";
+            case KIND_CLIENT -> "a client's key store";
             case KIND_UNSPECIFIED, UNRECOGNIZED -> "a certificate";
         };
     }
@@ -70,6 +72,8 @@ final class CertificateChecks {
                 "Issue a new one with muster certs --ca, put it into cluster.tlsDirectory, and restart the node.";
             case KIND_AUTHORITY -> "Move the cluster to a new CA (docs/security.md).";
             case KIND_GATEWAY -> "Replace the files under gateway.tls. No restart is needed.";
+            case KIND_CLIENT ->
+                "The node's log names the client. Replace its key store, or remove its file from gateway.tls.credentialsDirectory.";
             case KIND_UNSPECIFIED, UNRECOGNIZED -> "Renew it.";
         };
     }

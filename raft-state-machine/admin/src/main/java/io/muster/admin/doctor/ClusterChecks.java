@@ -206,5 +206,6 @@ final class ClusterChecks {
             }
         }
         results.okIfEmpty("reached by all " + gateways + " gateway(s)");
+        ClientChecks.addTo(results, report);
     }
 }

@@ -122,6 +122,8 @@ record GroupReading(
             GroupLagResponse lag, Optional<TrackedLoad> load, List<Refusal> refusals, Optional<Sample> previous) {
         GroupHealth.Builder health = GroupHealth.newBuilder().setSampledAtMillis(lag.getSampledAtMillis());
         addLag(health, lag);
+        health.setHasRacks(
+                owners.readers().stream().anyMatch(member -> !member.getRackId().isEmpty()));
         if (!listing.hasMigration()) {
             addLoad(health, load, previous);
         }

@@ -118,7 +118,11 @@ public record GroupsAtBrokers(SamplerSetup setup, BrokerOperations gateways, Sam
                 .setClaim(GroupDetails.Claim.newBuilder()
                         .setState(GroupDetails.Claim.State.STATE_NONE)
                         .setSummary("This cluster does not coordinate the group, so it has no claim."))
-                .setMigration(MigrationChecks.of(leader.snapshot(), described, seen, usesGateway))
+                .setMigration(MigrationChecks.withObstacle(
+                        MigrationChecks.of(leader.snapshot(), described, seen, usesGateway),
+                        gateways.hasGateway()
+                                ? setup.gatewayObstacle()
+                                : Optional.of("No gateway runs (docs/first-look.md).")))
                 .build());
     }
 

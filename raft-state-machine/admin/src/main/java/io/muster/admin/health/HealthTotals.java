@@ -25,6 +25,7 @@ public final class HealthTotals {
             counts.setProblems(counts.getProblems() + (severity == Severity.SEVERITY_PROBLEM ? 1 : 0))
                     .setWarnings(counts.getWarnings() + (severity == Severity.SEVERITY_WARNING ? 1 : 0))
                     .setClassic(counts.getClassic() + (group.getType() == GroupType.GROUP_TYPE_CLASSIC ? 1 : 0));
+            counts.setWithRacks(counts.getWithRacks() + (health.getHasRacks() ? 1 : 0));
             String trouble = health.hasLag() && !health.hasLagMillis() ? NO_ROOM : health.getLagTrouble();
             if (!trouble.isEmpty()) {
                 counts.setUnknownLag(counts.getUnknownLag() + 1).setLagTrouble(trouble);
@@ -42,6 +43,7 @@ public final class HealthTotals {
                     .setWarnings(sum.getWarnings() + part.getWarnings())
                     .setUnsampled(sum.getUnsampled() + part.getUnsampled())
                     .setClassic(sum.getClassic() + part.getClassic())
+                    .setWithRacks(sum.getWithRacks() + part.getWithRacks())
                     .setUnknownLag(sum.getUnknownLag() + part.getUnknownLag())
                     .setLagTrouble(part.getLagTrouble().isEmpty() ? sum.getLagTrouble() : part.getLagTrouble());
         }

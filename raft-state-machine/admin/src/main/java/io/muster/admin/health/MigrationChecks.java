@@ -52,6 +52,20 @@ final class MigrationChecks {
                 .build();
     }
 
+    /** Replaces each advice to move clients to a gateway by the reason why they cannot use one. */
+    static MigrationCheck withObstacle(MigrationCheck check, Optional<String> obstacle) {
+        MigrationCheck.Builder changed = check.toBuilder();
+        obstacle.map(why -> "Leave its clients at the brokers for now. " + why).ifPresent(text -> {
+            if (check.getAdoption() == Verdict.VERDICT_NOT_BEGUN) {
+                changed.setAdoptionText(text);
+            }
+            if (check.getVerdict() == Verdict.VERDICT_NOT_BEGUN) {
+                changed.setText(check.getAdoption() == Verdict.VERDICT_NOT_BEGUN ? "" : text);
+            }
+        });
+        return changed.build();
+    }
+
     private static String gain(Clients clients) {
         return switch (clients) {
             case CLIENTS_CONSUMERS, CLIENTS_UNSPECIFIED, UNRECOGNIZED ->

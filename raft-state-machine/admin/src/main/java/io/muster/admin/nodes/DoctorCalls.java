@@ -77,7 +77,7 @@ public record DoctorCalls(
     }
 
     private NodeFactsResponse ownFacts(NodeFactsRequest request) {
-        NodeFactsResponse.Builder facts = NodeFactsResponse.newBuilder()
+        NodeFactsResponse.Builder facts = environment.facts().get().toBuilder()
                 .setVersion(MusterVersion.current())
                 .setClockMillis(System.currentTimeMillis())
                 .setUptimeMillis(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos))

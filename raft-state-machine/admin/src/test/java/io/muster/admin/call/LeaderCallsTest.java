@@ -20,6 +20,7 @@ import io.muster.rpc.client.AdminPeers.Peer;
 import io.muster.rpc.client.SecretClientInterceptor;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
+import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
 import io.muster.session.ConnectedGateways;
 import io.muster.session.NodeIdentity;
 import io.muster.session.ShardLeadership;
@@ -94,7 +95,13 @@ final class LeaderCallsTest {
                 new AdminPeers(peers, null),
                 new ConnectedGateways(node, timer),
                 new NodeEnvironment(
-                        Map.of(), Map::of, Optional.empty(), Optional.empty(), Optional.empty(), SamplerSetup.OFF));
+                        Map.of(),
+                        Map::of,
+                        NodeFactsResponse::getDefaultInstance,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        SamplerSetup.OFF));
         RpcServer server = new RpcServer(0, List.of(service));
         opened.add(server);
         opened.add(service);

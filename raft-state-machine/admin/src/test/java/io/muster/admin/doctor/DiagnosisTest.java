@@ -14,6 +14,7 @@ import io.muster.rpc.proto.AdminWire.DiagnoseResponse;
 import io.muster.rpc.proto.AdminWire.DiskStatus;
 import io.muster.rpc.proto.AdminWire.Finding;
 import io.muster.rpc.proto.AdminWire.ForeignClaims;
+import io.muster.rpc.proto.AdminWire.GatewayListeners;
 import io.muster.rpc.proto.AdminWire.GroupListing;
 import io.muster.rpc.proto.AdminWire.HealthCounts;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
@@ -29,6 +30,7 @@ import io.muster.session.GatewayWarning;
 import io.muster.wire.OlderPeers;
 import io.muster.wire.WarningCodec;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +46,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class DiagnosisTest {
     private final Map<String, NodeState.Builder> nodes = new TreeMap<>();
     private final Map<String, NodeFactsResponse.Builder> facts = new TreeMap<>();
+    private final List<GatewayListeners> listeners = new ArrayList<>();
     private long roundTripMillis = 10;
 
     @BeforeEach
@@ -370,6 +373,37 @@ class DiagnosisTest {
     }
 
     @Test
+    void clientsTroubles_neverMakeTheClusterUnhealthy() {
+        facts.get("a")
+                .addCertificates(certificate(Certificate.Kind.KIND_CLIENT, -1))
+                .setKerberosTrouble("why");
+        facts.get("b").setKerberosTrouble("why");
+
+        assertThat(remarks())
+                .containsExactly(
+                        "NOTE upstream: Kerberos logins fail at a, b",
+                        "WARNING certificates: a client's key store of a expired at 1969-12-31T00:00:00Z");
+    }
+
+    @Test
+    void gatewaysWithoutARack_areNoted_onceClientsOrBrokersNameOne() {
+        listeners.add(GatewayListeners.newBuilder().setHost("a").setRack("east").build());
+        listeners.add(GatewayListeners.newBuilder().setHost("b").build());
+        assertThat(remarks()).isEmpty();
+
+        facts.get("a").getGroupsBuilder().setWithRacks(1);
+        assertThat(remarks())
+                .containsExactly(
+                        "NOTE upstream: clients name racks, but gateways do not, so records may cross zones: b");
+
+        facts.get("c").setBrokersHaveRacks(true);
+        assertThat(remarks()).singleElement().asString().startsWith("NOTE upstream: the brokers name racks");
+
+        listeners.removeLast();
+        assertThat(remarks()).isEmpty();
+    }
+
+    @Test
     void certificatesNearTheirEnd_holdUpNoRestart_unlessOneHasExpired() {
         facts.get("a").setUptimeMillis(599_999).addCertificates(certificate(730, 730 * 24));
         facts.get("b").addCertificates(certificate(730, 29 * 24));
@@ -592,6 +626,7 @@ class DiagnosisTest {
         ClusterStatusResponse.Builder status =
                 ClusterStatusResponse.newBuilder().setShards(nodes.get("c").getShardsCount());
         nodes.values().forEach(status::addNodes);
+        status.addAllGatewayListeners(listeners);
         Map<String, Sample> samples = new TreeMap<>();
         facts.forEach((id, each) -> samples.put(id, new Sample(each.build(), 0, roundTripMillis)));
         return Diagnosis.of(new ClusterReport(status.build(), samples)).getResultsList();

@@ -19,6 +19,11 @@ public interface BrokerOperations {
         start(groupId, operation, report);
     }
 
+    /** Whether any gateway is connected. */
+    default boolean hasGateway() {
+        return true;
+    }
+
     /** Starts an operation that has only one outcome, and completes with it on any thread. */
     default CompletableFuture<BrokerOutcome> ask(String groupId, BrokerOperation operation) {
         CompletableFuture<BrokerOutcome> outcome = new CompletableFuture<>();
