@@ -9,7 +9,7 @@ kubernetes_programs=(etcd=3.4.16 kubernetes-server=1.32.3 kubernetes-client=1.32
 tools=$PWD/target/tools
 kubernetes=$tools/kubernetes-$(echo "${kubernetes_programs[@]}" | cksum | cut -d ' ' -f 1)
 
-export PATH=$kubernetes/bin:$PATH:$tools/prometheus/usr/bin:$tools/haproxy/usr/sbin:$tools/conda/bin:$tools/packages/bin
+export PATH=$kubernetes/bin:$PATH:$tools/prometheus/usr/bin:$tools/haproxy/usr/sbin:$tools/conda/bin:$tools/packages/bin:$tools/kerberos/sbin
 # The files of a Debian with Java, which stands in for the base images.
 export CONTAINER_BASE=${CONTAINER_BASE:-$tools/container-base.tar}
 export CONFLUENT_KAFKA_PYTHON=${CONFLUENT_KAFKA_PYTHON:-$tools/librdkafka/bin/python}
@@ -58,6 +58,11 @@ install_programs() (
   # The upgrades build earlier releases from their commits.
   [ "$(git rev-parse --is-shallow-repository)" = false ] || git fetch -q --unshallow
 )
+
+# Only the soak's part `rest` needs a key distribution center.
+install_kerberos() {
+  command -v krb5kdc >/dev/null || micromamba create -q -y -p "$tools/kerberos" -c conda-forge krb5
+}
 
 # Only the soak's part `packages` needs these.
 install_package_programs() (

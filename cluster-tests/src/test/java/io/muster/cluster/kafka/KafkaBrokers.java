@@ -48,6 +48,7 @@ public final class KafkaBrokers implements AutoCloseable {
     private final IntUnaryOperator advertised;
     private final IntFunction<Map<String, String>> ownProperties;
     private final List<Integer> controllerPorts;
+    private final List<String> jvmOptions = new ArrayList<>();
     private final Map<Integer, ChildProcess> processes = new TreeMap<>();
 
     private KafkaBrokers(
@@ -78,10 +79,19 @@ public final class KafkaBrokers implements AutoCloseable {
     /** @param ownProperties those of each broker, over the setup's */
     public static KafkaBrokers start(
             KafkaSetup setup, IntUnaryOperator advertised, IntFunction<Map<String, String>> ownProperties) {
-        KafkaBrokers brokers = new KafkaBrokers(setup, advertised, ownProperties, newDirectory());
+        return start(new KafkaBrokers(setup, advertised, ownProperties, newDirectory()));
+    }
+
+    public static KafkaBrokers startWithJvmOptions(KafkaSetup setup, List<String> options) {
+        KafkaBrokers brokers = new KafkaBrokers(setup, IntUnaryOperator.identity(), _ -> Map.of(), newDirectory());
+        brokers.jvmOptions.addAll(options);
+        return start(brokers);
+    }
+
+    private static KafkaBrokers start(KafkaBrokers brokers) {
         try {
             brokers.ids().forEach(brokers::configure);
-            if (setup.version().usesZooKeeper()) {
+            if (brokers.setup.version().usesZooKeeper()) {
                 brokers.launchZooKeeper();
             } else {
                 brokers.ids().forEach(brokers::format);
@@ -349,6 +359,7 @@ public final class KafkaBrokers implements AutoCloseable {
                                 "-XX:TieredStopAtLevel=1",
                                 "-XX:+UnlockDiagnosticVMOptions",
                                 "-XX:-BytecodeVerificationRemote"));
+        options.addAll(jvmOptions);
         options.add("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn");
         options.add("-Dlogback.configurationFile=io/muster/quickstart/logback-kafka.xml");
         // In a benchmark, Kafka and Muster compete on equal terms.
