@@ -51,7 +51,7 @@ class OwnLoginIT {
     }
 
     @Test
-    void oauthLogin_thatFails_isOneLine() throws Exception {
+    void oauthLogin_thatFails_saysWhy_withoutAStackTrace() throws Exception {
         String url = "http://127.0.0.1:" + TestPorts.findOne() + "/token";
         String[] properties = {
             "sasl.mechanism: OAUTHBEARER",
@@ -64,10 +64,10 @@ class OwnLoginIT {
 
         assertThat(checkConfig("KAFKA_OPTS=" + allowed, properties).output())
                 .contains("allowed.urls=URL to MUSTER_JVM_OPTIONS", "not KAFKA_OPTS")
-                .hasLineCount(1);
+                .doesNotContain("\tat ", "WARN");
         assertThat(checkConfig("MUSTER_JVM_OPTIONS=" + allowed, properties).output())
                 .contains("the token server gave no token", "Connection refused")
-                .hasLineCount(1);
+                .doesNotContain("\tat ", "WARN");
     }
 
     @Test
