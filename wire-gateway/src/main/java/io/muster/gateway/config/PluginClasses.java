@@ -57,7 +57,7 @@ public final class PluginClasses {
         } else if (reason.contains(ALLOWED_URLS)) {
             reason = "Kafka's client uses only a token URL that is allowed; add -D" + ALLOWED_URLS
                     + "=URL to MUSTER_JVM_OPTIONS";
-        } else if (message.contains(OAUTH + "HttpJwtRetriever")) {
+        } else if (message.contains("HttpJwtRetriever")) {
             reason = "the token server gave no token: " + reason.replace(KafkaException.class.getName() + ": ", "");
         }
         if (System.getenv("KAFKA_OPTS") != null) {
