@@ -52,7 +52,7 @@ class DocsTest {
                 ? (max >> 20) + " MB"
                 : max % (1 << 10) == 0 ? (max >> 10) + " kB" : String.format(Locale.ROOT, "%,d", max);
 
-        assertThat(Files.readString(Path.of("../docs/limits.md")))
+        assertThat(Files.readString(Path.of("../docs/reference/sizes.md")))
                 .containsPattern("`" + limit.name() + "` \\| " + value + ",? ");
     }
 
