@@ -167,8 +167,22 @@ final class AdoptedGroup implements RandomGroup {
         }
         String kind =
                 (member.isStatic() ? "static " : "dynamic ") + (clients.isCooperative() ? "cooperative" : "eager");
+        String refused = clients.isCooperative() ? joinAlone(member) : "";
         return new AnswerSummary(
-                removed + rebalance(List.of(member)).errors(), "join of a removed " + kind + " member");
+                removed + refused + rebalance(List.of(member)).errors(), "join of a removed " + kind + " member");
+    }
+
+    /**
+     * A removed cooperative member reads on until its join is refused, and neither coordinator keeps its partitions back until then. So it
+     * gets its answer before the others act.
+     */
+    private String joinAlone(MixedMember member) throws IOException {
+        clients.beginRebalance(adopted);
+        ObjectNode join = member.join(clients.beforeJoin(member));
+        JsonNode answer = target.call(member.process(), ApiMessageType.JOIN_GROUP, clients.joinVersion(member), join);
+        member.joined(answer);
+        clients.onAnswer(member, ApiMessageType.JOIN_GROUP, answer);
+        return clients.errors().toString();
     }
 
     /** The request also names an instance id that no member has. */
