@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /**
  * The table of limits on what one client may send. One thread serves all groups of a shard, so input is measured before it is
- * compiled, decoded in depth or stored. Each limit is well above what applications need, and has a row in {@code docs/limits.md}.
+ * compiled, decoded in depth or stored. Each limit is well above what applications need, and has a row in {@code docs/reference/sizes.md}.
  */
 public enum ClientLimit implements RefusalCause {
     // Patterns
