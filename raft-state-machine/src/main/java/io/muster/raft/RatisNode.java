@@ -23,6 +23,7 @@ import io.muster.raft.join.CatchUpTrigger;
 import io.muster.raft.join.DivergenceCheck;
 import io.muster.raft.join.MemberIdResolver;
 import io.muster.raft.join.NodeChanges;
+import io.muster.raft.join.PreviousEntryGuard;
 import io.muster.raft.join.ShardJoiner;
 import io.muster.raft.join.ShardRecovery;
 import io.muster.raft.join.ShardVoters;
@@ -166,6 +167,7 @@ public final class RatisNode implements AutoCloseable {
                 new RaftPortGuard(config.cluster().credentials(), config.self().id(), this::presentedIncarnation);
         return List.of(
                 candidacies,
+                new PreviousEntryGuard(),
                 leaderStreams,
                 new MemberGuard(memberId, nodes, opened::contains, this::isDiskHung),
                 guard);

@@ -12,6 +12,7 @@ import io.muster.raft.peer.NodesView;
 import io.muster.raft.peer.RaftMessages;
 import io.muster.raft.peer.RaftPeers;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -19,6 +20,10 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LogAppender;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -53,6 +58,46 @@ final class NodeChangesTest {
             nodes.start("n3");
             nodes.awaitVoters("n1", "n2", "n3~1");
         }
+    }
+
+    @Test
+    void follower_thatIsSentALogFromTheSecondEntryOn_catchesUp() throws Exception {
+        try (ChangingNodes nodes = new ChangingNodes(dir, "n1", "n2")) {
+            // Given logs that have lost only their first segment, with the one entry of the first term
+            nodes.awaitVoters("n1", "n2");
+            nodes.stop("n1", "n2");
+            nodes.start("n1", "n2");
+            for (String id : List.of("n1", "n2")) {
+                RaftServer.Division division = nodes.node(id).division(0);
+                await().atMost(ChangingNodes.TIMEOUT)
+                        .until(() -> division.getStateMachine().takeSnapshot() > 0);
+                division.getRaftLog().purge(0).join();
+                assertThat(division.getRaftLog().getStartIndex()).isPositive();
+            }
+
+            // When the leader takes an ALREADY_INSTALLED, which names no index, for a snapshot at index 0
+            followerOf(nodes.node(nodes.leader(0)).division(0)).setSnapshotIndex(0);
+            String address = nodes.move("n3");
+
+            nodes.change(directory -> directory.adding("n3", address, ""));
+
+            // Then the follower has acknowledged the entry
+            assertThat(nodes.directory().isChanging()).isTrue();
+        }
+    }
+
+    /** What a leader knows of its only follower, which Ratis has no public way to reach. */
+    private static FollowerInfo followerOf(RaftServer.Division leader) throws ReflectiveOperationException {
+        Object found = leader;
+        for (String name : List.of("getRole", "getLeaderStateNonNull", "getLogAppenders")) {
+            Method method = found.getClass().getDeclaredMethod(name);
+            method.setAccessible(true);
+            found = method.invoke(found);
+        }
+        return ((Stream<?>) found)
+                .map(appender -> ((LogAppender) appender).getFollower())
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
