@@ -232,6 +232,43 @@ class ConsoleTest {
     }
 
     @Test
+    void groupPage_showsTheLagAndTheOwnersWithoutAClick_withPools_andWithoutMembers() throws Exception {
+        try (NumberedTopic topic = new NumberedTopic(KAFKA.brokers().bootstrap(), "console-returns", 4)) {
+            // Given
+            topic.write(20);
+            commitOffsets("returns", topic.name(), 4, 0);
+            SteppedMember old = new SteppedMember(gateway, "returns", "returns-v1", topic.name());
+            SteppedMember canary = new SteppedMember(gateway, "returns", "returns-v2", topic.name());
+            await(() -> assertThat(old.heartbeat()).isEqualTo(4));
+            old.heartbeat();
+
+            // When
+            openGroup("returns");
+
+            // Then
+            awaitOverview("20 records", "returns-v1 console-returns 0–3");
+
+            // When a canary gets one partition
+            command("groups pools set returns canary --client-id returns-v2 --share 25%");
+            await(() -> assertThat(heartbeats(List.of(old, canary))).containsExactly(3, 1));
+
+            // Then
+            String partition = "console-returns " + canary.partitions().getFirst();
+            awaitOverview("20 records", "returns-v2 " + partition, "Pool canary has " + partition);
+
+            // When
+            old.leave();
+            canary.leave();
+
+            // Then
+            awaitOverview("20 records", "No owner console-returns 0–3");
+            assertThat(browser.texts("#partitions .cells .unowned")).containsExactly("0", "1", "2", "3");
+            awaitFolded(() -> assertThat(browser.text("#partitions")).doesNotContain("Pool"));
+            browser.screenshot("empty");
+        }
+    }
+
+    @Test
     void overloadedMember_isShownOnThePage_byTheCommand_andInThePreview() throws Exception {
         NumberedTopic.create(KAFKA.brokers().bootstrap(), "console-skewed", 8, 1);
         SteppedMember idle = new SteppedMember(gateway, "skewed", "a-idle", "console-skewed");
@@ -363,6 +400,8 @@ class ConsoleTest {
             assertThat(browser.run("return document.querySelector('main').getBoundingClientRect().bottom")
                             .asInt())
                     .isLessThan(1_000);
+            awaitOverview("9 records", "Stuck console-mail 0 on stuck-1");
+            assertThat(browser.texts("#partitions .cells .stuck")).containsExactly("0");
             browser.screenshot("verdict");
             awaitText("#lag a", topic.name());
             browser.focus("#lag a");
@@ -370,6 +409,7 @@ class ConsoleTest {
             await(() -> assertThat(browser.texts("#groups a")).containsExactly("list-c-stuck", "list-a-classic"));
 
             openGroup("list-a-classic");
+            awaitOverview("0 records", "console-mail 0");
             awaitText("#migration", "Can migrate");
             awaitText("#partitions", "1 partition on 1 member");
             awaitText(".tiles", "Lag 0 records in 1 partition");
@@ -398,6 +438,7 @@ class ConsoleTest {
             openGroup("clicks");
 
             // Then
+            awaitOverview("40 records", "clicks-1 40 tasks");
             awaitText("#topology .source", "console-clicks Topic lag 40");
             await(() -> assertThat(browser.texts("#topology .subtopology"))
                     .hasSize(20)
@@ -502,6 +543,7 @@ class ConsoleTest {
         awaitText("#members", "1–12 of 1,000 members");
         awaitText("#load", "1–10 of 1,000 bars");
         assertThat(browser.texts("main *")).hasSizeLessThan(3_000);
+        awaitText("#partitions", "and 976 more members");
         browser.screenshot("crowd");
         browser.focus("[aria-label='Find members']");
         browser.press("worker-777");
@@ -652,6 +694,25 @@ class ConsoleTest {
 
     private void awaitText(String selector, String expected) {
         await(() -> assertThat(browser.text(selector)).contains(expected));
+    }
+
+    /** Closes the folds, and expects the plot and the owners between the verdict and the end of a laptop's screen. */
+    private void awaitOverview(String lag, String... owners) {
+        awaitFolded(() -> {
+            browser.run("document.querySelectorAll('.fold > details[open] > summary').forEach(each => each.click())");
+            assertThat(browser.text("#partitions")).contains(owners);
+            assertThat(browser.text("#lag-over-time")).contains(lag);
+            Map.of(".plot canvas", 150, "#partitions .cell", 20).forEach((selector, minHeight) -> {
+                assertThat(browser.run("""
+                                const [verdict, part] = ['#verdict', arguments[0]].map(each => document.querySelector(each));
+                                if (!verdict || !part?.checkVisibility()) return false;
+                                const box = part.getBoundingClientRect();
+                                return box.height >= arguments[1] && box.top > verdict.getBoundingClientRect().bottom && box.bottom + scrollY < 800;
+                                """, selector, minHeight).asBoolean())
+                        .as(selector + " is in sight")
+                        .isTrue();
+            });
+        });
     }
 
     /** Opens the folds first, as they appear. */

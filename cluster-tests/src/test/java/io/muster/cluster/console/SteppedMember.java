@@ -10,6 +10,7 @@ import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ConsumerGroupHeartbeatRequest;
 import org.awaitility.Awaitility;
 
 /** A consumer that sends a heartbeat only when the test says so. A rebalance therefore stands still while the test looks at it. */
@@ -65,6 +66,11 @@ final class SteppedMember {
                                         .setCommittedOffset(offset))
                                 .toList())));
         gateway.named(clientId).call(ApiKeys.OFFSET_COMMIT, 9, commit, OffsetCommitResponseData.class);
+    }
+
+    void leave() {
+        request.setMemberEpoch(ConsumerGroupHeartbeatRequest.LEAVE_GROUP_MEMBER_EPOCH);
+        heartbeat();
     }
 
     /** Claims an epoch without having joined, which is refused. */

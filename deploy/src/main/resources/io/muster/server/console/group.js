@@ -1,4 +1,4 @@
-// One group: what it is doing, what operators have set, its partitions, rebalances, load, lag, topology, members and configs.
+// One group: its verdict, its lag over time, the owners of its partitions and what operators have set. The details are in folds.
 import {html, nothing} from './lib/lit-html/lit-html.js';
 import {configs} from './configs.js';
 import {Constraints, constraintBadges, pauses} from './constraints.js';
@@ -94,12 +94,13 @@ export class GroupPage {
       ${this.#isUnknown() ? note('Muster has no such group. It may have been deleted, or it runs at the brokers and health.allGroups is off.') : nothing}
       ${verdict(this.#explanation)}
       ${group ? this.#tiles(group, explained?.rebalances.at(-1)) : nothing}
+      ${group ? html`
+        <div class="overview">${this.#lag.overTime()}${this.#map.template(group, this.#members, this.#lag.partitions(), pauses(group))}</div>` : nothing}
       ${group ? this.#constraints.template(group, this.#members) : nothing}
       ${group || explained ? explanation(this.#explanation, group) : nothing}
-      ${group ? this.#map.template(group, this.#members, this.#lag.partitions(), pauses(group)) : nothing}
       ${explained && own ? this.#timeline.template(explained) : nothing}
       ${group?.members.length && (own ? lag : lag?.load) ? this.#load.template(lag.load, group, this.#members) : nothing}
-      ${group ? this.#lag.template(this.#members) : nothing}
+      ${group ? this.#lag.tables(this.#members) : nothing}
       ${group ? this.#topology.template(group, this.#members, this.#lag.byTopic()) : nothing}
       ${group ? this.#members.template() : nothing}
       ${group && own ? configs(this.#configs) : nothing}
@@ -122,11 +123,11 @@ export class GroupPage {
 
   #tiles(group, last) {
     if (isAtBrokers(group)) {
-      return html`<dl class="tiles">${tile('Members', number(group.members.length), 'as the brokers list them')}${this.#lag.tile()}</dl>`;
+      return html`<dl class="tiles slim">${tile('Members', number(group.members.length), 'as the brokers list them')}${this.#lag.tile()}</dl>`;
     }
     const moving = this.#members.moving();
     return html`
-      <dl class="tiles">
+      <dl class="tiles slim">
         ${tile('Members', number(group.members.length), moving ? `${number(moving)} not at the target` : 'none is moving', moving ? 'warn' : '')}
         ${tile('Group epoch', number(group.groupEpoch), `assignment epoch ${number(group.assignmentEpoch)}`)}
         ${tile('Last rebalance', last?.durationMillis ? duration(last.durationMillis) : NONE, began(last, group),

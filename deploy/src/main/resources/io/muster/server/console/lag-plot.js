@@ -6,7 +6,6 @@ import {NONE, compact, duration, number} from './format.js';
 const MAX_READINGS = 900;
 const LEAST_SPAN_SECONDS = 60;
 const SPANS = new Map([[600, 'Last 10 minutes'], [3_600, 'Last hour'], [86_400, 'Last day']]);
-const HEIGHT = 170;
 
 export class LagPlot {
   /** Each point is the time in seconds, the records and the milliseconds behind. Null leaves a gap. */
@@ -56,9 +55,9 @@ export class LagPlot {
     const points = [...this.#past, ...this.#readings];
     if (!this.#holder.isConnected || !points.length) return;
     const series = [0, 1, 2].map(i => points.map(point => point[i]));
-    const size = {width: this.#holder.clientWidth, height: HEIGHT};
-    this.#plot ??= new uPlot({...size, ...this.#options()}, series, this.#holder);
-    this.#plot.setSize(size);
+    const {clientWidth: width, clientHeight: height} = this.#holder;
+    this.#plot ??= new uPlot({width, height, ...this.#options()}, series, this.#holder);
+    this.#plot.setSize({width, height: height - this.#holder.querySelector('.u-legend').offsetHeight});
     this.#plot.setData(series);
     this.#holder.dataset.from = series[0][0];
   }
@@ -71,7 +70,7 @@ export class LagPlot {
   /** A canvas knows no CSS, so the colours are read from the holder's style each time. */
   #options() {
     const colour = property => () => getComputedStyle(this.#holder)[property];
-    const axis = {stroke: colour('color'), grid: {stroke: colour('outlineColor'), width: 1}, ticks: {show: false}};
+    const axis = {space: 20, stroke: colour('color'), grid: {stroke: colour('outlineColor'), width: 1}, ticks: {show: false}};
     const clock = seconds => new Date(1_000 * seconds).toLocaleTimeString('en-GB');
     const fromZero = least => ({range: (plot, min, max) => [0, Math.max(least, 1.1 * max)]});
     return {
@@ -79,11 +78,11 @@ export class LagPlot {
       cursor: {y: false, drag: {x: false}},
       scales: {x: {range: plot => this.#range(plot.data[0])}, y: fromZero(5), millis: fromZero(10_000)},
       axes: [
-        {...axis, space: 110, size: 28, values: (plot, ticks) => ticks.map(clock)},
+        {...axis, space: 80, size: 28, values: (plot, ticks) => ticks.map(clock)},
         {...axis, values: (plot, ticks) => ticks.map(compact)},
         {
           ...axis, scale: 'millis', side: 1, size: 64, grid: {show: false},
-          incrs: [2, 5, 10, 30, 120, 300, 600, 1_800, 7_200, 21_600, 43_200, 172_800, 864_000].map(seconds => 1_000 * seconds),
+          incrs: [2, 5, 10, 30, 60, 120, 300, 600, 1_800, 7_200, 21_600, 43_200, 172_800, 864_000].map(seconds => 1_000 * seconds),
           values: (plot, ticks) => ticks.map(millis => millis ? duration(millis) : '0'),
         },
       ],

@@ -3,7 +3,7 @@ import {html, nothing} from './lib/lit-html/lit-html.js';
 import {NONE, behind, count, name, number, sum} from './format.js';
 import {LagPlot} from './lag-plot.js';
 import {Query} from './live.js';
-import {Pager, badge, bar, checkbox, fold, note, swatch, table, tile, warning} from './parts.js';
+import {Pager, badge, bar, card, checkbox, fold, note, swatch, table, tile, warning} from './parts.js';
 
 const EVERY_MILLIS = 2_000;
 const PROGRESS = {
@@ -53,31 +53,36 @@ export class Lag {
   tile() {
     const known = this.#known();
     if (!known.length) return tile('Lag', NONE, 'not known');
-    const {value: lag} = this.query;
-    const time = lag.lagMillis >= 1_000 ? html`<br>${behind(lag)} behind` : '';
-    return tile('Lag', number(lag.totalLag), html`records in ${count(known.length, 'partition')}${time}`, known.some(each => each.stuck) ? 'bad' : '');
+    return tile('Lag', number(this.query.value.totalLag), `records in ${count(known.length, 'partition')}`, known.some(each => each.stuck) ? 'bad' : '');
   }
 
-  template(members) {
+  overTime() {
     const {value: lag, error} = this.query;
-    if (error) return fold('lag', 'Lag', warning(`The lag is not known: ${error}`));
-    if (!lag) return fold('lag', 'Lag', note('Asking the brokers…'));
-    if (!lag.partitions.length) return fold('lag', 'Lag', note('The group has neither partitions nor committed offsets.'));
-    const owner = memberId => memberId ? html`${swatch(members.find(memberId))}${name(members.label(memberId), 40)}` : 'No owner';
-    return fold('lag', 'Lag', html`
+    const show = (body, controls) => card('lag-over-time', 'Lag', body, controls);
+    if (error) return show(warning(`The lag is not known: ${error}`));
+    if (!lag) return show(note('Asking the brokers…'));
+    if (!lag.partitions.length) return show(note('The group has neither partitions nor committed offsets.'));
+    const caveats = html`
       ${lag.trouble ? warning(`End offsets are missing: ${lag.trouble}`) : nothing}
-      ${this.#known().length ? this.#plot.template() : note('The lag is not known until the group commits.')}
-      ${lag.uncountedRecords > 0 ? note(`Up to ${number(lag.uncountedRecords)} more may wait in partitions without a committed offset.`) : nothing}
+      ${lag.uncountedRecords > 0 ? note(`Up to ${number(lag.uncountedRecords)} more may wait in partitions without a committed offset.`) : nothing}`;
+    if (!this.#known().length) return show(html`${note('The lag is not known until the group commits.')}${caveats}`);
+    return show(html`${this.#plot.template()}${caveats}`, html`
+      <span class="muted">${count(lag.totalLag, 'record')}${lag.lagMillis >= 1_000 ? `, ${behind(lag)} behind` : ''}</span>${this.#plot.controls()}`);
+  }
+
+  tables(members) {
+    const partitions = this.partitions();
+    if (!partitions.length) return nothing;
+    const owner = memberId => memberId ? html`${swatch(members.find(memberId))}${name(members.label(memberId), 40)}` : 'No owner';
+    return fold('lag', 'Lag by topic, member and partition', html`
       <div class="halves">
-        ${sums('Topic', totals(lag.partitions, each => each.topic), readers, this.#pagers.topics)}
-        ${sums('Member', totals(lag.partitions, each => each.memberId), owner, this.#pagers.owners)}
+        ${sums('Topic', totals(partitions, each => each.topic), readers, this.#pagers.topics)}
+        ${sums('Member', totals(partitions, each => each.memberId), owner, this.#pagers.owners)}
       </div>
-      ${this.#byPartition(lag.partitions, owner)}`, html`
-      ${checkbox('Most lag first', this.#worstFirst, value => {
-        this.#worstFirst = value;
-        this.#pagers.partitions.rewind();
-      })}
-      ${this.#plot.controls()}`);
+      ${this.#byPartition(partitions, owner)}`, checkbox('Most lag first', this.#worstFirst, value => {
+      this.#worstFirst = value;
+      this.#pagers.partitions.rewind();
+    }));
   }
 
   #byPartition(partitions, owner) {

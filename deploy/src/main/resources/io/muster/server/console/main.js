@@ -118,8 +118,6 @@ document.documentElement.dataset.theme = localStorage.getItem('theme') ?? 'syste
 document.getElementById('skip').addEventListener('click', () => main.focus());
 document.addEventListener('visibilitychange', connect);
 addEventListener('resize', draw);
-// What is folded away has no size to draw in.
-addEventListener('toggle', draw, {capture: true});
 addEventListener('hashchange', () => {
   open();
   scrollTo(0, 0);

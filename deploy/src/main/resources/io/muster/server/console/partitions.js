@@ -1,12 +1,15 @@
 // All partitions of a group, or all its active tasks, as one cell each in the colour of its owner.
 import {html, nothing} from './lib/lit-html/lit-html.js';
-import {count, name, number, printable} from './format.js';
-import {Pager, fold, note, swatch} from './parts.js';
+import {count, name, number, printable, ranges} from './format.js';
+import {Pager, badge, card, note, swatch} from './parts.js';
 
 /** With more cells than this, they are too small for their numbers. */
 const MAX_NUMBERED = 600;
 const MAX_CELLS = 5_000;
 const MAX_OWNERS_LISTED = 24;
+/** A member whose partitions need more characters than this gets only their count. */
+const MAX_HELD_LENGTH = 40;
+const MAX_LIST_LENGTH = 120;
 const NATURAL = new Intl.Collator('en', {numeric: true});
 
 export class PartitionMap {
@@ -28,18 +31,20 @@ export class PartitionMap {
     const streams = group.type === 'GROUP_TYPE_STREAMS';
     const [title, noun] = streams ? ['Tasks', 'task'] : ['Partitions', 'partition'];
     const all = cells(group, members, lags, paused);
-    if (!all.length) return fold('partitions', title, note(`The group has no ${noun}s.`));
+    if (!all.length) return card('partitions', title, note(`The group has no ${noun}s.`));
     if (!members.find(this.#chosen)) this.#chosen = undefined;
     const shown = this.#pager.slice(all);
     const rows = [...Map.groupBy(shown, cell => cell.source)];
     const numbered = shown.length <= MAX_NUMBERED;
-    return fold('partitions', title, html`
-      <div class="map ${numbered ? '' : 'dense'} ${rows.every(([, some]) => some.length <= 12) ? 'short' : ''}">${rows.map(([source, some]) => html`
+    return card('partitions', title, html`
+      ${faults(all)}
+      <div class="map ${numbered ? '' : 'dense'} ${rows.every(([, some]) => some.length <= 12) ? 'short' : ''}"
+        role="group" tabindex="0" aria-label="Owners">${rows.map(([source, some]) => html`
         <div class="row">
           <div class="line">${streams ? 'Subtopology ' : ''}${name(source, 60)}</div>
           <div class="cells" role="img" aria-label=${summary(some, noun)}>${some.map(cell => this.#cell(cell, numbered))}</div>
         </div>`)}</div>
-      ${this.#legend(all, members)}${pools(all)}`, html`<span class="muted">${summary(all, noun)}</span>${this.#pager.controls(all.length)}`);
+      ${this.#legend(all, members, noun)}${pools(all)}`, html`<span class="muted">${summary(all, noun)}</span>${this.#pager.controls(all.length)}`);
   }
 
   #cell(cell, numbered) {
@@ -51,20 +56,23 @@ export class PartitionMap {
   }
 
   /** A large group's list has the members that hold most. */
-  #legend(all, members) {
+  #legend(all, members, noun) {
     const held = Map.groupBy(all, cell => cell.owner);
     const size = member => held.get(member)?.length ?? 0;
     const everyone = members.all();
     const listed = everyone.length > MAX_OWNERS_LISTED ? everyone.toSorted((a, b) => size(b) - size(a)).slice(0, MAX_OWNERS_LISTED) : everyone;
+    const holding = member => {
+      const text = list(held.get(member) ?? []);
+      return text && text.length <= MAX_HELD_LENGTH ? printable(text) : count(size(member), noun);
+    };
     const key = (className, text, applies) => all.some(applies) ? html`<span class="muted"><span class="cell ${className}"></span> ${text}</span>` : nothing;
     return html`
       <div class="legend owners small">
         ${listed.map(member => html`
           <button type="button" aria-pressed=${member.memberId === this.#chosen} @click=${() => this.#choose(member.memberId)}>
-            ${swatch(member)}${name(member.label, 40)} <span class="muted">(${number(size(member))})</span></button>`)}
+            ${swatch(member)}${name(member.label, 40)} <span class="muted">${holding(member)}</span></button>`)}
         ${everyone.length > listed.length ? html`<span class="muted">and ${number(everyone.length - listed.length)} more members</span>` : nothing}
         ${key('moving sample', 'moving', moves)} ${key('paused', 'paused', cell => state(cell) === 'paused')}
-        ${key('unowned', 'no owner', cell => state(cell) === 'unowned')} ${key('stuck', 'stuck', cell => cell.stuck)}
       </div>`;
   }
 
@@ -80,7 +88,7 @@ function cells(group, members, lags, paused) {
   const byKey = new Map();
   const at = (source, partition) => {
     const key = `${partition} ${source}`;
-    if (!byKey.has(key)) byKey.set(key, {source, partition, id: streams ? `${source}_${partition}` : `${source}-${partition}`});
+    if (!byKey.has(key)) byKey.set(key, {source, partition, streams});
     return byKey.get(key);
   };
   const held = assignment => [...assignment.partitions, ...assignment.active]
@@ -90,7 +98,7 @@ function cells(group, members, lags, paused) {
     held(member.target).forEach(cell => cell.next = member);
   }
   const readers = new Map(group.subtopologies.flatMap(each => each.sourceTopics.map(topic => [topic, each.subtopologyId])));
-  for (const each of lags.filter(({topic}) => !streams || readers.has(topic))) {
+  for (const each of lags.filter(({topic, progress}) => streams ? readers.has(topic) : progress !== 'PROGRESS_NOT_SUBSCRIBED')) {
     const cell = at(streams ? readers.get(each.topic) : each.topic, each.partition);
     if (each.lag !== undefined) cell.lag = (cell.lag ?? 0) + Number(each.lag);
     cell.stuck ||= each.stuck;
@@ -100,9 +108,25 @@ function cells(group, members, lags, paused) {
   return [...byKey.values()].sort((a, b) => a.source === b.source ? a.partition - b.partition : NATURAL.compare(a.source, b.source));
 }
 
+/** Ordered cells as "orders 0–3, 7; refunds 2", or as "0_0–3; 1_2" if they are tasks. */
+const list = some => [...Map.groupBy(some, cell => cell.source)].map(([source, ofSource]) => {
+  const numbers = ofSource.map(cell => cell.partition);
+  return ofSource[0].streams ? ranges(numbers, `${source}_`) : `${source} ${ranges(numbers)}`;
+}).join('; ');
+
+const shortList = some => printable(list(some), MAX_LIST_LENGTH);
+
+/** Names what is stuck or has no owner, because a large map does not show all its cells at once. */
+function faults(all) {
+  const stuck = [...Map.groupBy(all.filter(cell => cell.stuck), cell => cell.owner)]
+    .map(([owner, some]) => list(some) + (owner ? ` on ${owner.label}` : '')).join('; ');
+  const unowned = shortList(all.filter(cell => state(cell) === 'unowned'));
+  const line = (label, tone, text) => text ? html`<p class="note fault">${badge(label, tone)} ${text}</p>` : nothing;
+  return html`${line('Stuck', 'bad', printable(stuck, MAX_LIST_LENGTH))}${line('No owner', 'warn', unowned)}`;
+}
+
 /** A line for each pool that has something. */
-const pools = all => [...Map.groupBy(all.filter(cell => cell.pool), cell => cell.pool)].map(([pool, some]) => note(
-  `Pool ${pool} has ${some.slice(0, MAX_OWNERS_LISTED).map(cell => cell.id).join(', ')}${some.length > MAX_OWNERS_LISTED ? ` and ${number(some.length - MAX_OWNERS_LISTED)} more` : ''}.`));
+const pools = all => [...Map.groupBy(all.filter(cell => cell.pool), cell => cell.pool)].map(([pool, some]) => note(`Pool ${pool} has ${shortList(some)}.`));
 
 const moves = cell => cell.owner !== cell.next;
 
@@ -114,7 +138,7 @@ function state(cell) {
 
 function describe(cell) {
   return printable([
-    `${cell.id}: ${cell.owner?.label ?? 'no owner'}`,
+    `${cell.source}${cell.streams ? '_' : '-'}${cell.partition}: ${cell.owner?.label ?? 'no owner'}`,
     moves(cell) && (cell.next ? `moving to ${cell.next.label}` : 'being revoked'),
     cell.pool && `pool ${cell.pool}`,
     cell.paused && 'paused',
